@@ -12,9 +12,10 @@ from typing import Any
 
 import pytest
 from django.apps import apps
-from django.db import connection
+from django.db import DatabaseError, connection, transaction
 from pytest_django import Settings
 
+from boucle.during.watch.models import LogEntry, PublicAlert, SituationReport, Strike
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.running.copies import archive, restoring, staging, upgrading
 from boucle.foundation.running.models import Heartbeat
@@ -27,6 +28,8 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 RELEASED = Path(__file__).parent / "released"
 BY_SQLITE, BY_POSTGRESQL = RELEASED / "release-0.1.0.backup", RELEASED / "release-0.1.0-postgresql.backup"
+# The demo's exercise evening, played at 6cbb49f: log entries, a strike, attachments, an alert, signed reports.
+EVENING = RELEASED / "release-6cbb49f-evening.backup"
 MOVED_ON = {Heartbeat: {"at"}, Territory: {"revision"}}  # by every restore
 ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, by every version
 
@@ -111,11 +114,24 @@ def tables_in(path: Path) -> list[str]:
         return sorted(str(sql) for (sql,) in made)
 
 
+def test_a_played_evening_is_restored_with_its_log_still_append_only() -> None:
+    check_restored(restoring.restore_copy(source=EVENING))
+    strike = Strike.objects.get()
+    assert (strike.entry.text, strike.correction.text) == ("Niveau au pont : 3,10 m", "Niveau au pont : 3,70 m")
+    assert bytes(strike.entry.files.get(name="niveaux.csv").content) == b"heure;niveau\n22:00;3,10\n"
+    assert PublicAlert.objects.get().texts[0]["headline"] == "La Vesdre déborde, évitez la N61"
+    assert list(SituationReport.objects.values_list("number", flat=True)) == [2, 1]
+    for model, change in ((LogEntry, {"text": "x"}), (Strike, {"reason": "x"}), (SituationReport, {"sentences": {}})):
+        with pytest.raises(DatabaseError), transaction.atomic():
+            model.objects.update(**change)
+
+
 @pytest.mark.shared
-def test_the_whole_demo_of_the_first_release_is_restored() -> None:
+@pytest.mark.parametrize("name", ["demo-2026-12", "demo-6cbb49f"])
+def test_the_whole_demo_of_each_release_is_restored(name: str) -> None:
     folder = SHARED / "data" / "released"
-    expected = json.loads((folder / "demo-2026-12.counts.json").read_text(encoding="utf-8"))
-    check_restored(restoring.restore_copy(source=folder / "demo-2026-12.backup"))
+    expected = json.loads((folder / f"{name}.counts.json").read_text(encoding="utf-8"))
+    check_restored(restoring.restore_copy(source=folder / f"{name}.backup"))
     assert counts(list(expected["tables"])) == expected["tables"]
     kinds = Contribution.objects.values_list("kind", "state").order_by("kind", "state")
     found: dict[str, int] = {}
