@@ -43,6 +43,7 @@ INSTALLED_APPS = [
     "boucle.foundation.documents",
     "boucle.foundation.files",
     "boucle.foundation.guard",
+    "boucle.foundation.danger",
     "boucle.foundation.territories",
     "boucle.foundation.situations",
     "boucle.foundation.lifecycle",

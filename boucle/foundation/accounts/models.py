@@ -30,6 +30,7 @@ class Users(BaseUserManager["User"]):
 class User(AbstractBaseUser, PermissionsMixin):
     email = models.EmailField(unique=True)
     name = models.CharField(max_length=80, blank=True)  # as colleagues see it: "Référente transport, Bron"
+    phone = models.CharField(max_length=30, blank=True)  # shown to colleagues when an email could not be sent
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)  # installs and configures; decides nothing about fiches
     joined_at = models.DateTimeField(auto_now_add=True)

@@ -51,6 +51,10 @@ class GuardedForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         typed: dict[str, Any] = super().clean() or self.cleaned_data
         typed["key"] = typed.get("key") or uuid.uuid4()
+        self.check_guards(typed)
+        return typed
+
+    def check_guards(self, typed: dict[str, Any]) -> None:
         if self.visitor.is_hot:
             self.add_error(None, _("A great many forms came from your network this hour. Send it again in an hour."))
         elif typed.get("website"):
@@ -59,7 +63,6 @@ class GuardedForm(forms.Form):
             self.check_age(typed.get("stamp") or "")
         if not self.errors and self.needs_proof and self.visitor.is_warm:
             self.check_proof(typed.get("proof") or "")
-        return typed
 
     def check_age(self, stamped: str) -> None:
         seconds = age(stamped)
@@ -88,6 +91,18 @@ class GuardedForm(forms.Form):
     def renew(self, name: str, value: str) -> None:
         """Another value for a hidden field of a form that is shown again."""
         self.data = renewed(self.data, name, value)
+
+
+class HelpRequestForm(GuardedForm):
+    """A report or a request for help. What looks like spam is accepted and marked for review by staff."""
+
+    needs_review = False
+
+    def check_guards(self, typed: dict[str, Any]) -> None:
+        if self.visitor.sent >= rules.MAX_HELP_REQUESTS:
+            self.add_error(None, _("Your message was not sent: too many came from your network. In danger, call 112."))
+        seconds = age(typed.get("stamp") or "")
+        self.needs_review = self.visitor.is_warm or bool(typed.get("website")) or seconds is None
 
 
 def renewed(data: Mapping[str, Any], name: str, value: str) -> Mapping[str, Any]:

@@ -24,6 +24,7 @@ DAY = 24 * 60 * 60
 UNDECLARED_PROXY = "guard:undeclared-proxy"
 WARM = 10  # sendings of a network in an hour: from then on each comes with a proof of work, or is confirmed by mail
 HOT = 300  # above, the network waits: a town hall and a mobile operator stay far below
+MAX_HELP_REQUESTS = 10_000  # in an hour: only a flood of automated requests reaches it
 HARDEST = 100_000  # hashes: about a second of a small phone
 PROOF_LASTS = timedelta(minutes=30)
 IPV4_PREFIX, IPV6_PREFIX = 24, 56

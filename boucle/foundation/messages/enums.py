@@ -53,6 +53,14 @@ class Trouble(models.TextChoices):
     LETTER = "letter", _("this letter cannot be written or sent as it is")
 
 
+class DeliveryState(models.TextChoices):
+    """What is known of an email or SMS. Sent means that the server accepted it, not that somebody read it."""
+
+    PENDING = "pending", _("waiting to be sent")
+    SENT = "sent", _("message sent")
+    FAILED = "failed", _("message not sent")
+
+
 class Rhythm(models.TextChoices):
     WEEKLY = "weekly", _("once a week, on Monday")
     DAILY = "daily", _("once a day")

@@ -5,20 +5,24 @@ to it. A `Subscription` follows a theme of a territory, or a saved search. A `Ma
 demonstration, which sends none.
 """
 
+from datetime import timedelta
+
 from django.conf import settings
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.core import ids
+from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.messages.enums import Rhythm, Template, Trouble
+from boucle.foundation.messages.enums import DeliveryState, Rhythm, Trouble
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
+
+MAX_PENDING = timedelta(minutes=2)  # a stopped worker or a hanging server records no error
 
 
 class Letter(models.Model):
     uid = models.UUIDField(unique=True, default=ids.uuid7, editable=False)  # of the Message-ID: a resent mail is known
-    template = models.CharField(max_length=20, choices=Template.choices)
+    template = models.CharField(max_length=20)  # a value of enums.Template; no choices, so a new one needs no migration
     language = models.CharField(max_length=5)
     contact = models.ForeignKey(Contact, models.CASCADE, null=True, blank=True, related_name="letters")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, null=True, blank=True, related_name="letters")
@@ -43,11 +47,6 @@ class Letter(models.Model):
                 violation_error_message=_("A letter is for one person."),
             ),
             models.CheckConstraint(
-                condition=models.Q(template__in=Template.values),
-                name="letter_template_known",
-                violation_error_message=_("This letter is not known."),
-            ),
-            models.CheckConstraint(
                 condition=models.Q(sent_at__isnull=True) | models.Q(next_at__isnull=True),
                 name="letter_sent_once",
                 violation_error_message=_("A letter that has left is not sent again."),
@@ -65,6 +64,15 @@ class Letter(models.Model):
 
     def __str__(self) -> str:
         return f"{self.template} {self.pk}"
+
+    @property
+    def delivery_state(self) -> DeliveryState:
+        """Failed from the first error on, even if it is retried: staff must telephone now, not after the last retry."""
+        if self.sent_at is not None:
+            return DeliveryState.SENT
+        if self.trouble or self.next_at is None or clock.now() - self.created_at > MAX_PENDING:
+            return DeliveryState.FAILED
+        return DeliveryState.PENDING
 
 
 class Subscription(models.Model):

@@ -7,8 +7,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.during.exchange.enums import ANY_MOMENT, Care, Moment
-from boucle.foundation.core import clock, danger
+from boucle.foundation.core import clock
 from boucle.foundation.core.fields import LineField, MailField, PhoneField, TextField
+from boucle.foundation.danger import detector
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.forms import SeenForm
@@ -152,7 +153,7 @@ class NeedForm(HelpForm, NeedWords):
 
     def clean(self) -> dict[str, Any]:
         typed = super().clean()
-        self.may_be_in_danger = danger.may_be_in_danger(typed.get("text") or "")
+        self.may_be_in_danger = detector.may_be_in_danger(typed.get("text") or "")
         if self.may_be_in_danger and not typed.get("is_safe"):
             self.add_error("is_safe", _("If somebody is in danger, call 15, 18 or 112 now. If not, tick this box."))
         return typed

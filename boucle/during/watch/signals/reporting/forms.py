@@ -6,9 +6,9 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core import danger
 from boucle.foundation.core import text as texts
 from boucle.foundation.core.fields import MailField, PhoneField, PictureField, TextField
+from boucle.foundation.danger import detector
 from boucle.foundation.guard.forms import GuardedForm, renewed
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.forms import SeenForm
@@ -89,7 +89,7 @@ class ReportForm(ObservationForm, GuardedForm):
 
     def clean(self) -> dict[str, Any]:
         typed = super().clean()
-        self.may_be_in_danger = danger.may_be_in_danger(typed.get("text") or "")
+        self.may_be_in_danger = detector.may_be_in_danger(typed.get("text") or "")
         if self.may_be_in_danger and not typed.get("is_safe"):
             self.add_error("is_safe", _("If somebody is in danger, call 112 now. Then tick this box."))
         if self.place == self.home and situations.current(self.home) is None and "commune" not in self.errors:

@@ -13,6 +13,7 @@ from django.utils.translation import ngettext
 from boucle.foundation.core import waking
 from boucle.foundation.messages import actions, queries
 from boucle.foundation.messages.actions import outcome
+from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import Letter
 
 
@@ -65,7 +66,7 @@ def line(letter: Letter) -> str:
     facts = {
         "number": letter.pk,
         "written": said(letter.created_at),
-        "what": f"{letter.get_template_display()} {about}".strip(),
+        "what": f"{Template(letter.template).label} {about}".strip(),
         "why": letter.get_trouble_display(),
         "error": letter.error,
         "next": _("next try: %(date)s") % {"date": said(letter.next_at)} if letter.next_at else _("not tried any more"),

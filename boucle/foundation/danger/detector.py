@@ -1,6 +1,7 @@
 """Words that may mean that a life is in danger: whoever writes them is first told whom to call."""
 
 import re
+from collections.abc import Sequence
 
 from boucle.foundation.core import text
 
@@ -13,3 +14,7 @@ DANGER = re.compile(
 
 def may_be_in_danger(typed: str) -> bool:
     return bool(DANGER.search(text.fold(typed)))
+
+
+def detect_danger(texts: Sequence[str]) -> list[bool]:
+    return [may_be_in_danger(each) for each in texts]

@@ -1,0 +1,41 @@
+"""The shape in which a package lists its unfinished work. `watch.open_items` gathers, shows and escalates it."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from django.db.models import Q, QuerySet
+
+
+@dataclass(frozen=True, kw_only=True)
+class OpenItem:
+    """One unresolved thing, such as a signal, a request for help or a task."""
+
+    key: str  # unique across sources: "need:12"
+    title: str  # for staff pages only; never emailed or logged
+    status: str  # "unread", "overdue"; it is emailed, so it holds no personal data
+    url: str  # the staff page where it is dealt with
+    territory_id: int
+    since: datetime
+    situation_id: int | None = None
+    due_at: datetime | None = None
+    is_urgent: bool = False
+    owner: str = ""  # empty: nobody has taken it
+    # Since when it needs a person; None while somebody is on it in time. Staff are notified from then on, in widening
+    # circles. A later value restarts the escalation, so it must come from stored data, never from the clock.
+    unattended_since: datetime | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class ItemSource:
+    """All open items of one kind, on the whole site. Callers filter and slice `rows`, then `build` what they show."""
+
+    kind: str
+    label: str  # plural: "Requests for help"
+    rows: QuerySet[Any]  # the most pressing first, with everything that `build` reads
+    build: Callable[[Any], OpenItem]
+    territory_field: str
+    situation_field: str
+    urgent: Q | None = None  # the rows whose item is urgent
+    unattended: Q | None = None  # at least the rows whose `unattended_since` has passed; None: never notified

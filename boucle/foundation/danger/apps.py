@@ -1,0 +1,5 @@
+from django.apps import AppConfig
+
+
+class DangerConfig(AppConfig):
+    name = "boucle.foundation.danger"
