@@ -20,6 +20,7 @@ LONG_FUNCTIONS: dict[str, int] = {}
 ALLOWED_MODULES = {
     "__init__", "actions", "api", "apps", "backends", "context", "engine", "enums", "exports", "feeds", "forms",
     "jobs", "middleware", "models", "queries", "registry", "rules", "transitions", "urls", "views", "detector",
+    "events",
 }  # fmt: skip
 FORBIDDEN_NAMES = {"utils", "helpers", "manager", "managers", "service", "services", "common", "misc"}
 

@@ -3,10 +3,12 @@
 import itertools
 from typing import Any
 
+from boucle.during.exchange import queries
 from boucle.during.exchange.asking import actions as asking
 from boucle.during.exchange.enums import ANY_MOMENT
 from boucle.during.exchange.models import Need, Offer
 from boucle.during.exchange.offering import actions as offering
+from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories import actions as territories
 from boucle.foundation.territories.models import Territory
@@ -54,3 +56,11 @@ def offer(here: Territory, *, lat: float = 45.736, email: str = "", **changes: A
     contact = ContactDetails(name="Sami", email=email or f"sami{next(numbers)}@exemple.fr", phone="04 00 00 00 08")
     made = offering.take_offer(territory=here, content=content, contact=contact, follow=lambda secret: f"/o/{secret}/")
     return made.contribution.offer, made.secret
+
+
+def items(kind: str, *, unattended: bool = False) -> list[OpenItem]:
+    """The open items of a kind, or only those that staff are notified of."""
+    [source] = [each for each in queries.list_item_sources() if each.kind == kind]
+    if not unattended:
+        return [source.build(row) for row in source.rows]
+    return [item for item in map(source.build, source.rows.filter(source.unattended)) if item.unattended_since]

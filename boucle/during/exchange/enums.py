@@ -34,7 +34,7 @@ RUNNING = (Standing.ASKED, Standing.AGREED)
 class Trust(models.IntegerChoices):
     """What is known of somebody who offers help, and by whom."""
 
-    NEW = 0, _("nothing yet")
+    NEW = 0, pgettext_lazy("trust", "not verified")
     REACHED = 1, _("their address or number was confirmed")
     VOUCHED = 2, _("somebody known vouches for them")
     CHECKED = 3, _("a service checked who they are")
@@ -89,6 +89,32 @@ class Outcome(models.TextChoices):
     VISIT = "visit", pgettext_lazy("call", "to be visited")
     EMERGENCY = "emergency", pgettext_lazy("call", "emergency")
     FINE = "fine", pgettext_lazy("call", "fine")
+    REFERRED = "referred", pgettext_lazy("call", "in somebody else’s care")
 
 
 TO_RING = (Outcome.WAITING, Outcome.AGAIN)
+SAFE = (Outcome.FINE, Outcome.REFERRED)
+
+
+class Event(models.TextChoices):
+    """What a requester or a volunteer is notified of."""
+
+    ASKED = "asked", pgettext_lazy("notification", "proposed match")
+    UNANSWERED = "unanswered", pgettext_lazy("notification", "reminder to answer")
+    AGREED = "agreed", pgettext_lazy("notification", "confirmed match")
+    UPCOMING = "upcoming", pgettext_lazy("notification", "reminder of the deadline")
+    CHANGED = "changed", pgettext_lazy("notification", "changed request")
+    NOTE = "note", pgettext_lazy("notification", "relayed message")
+    CHECK = "check", pgettext_lazy("notification", "follow-up")
+    ENDED = "ended", pgettext_lazy("notification", "cancelled match")
+    OVER = "over", pgettext_lazy("notification", "closed request")
+
+
+class Access(models.TextChoices):
+    """What was done with the register of vulnerable people."""
+
+    VIEW = "view", pgettext_lazy("register", "viewed")
+    IMPORT = "import", pgettext_lazy("register", "imported")
+    EDIT = "edit", pgettext_lazy("register", "added or edited")
+    REMOVE = "remove", pgettext_lazy("register", "removed")
+    EXPIRE = "expire", pgettext_lazy("register", "deleted after the retention period")

@@ -8,6 +8,7 @@ LABELS = {
     "theme": _("Theme"),
     "territory": _("Commune"),
     "due_on": _("Before"),
+    "due_time": _("Before what time?"),
     "is_weekly": _("Every week"),
     "moments": _("When"),
     "cares": _("To know"),

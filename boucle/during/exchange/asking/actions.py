@@ -4,11 +4,13 @@ from collections.abc import Callable
 from typing import Any
 from uuid import UUID
 
+from boucle.during.exchange.actions import flag_need
 from boucle.during.exchange.deciding.queries import is_unfollowed
 from boucle.during.exchange.enums import OPEN
 from boucle.during.exchange.matching.actions import ask_best_neighbour
 from boucle.during.exchange.models import Need
 from boucle.foundation.accounts.models import User
+from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Origin, State
@@ -42,6 +44,8 @@ def take_need(
         origin=Origin.STAFF if is_by_agent else Origin.FORM,
         form_key=form_key,
     )
+    if made.is_new and detector.may_be_in_danger(content["text"]):
+        flag_need(need=made.contribution.need, text=content["text"])
     if made.is_new and contact.email:
         messages.send_receipt(contribution=made.contribution, path=follow(made.secret))
     if made.is_new and not is_by_agent and is_unfollowed(made.contribution.need):

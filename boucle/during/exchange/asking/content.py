@@ -1,12 +1,17 @@
 """What a need adds to its contribution."""
 
-from datetime import date
+from datetime import date, datetime, time, timedelta
 from typing import Any
 
+from django.utils import timezone
+
 from boucle.during.exchange.models import Need
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
 
 NEED_FIELDS = ("is_weekly", "moments", "cares")
+DEFAULT_DELAY, DEFAULT_TIME = timedelta(days=1), time(18)
+MIN_DELAY = timedelta(hours=1)
 
 
 def read_need(contribution: Contribution) -> dict[str, Any]:
@@ -14,14 +19,32 @@ def read_need(contribution: Contribution) -> dict[str, Any]:
     return {
         **{name: getattr(need, name) for name in NEED_FIELDS},
         "due_on": need.due_on.isoformat() if need.due_on else "",
+        "due_time": need.due_time.isoformat("minutes") if need.due_time else "",
     }
 
 
 def write_need(contribution: Contribution, content: dict[str, Any]) -> None:
     need = Need.objects.filter(pk=contribution.pk).first() or Need(contribution=contribution)
+    requested = need.due_on, need.due_time
     for name in NEED_FIELDS:
         if name in content:
             setattr(need, name, content[name])
     if "due_on" in content:
         need.due_on = date.fromisoformat(content["due_on"]) if content["due_on"] else None
+    if "due_time" in content:
+        need.due_time = time.fromisoformat(content["due_time"]) if content["due_time"] else None
+    if need._state.adding:
+        need.attention_at = need.text_changed_at = clock.now()
+    if need._state.adding or requested != (need.due_on, need.due_time):
+        need.due_at = compute_deadline(need.due_on, need.due_time)
     need.save(force_insert=need._state.adding)
+
+
+def compute_deadline(day: date | None, at: time | None) -> datetime:
+    """A day without a time ends early enough for staff to act that same day."""
+    if day is None:
+        return clock.now() + DEFAULT_DELAY
+    deadline = timezone.make_aware(datetime.combine(day, at or DEFAULT_TIME))
+    if at is not None:
+        return deadline
+    return min(max(deadline, clock.now() + MIN_DELAY), deadline.replace(hour=23, minute=59))

@@ -3,14 +3,13 @@
 from dataclasses import dataclass
 from datetime import timedelta
 
-from django.db.models import BooleanField, Case, Count, Exists, F, OuterRef, Q, QuerySet, When
+from django.db.models import BooleanField, Case, Count, Exists, OuterRef, Q, QuerySet, When
 from django.urls import reverse
 
 from boucle.during.exchange.enums import OPEN, Stage
 from boucle.during.exchange.models import Match, Need, Offer
 from boucle.foundation.accounts import queries as accounts
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.registry import Shortage
 from boucle.foundation.situations.models import Theme
@@ -40,15 +39,12 @@ def select_needs(place: Territory, user: accounts.Somebody) -> QuerySet[Need]:
 
 def list_open(place: Territory, user: accounts.Somebody) -> list[ShownNeed]:
     """Reported ones first, whether they are over or not, then late ones, then by their day and their age."""
-    now, today = clock.now(), clock.today()
-    is_late = Q(stage=Stage.WAITING) & (Q(contribution__created_at__lt=now - SLOW) | Q(due_on__lte=today))
     needs = select_needs(place, user).annotate(
         is_reported=Exists(Match.objects.filter(need=OuterRef("pk"), is_reported=True)),
-        is_late=Case(When(is_late, then=True), default=False, output_field=BooleanField()),
         waits=Case(When(stage=Stage.WAITING, then=True), default=False, output_field=BooleanField()),
     )
     ordered = needs.filter(Q(stage__in=OPEN) | Q(is_reported=True)).order_by(
-        "-is_reported", "-is_late", "-waits", F("due_on").asc(nulls_last=True), "contribution__created_at"
+        "-is_reported", "due_at", "-waits", "contribution__created_at"
     )
     return [ShownNeed(need, need.is_late, need.is_reported) for need in ordered[:MOST]]
 

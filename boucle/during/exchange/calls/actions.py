@@ -7,6 +7,7 @@ from django.db import transaction
 from django.db.models import Count, Q
 from django.utils.translation import gettext as _
 
+from boucle.during.exchange.actions import flag_callee
 from boucle.during.exchange.calls.lists import ListedPerson
 from boucle.during.exchange.enums import TO_RING, Outcome
 from boucle.during.exchange.models import Callee, Campaign
@@ -82,6 +83,8 @@ def note_call(*, callee: Callee, outcome: Outcome, heard: str = "", hours: int =
     locked = Callee.objects.select_for_update(of=("self",)).select_related("campaign").filter(pk=callee.pk).first()
     if locked is None or locked.campaign.ended_at is not None:
         raise NotPossible(_("This campaign is over: nothing more is kept of anybody."))
+    if outcome == Outcome.EMERGENCY:
+        flag_callee(callee=locked)
     locked.outcome, locked.heard = outcome, texts.clean(heard)[:500] or locked.heard
     locked.calls += 1
     locked.due_at = clock.now() + (timedelta(hours=hours) or AGAIN_AFTER)

@@ -1,4 +1,6 @@
-"""Tables of the exchange: see the package's introduction."""
+"""Needs, offers, matches and the rules that apply to them."""
+
+from datetime import datetime, timedelta
 
 from django.conf import settings
 from django.db import models
@@ -11,17 +13,21 @@ from boucle.during.exchange.enums import (
     OPEN,
     RUNNING,
     Care,
+    Event,
     Means,
-    Outcome,
     Stage,
     Standing,
     Trust,
 )
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact, Contribution
-from boucle.foundation.situations.models import Situation, Theme
+from boucle.foundation.messages.models import Letter
+from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
+URGENT_DEADLINE = timedelta(minutes=15)
 
 
 class Need(models.Model):
@@ -29,7 +35,18 @@ class Need(models.Model):
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="need")
     stage = models.CharField(max_length=8, choices=Stage.choices, default=Stage.WAITING)
-    due_on = models.DateField(null=True, blank=True)  # by when
+    due_on = models.DateField(null=True, blank=True)  # as requested
+    due_time = models.TimeField(null=True, blank=True)
+    due_at = models.DateTimeField()  # the deadline that applies, requested or not
+    owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    attention_at = models.DateTimeField(null=True, blank=True)  # the last event that staff have not acknowledged
+    acknowledged_at = models.DateTimeField(null=True, blank=True)
+    needs_review = models.BooleanField(default=False)  # possibly spam
+    text_changed_at = models.DateTimeField(null=True, blank=True)
+    urgent_since = models.DateTimeField(null=True, blank=True)
+    danger_text = models.TextField(blank=True)  # what raised the alarm: a later correction cannot hide it
+    urgency_lowered_at = models.DateTimeField(null=True, blank=True)
+    urgency_lowered_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     is_weekly = models.BooleanField(default=False)
     moments = models.PositiveSmallIntegerField(default=ANY_MOMENT)  # bits of Moment
     cares = models.JSONField(default=list)  # values of Care
@@ -66,6 +83,22 @@ class Need(models.Model):
     def __str__(self) -> str:
         return f"{self.pk} {self.stage}"
 
+    @property
+    def is_open(self) -> bool:
+        return self.stage in OPEN and self.contribution.state != State.WITHDRAWN
+
+    @property
+    def is_urgent(self) -> bool:
+        return self.urgent_since is not None and self.is_open
+
+    @property
+    def deadline(self) -> datetime:
+        return min(self.due_at, self.urgent_since + URGENT_DEADLINE) if self.urgent_since else self.due_at
+
+    @property
+    def is_late(self) -> bool:
+        return self.is_open and self.deadline <= clock.now()
+
 
 class Offer(models.Model):
     """Help that somebody can give, in some themes, within a distance of their commune or street."""
@@ -82,6 +115,9 @@ class Offer(models.Model):
     trusted_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     is_enough = models.BooleanField(default=False)  # they have what they can do
     rests_until = models.DateField(null=True, blank=True)  # not before
+    suspended_at = models.DateTimeField(null=True, blank=True)
+    suspended_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    suspension_reason = models.CharField(max_length=300, blank=True)  # empty: automatic, until a report is reviewed
     times_asked = models.PositiveSmallIntegerField(default=0)
     last_asked_at = models.DateTimeField(null=True, blank=True)
 
@@ -104,12 +140,23 @@ class Offer(models.Model):
         return str(self.pk)
 
 
+class SuspendedContact(models.Model):
+    """A keyed hash of a suspended volunteer's email or phone. It outlives the offer: signing up again lifts nothing."""
+
+    digest = models.CharField(max_length=64, unique=True)
+    created_at = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
 class Match(models.Model):
     need = models.ForeignKey(Need, models.CASCADE, related_name="matches")
     offer = models.ForeignKey(Offer, models.CASCADE, related_name="matches")
     standing = models.CharField(max_length=6, choices=Standing.choices, default=Standing.ASKED)
     proposed_at = models.DateTimeField()
     proposed_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    summary = models.CharField(max_length=300, blank=True)  # by a dispatcher: the only free text shown before consent
     needy_agrees = models.BooleanField(null=True)  # none: no answer yet
     helper_agrees = models.BooleanField(null=True)
     agreed_at = models.DateTimeField(null=True, blank=True)
@@ -119,6 +166,8 @@ class Match(models.Model):
     ended_at = models.DateTimeField(null=True, blank=True)
     reason = models.CharField(max_length=300, blank=True)  # why it ended without help
     is_reported = models.BooleanField(default=False)  # nothing goes on until somebody has looked
+    reported_at = models.DateTimeField(null=True, blank=True)
+    report_text = models.TextField(blank=True)
     reported_by_helper = models.BooleanField(null=True)  # who said so: the other one is not told
     confirmed_at = models.DateTimeField(null=True, blank=True)  # every week: when it was last said to happen
     keeps_apart = models.BooleanField(default=False)  # these two are never proposed to one another again
@@ -148,6 +197,10 @@ class Match(models.Model):
     def __str__(self) -> str:
         return f"{self.need_id} {self.offer_id}"
 
+    @property
+    def is_paused(self) -> bool:
+        return self.is_reported or self.offer.suspended_at is not None
+
 
 class Note(models.Model):
     """What one side wrote to the other. Deleted with the match's end, see `matching.jobs`."""
@@ -164,155 +217,29 @@ class Note(models.Model):
         return f"{self.match_id} {self.at:%Y-%m-%d}"
 
 
-class Campaign(models.Model):
-    """Calls to a closed list of people. When it ends, they are deleted; their counts stay."""
+class Notification(models.Model):
+    """Something that one side of a need must hear. Until its email or SMS has left, it is a callback for staff."""
 
-    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
-    situation = models.ForeignKey(Situation, models.SET_NULL, null=True, blank=True, related_name="+")
-    name = models.CharField(max_length=120)
-    script = models.TextField(max_length=2000, blank=True)  # Markdown: what to say and to ask
-    created_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    created_at = models.DateTimeField()
-    ended_at = models.DateTimeField(null=True, blank=True)
-    counts = models.JSONField(default=dict)  # by outcome, once it has ended
-
-    class Meta:
-        ordering = ["-pk"]
-
-    def __str__(self) -> str:
-        return self.name
-
-
-class Callee(models.Model):
-    """Somebody to ring. Their name, number and street are in their contact."""
-
-    campaign = models.ForeignKey(Campaign, models.CASCADE, related_name="callees")
+    key = models.CharField(max_length=120, unique=True)
+    need = models.ForeignKey(Need, models.CASCADE, related_name="notifications")
+    match = models.ForeignKey(Match, models.SET_NULL, null=True, blank=True, related_name="notifications")
     contact = models.ForeignKey(Contact, models.CASCADE, related_name="+")
-    known = models.CharField(max_length=300, blank=True)  # what the list says: a neighbour has the key
-    outcome = models.CharField(max_length=9, choices=Outcome.choices, default=Outcome.WAITING)
-    heard = models.CharField(max_length=500, blank=True)  # what was learnt on the telephone
-    calls = models.PositiveSmallIntegerField(default=0)
-    due_at = models.DateTimeField()  # not before
-    taken_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    taken_until = models.DateTimeField(null=True, blank=True)  # somebody has them on the telephone
-
-    class Meta:
-        ordering = ["due_at", "id"]
-        constraints = [
-            models.CheckConstraint(
-                condition=Q(outcome__in=Outcome.values),
-                name="callee_outcome_known",
-                violation_error_message=_("This outcome of a call is not known."),
-            )
-        ]
-        indexes = [models.Index(fields=["campaign", "outcome", "due_at"], name="callee_due")]
-
-    def __str__(self) -> str:
-        return f"{self.campaign_id} {self.pk}"
-
-
-class Circle(models.Model):
-    """A building, a street, a village. Whoever has its code reads it: it hangs in the stairwell."""
-
-    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
-    name = models.CharField(max_length=80)
-    code = models.CharField(max_length=6, unique=True)
-    opened_at = models.DateTimeField()
-
-    class Meta:
-        ordering = ["-pk"]
-
-    def __str__(self) -> str:
-        return self.name
-
-
-class Member(models.Model):
-    circle = models.ForeignKey(Circle, models.CASCADE, related_name="members")
-    nickname = models.CharField(max_length=40)
-    secret_hash = models.CharField(max_length=64, unique=True)  # of what their device keeps
-    keeps = models.BooleanField(default=False)  # opened the circle: may take notes out
-    joined_at = models.DateTimeField()
-
-    class Meta:
-        ordering = ["pk"]
-        constraints = [
-            models.UniqueConstraint(
-                fields=["circle", "nickname"],
-                name="member_nickname_once",
-                violation_error_message=_("Somebody here has this nickname: choose another one."),
-            )
-        ]
-
-    def __str__(self) -> str:
-        return self.nickname
-
-
-class CircleNote(models.Model):
-    """Something asked or said among neighbours; gone after two months."""
-
-    circle = models.ForeignKey(Circle, models.CASCADE, related_name="notes")
-    member = models.ForeignKey(Member, models.CASCADE, related_name="notes")
-    answers = models.ForeignKey("self", models.CASCADE, null=True, blank=True, related_name="replies")
-    text = models.CharField(max_length=1000)
-    at = models.DateTimeField()
-    is_settled = models.BooleanField(default=False)  # whoever asked has what they need
-
-    class Meta:
-        ordering = ["pk"]
-
-    def __str__(self) -> str:
-        return f"{self.circle_id} {self.at:%Y-%m-%d}"
-
-
-class InterestCall(models.Model):
-    """What a service looks for, by when, and by which criteria it chooses."""
-
-    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
-    title = models.CharField(max_length=120)
-    text = models.TextField(max_length=4000)  # Markdown
-    criteria = models.JSONField(default=list)  # questions, each answered and marked apart
-    closes_on = models.DateField()  # the last day
-    created_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    is_for_helper = models.BooleanField()
+    event = models.CharField(max_length=10, choices=Event.choices)
+    text = models.TextField(blank=True)
+    letter = models.ForeignKey(Letter, models.SET_NULL, null=True, blank=True, related_name="+")
     created_at = models.DateTimeField()
-    decided_at = models.DateTimeField(null=True, blank=True)
-
-    class Meta:
-        ordering = ["-pk"]
-
-    def __str__(self) -> str:
-        return self.title
-
-
-class Application(models.Model):
-    """An answer to a call. Who sent it is in its contact."""
-
-    call = models.ForeignKey(InterestCall, models.CASCADE, related_name="applications")
-    contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
-    organisation = models.CharField(max_length=120)
-    answers = models.JSONField(default=list)  # in the order of the criteria
-    marks = models.JSONField(default=list)  # from 0 to 3, in the same order
-    is_picked = models.BooleanField(default=False)  # ticked on the grid, before anything is decided
-    is_chosen = models.BooleanField(null=True)  # none: nothing is decided yet
-    reason = models.CharField(max_length=500, blank=True)
-    form_key = models.UUIDField(unique=True)  # a form sent twice makes one
-    sent_at = models.DateTimeField()
+    is_obsolete = models.BooleanField(default=False)  # answered, or overtaken by later news
+    unanswered = models.PositiveSmallIntegerField(default=0)
+    due_at = models.DateTimeField()  # of the next call
+    called_at = models.DateTimeField(null=True, blank=True)
+    called_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
 
     class Meta:
         ordering = ["pk"]
-        constraints = [
-            models.CheckConstraint(
-                condition=Q(is_chosen__isnull=True) | ~Q(reason=""),
-                name="application_decided_reasoned",
-                violation_error_message=_("Each answer gets its reason."),
-            )
-        ]
 
     def __str__(self) -> str:
-        return self.organisation
-
-    @property
-    def total(self) -> int:
-        return sum(self.marks)
+        return self.key
 
 
 class HelpRules(models.Model):
@@ -320,6 +247,7 @@ class HelpRules(models.Model):
     without a dispatcher."""
 
     territory = models.OneToOneField(Territory, models.CASCADE, related_name="+")
+    phone = models.CharField(max_length=30, blank=True)  # public: where residents reach a dispatcher
     home = models.PositiveSmallIntegerField(choices=Trust.choices, default=CARE_TRUST[Care.HOME])
     children = models.PositiveSmallIntegerField(choices=Trust.choices, default=CARE_TRUST[Care.CHILDREN])
     money = models.PositiveSmallIntegerField(choices=Trust.choices, default=CARE_TRUST[Care.MONEY])

@@ -1,0 +1,91 @@
+"""Urgency and ownership, for needs and welfare calls. Anything may raise urgency; only a person lowers it."""
+
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange import events, queries
+from boucle.during.exchange.enums import OPEN, Outcome, Stage
+from boucle.during.exchange.models import Callee, Campaign, Need
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+
+
+@transaction.atomic
+def flag_danger(key: str) -> None:
+    """Raise the alarm for a text of `queries.list_recent_texts`, unless it was dealt with meanwhile."""
+    kind, pk = key.split(":")
+    if kind == "need" and (need := queries.select_calm_needs().filter(pk=int(pk)).first()):
+        flag_need(need=need, text=need.contribution.text)
+    elif kind == "note" and (note := queries.select_calm_notes().filter(pk=int(pk)).first()):
+        flag_need(need=note.match.need, text=note.text)
+    elif kind == "call" and (attempt := queries.select_calm_attempts().filter(pk=int(pk)).first()):
+        flag_callee(callee=attempt.callee)
+
+
+@transaction.atomic
+def flag_need(*, need: Need, text: str) -> None:
+    """Make a need an emergency because of `text`, reopening it if it was closed or withdrawn."""
+    locked = lock_need(need)
+    row, was_urgent = locked.contribution, locked.is_urgent
+    if row.state == State.WITHDRAWN:
+        lifecycle.restore(contribution=row, by=rules.By(author_of=row.uid))
+    if locked.stage not in OPEN:
+        update_need(need, stage=Stage.WAITING, ended_at=None, outcome="", service="")
+    known = locked.danger_text
+    update_need(need, attention_at=clock.now(), danger_text=known if text in known else f"{known}\n\n{text}".strip())
+    if not was_urgent:
+        update_need(need, urgent_since=clock.now())
+        summary = _("Possible danger in request for help %(reference)s.") % {"reference": row.reference}
+        _send_danger_reported(row.territory, row.situation, summary)
+
+
+@transaction.atomic
+def flag_callee(*, callee: Callee) -> None:
+    """Make a welfare call an emergency, reopening its campaign if it had ended."""
+    campaign = callee.campaign
+    Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
+    was_emergency = Callee.objects.filter(pk=callee.pk, outcome=Outcome.EMERGENCY).exists()
+    callee.outcome, callee.attention_at = Outcome.EMERGENCY, clock.now()
+    callee.save(update_fields=["outcome", "attention_at"])
+    if not was_emergency:
+        summary = _("Emergency found during welfare calls (person no. %(number)d).") % {"number": callee.pk}
+        _send_danger_reported(campaign.territory, campaign.situation, summary)
+
+
+def claim_need(*, need: Need, user: User) -> None:
+    """Become its owner, and acknowledge what has happened so far."""
+    update_need(need, owner=user, acknowledged_at=clock.now(), attention_at=None, needs_review=False)
+
+
+def lower_urgency(*, need: Need, user: User) -> None:
+    update_need(need, urgent_since=None, urgency_lowered_at=clock.now(), urgency_lowered_by=user)
+
+
+def claim_callee(*, callee: Callee, user: User) -> None:
+    snooze = queries.URGENT_SNOOZE if callee.is_urgent else queries.SNOOZE
+    Callee.objects.filter(pk=callee.pk).update(owner=user, attention_at=clock.now() + snooze)
+
+
+def lock_need(need: Need) -> Need:
+    return Need.objects.select_for_update(of=("self",)).select_related("contribution__territory").get(pk=need.pk)
+
+
+def update_need(need: Need, **fields: Any) -> None:
+    """Save these fields only, so that a stale instance never overwrites an alarm."""
+    for name, value in fields.items():
+        setattr(need, name, value)
+    need.save(update_fields=list(fields))
+
+
+def _send_danger_reported(territory: Territory, situation: Situation | None, summary: str) -> None:
+    if situation is None or situation.is_closed:
+        situation = situations.current(territory)
+    events.danger_reported.send(sender=None, territory=territory, situation=situation, summary=summary)

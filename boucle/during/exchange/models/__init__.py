@@ -1,0 +1,26 @@
+"""Tables of the exchange: see the package's introduction."""
+
+from boucle.during.exchange.models.calls import CallAttempt, Callee, Campaign, RegisterAccess, RegisteredPerson
+from boucle.during.exchange.models.circles import Circle, CircleNote, Member
+from boucle.during.exchange.models.interest import Application, InterestCall
+from boucle.during.exchange.models.needs import HelpRules, Match, Need, Note, Notification, Offer, SuspendedContact
+
+__all__ = [
+    "Application",
+    "CallAttempt",
+    "Callee",
+    "Campaign",
+    "Circle",
+    "CircleNote",
+    "HelpRules",
+    "InterestCall",
+    "Match",
+    "Member",
+    "Need",
+    "Note",
+    "Notification",
+    "Offer",
+    "RegisterAccess",
+    "RegisteredPerson",
+    "SuspendedContact",
+]

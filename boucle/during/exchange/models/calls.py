@@ -1,0 +1,142 @@
+"""The register of vulnerable people, and welfare calls."""
+
+from datetime import date, timedelta
+
+from django.conf import settings
+from django.db import models
+from django.db.models import Q
+from django.utils.translation import gettext_lazy as _
+
+from boucle.during.exchange.enums import (
+    SAFE,
+    Access,
+    Outcome,
+)
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+
+USER = settings.AUTH_USER_MODEL
+MAX_UNANSWERED = 3  # calls in a row, after which somebody must go and see
+REGISTER_RETENTION = timedelta(days=730)
+
+
+class RegisteredPerson(models.Model):
+    """An entry in a territory's register of vulnerable people. Name and address are in the contact."""
+
+    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
+    contact = models.OneToOneField(Contact, models.CASCADE, related_name="registration")
+    phones = models.JSONField(default=list)
+    remarks = models.TextField(blank=True)
+    confirmed_on = models.DateField()  # last imported, edited or reached
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+    @property
+    def expires_on(self) -> date:
+        return self.confirmed_on + REGISTER_RETENTION
+
+
+class RegisterAccess(models.Model):
+    """A line of the register's access log. It outlives the people that it is about."""
+
+    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
+    user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    action = models.CharField(max_length=6, choices=Access.choices)
+    contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")  # if only one
+    count = models.PositiveIntegerField()
+    at = models.DateTimeField()
+
+    class Meta:
+        ordering = ["-pk"]
+
+    def __str__(self) -> str:
+        return f"{self.action} {self.at:%Y-%m-%d}"
+
+
+class Campaign(models.Model):
+    """Welfare calls to people of the register. A month after it ends, only its counts remain."""
+
+    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
+    situation = models.ForeignKey(Situation, models.SET_NULL, null=True, blank=True, related_name="+")
+    name = models.CharField(max_length=120)
+    script = models.TextField(max_length=2000, blank=True)  # Markdown: what to say and to ask
+    created_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    created_at = models.DateTimeField()
+    ended_at = models.DateTimeField(null=True, blank=True)
+    counts = models.JSONField(default=dict)  # by outcome, once it has ended
+    handed_to = models.CharField(max_length=120, blank=True)  # who took over the people not reached by then
+
+    class Meta:
+        ordering = ["-pk"]
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class Callee(models.Model):
+    """Somebody to ring. Their name, number and street are in their contact."""
+
+    campaign = models.ForeignKey(Campaign, models.CASCADE, related_name="callees")
+    contact = models.ForeignKey(Contact, models.CASCADE, related_name="+")
+    phones = models.JSONField(default=list)
+    known = models.TextField(blank=True)  # what the list says: a neighbour has the key
+    outcome = models.CharField(max_length=9, choices=Outcome.choices, default=Outcome.WAITING)
+    heard = models.CharField(max_length=500, blank=True)  # what was learnt on the telephone
+    calls = models.PositiveSmallIntegerField(default=0)
+    due_at = models.DateTimeField()  # not before
+    unanswered = models.PositiveSmallIntegerField(default=0)  # calls in a row
+    owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    attention_at = models.DateTimeField(null=True, blank=True)  # staff are notified from then on
+    taken_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    taken_until = models.DateTimeField(null=True, blank=True)  # somebody has them on the telephone
+
+    class Meta:
+        ordering = ["due_at", "id"]
+        constraints = [
+            models.CheckConstraint(
+                condition=Q(outcome__in=Outcome.values),
+                name="callee_outcome_known",
+                violation_error_message=_("This outcome of a call is not known."),
+            )
+        ]
+        indexes = [models.Index(fields=["campaign", "outcome", "due_at"], name="callee_due")]
+
+    def __str__(self) -> str:
+        return f"{self.campaign_id} {self.pk}"
+
+    @property
+    def is_safe(self) -> bool:
+        return self.outcome in SAFE
+
+    @property
+    def is_urgent(self) -> bool:
+        return self.outcome == Outcome.EMERGENCY or self.unanswered >= MAX_UNANSWERED
+
+    @property
+    def status(self) -> str:
+        if self.unanswered >= MAX_UNANSWERED and self.outcome != Outcome.EMERGENCY:
+            return _("%(number)d unanswered calls: visit needed") % {"number": self.unanswered}
+        return self.get_outcome_display()
+
+
+class CallAttempt(models.Model):
+    """One call or visit, as the caller recorded it."""
+
+    callee = models.ForeignKey(Callee, models.CASCADE, related_name="attempts")
+    user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    outcome = models.CharField(max_length=9, choices=Outcome.choices)
+    is_unanswered = models.BooleanField(default=False)
+    note = models.TextField(blank=True)
+    is_reviewed = models.BooleanField(default=False)  # a person ended the emergency knowing this note
+    at = models.DateTimeField()
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.callee_id} {self.outcome}"

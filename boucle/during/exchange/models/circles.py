@@ -1,0 +1,62 @@
+"""Circles of neighbours."""
+
+from django.db import models
+from django.utils.translation import gettext_lazy as _
+
+from boucle.foundation.territories.models import Territory
+
+
+class Circle(models.Model):
+    """A building, a street, a village. Whoever has its code reads it: it hangs in the stairwell."""
+
+    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
+    name = models.CharField(max_length=80)
+    code = models.CharField(max_length=6, unique=True)
+    needs_approval = models.BooleanField(default=False)  # once somebody was removed: they still know the code
+    opened_at = models.DateTimeField()
+
+    class Meta:
+        ordering = ["-pk"]
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class Member(models.Model):
+    circle = models.ForeignKey(Circle, models.CASCADE, related_name="members")
+    nickname = models.CharField(max_length=40)
+    secret_hash = models.CharField(max_length=64, unique=True)  # of what their device keeps
+    keeps = models.BooleanField(default=False)  # opened the circle: may take notes out
+    is_pending = models.BooleanField(default=False)  # awaits approval, and reads nothing
+    joined_at = models.DateTimeField()
+
+    class Meta:
+        ordering = ["pk"]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["circle", "nickname"],
+                name="member_nickname_once",
+                violation_error_message=_("Somebody here has this nickname: choose another one."),
+            )
+        ]
+
+    def __str__(self) -> str:
+        return self.nickname
+
+
+class CircleNote(models.Model):
+    """Something asked or said among neighbours; gone after two months."""
+
+    circle = models.ForeignKey(Circle, models.CASCADE, related_name="notes")
+    member = models.ForeignKey(Member, models.CASCADE, related_name="notes")
+    answers = models.ForeignKey("self", models.CASCADE, null=True, blank=True, related_name="replies")
+    text = models.CharField(max_length=1000)
+    at = models.DateTimeField()
+    is_urgent = models.BooleanField(default=False)
+    is_settled = models.BooleanField(default=False)  # whoever asked has what they need
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"{self.circle_id} {self.at:%Y-%m-%d}"

@@ -1,0 +1,247 @@
+"""What staff must still act on: open needs, reports, callbacks and welfare calls."""
+
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, When
+from django.urls import reverse
+from django.utils.text import Truncator
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from boucle.during.exchange.enums import OPEN, SAFE, TO_RING, Outcome, Stage
+from boucle.during.exchange.models import CallAttempt, Callee, Campaign, Match, Need, Note, Notification
+from boucle.during.exchange.models.calls import MAX_UNANSWERED
+from boucle.foundation.core import clock
+from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.messages.models import MAX_PENDING
+
+DEADLINE_WARNING = timedelta(hours=2)
+# Taking something on silences it for this long only: the owner may be called away.
+URGENT_SNOOZE, SNOOZE = timedelta(hours=1), timedelta(hours=4)
+MAX_CAMPAIGN_IDLE = timedelta(hours=2)
+URGENT_CALLEE = Q(outcome=Outcome.EMERGENCY) | Q(unanswered__gte=MAX_UNANSWERED)
+EVERY_ROW = Q(pk__isnull=False)
+
+
+def list_item_sources() -> list[ItemSource]:
+    return [_need_source(), _report_source(), _callback_source(), _welfare_call_source(), _idle_campaign_source()]
+
+
+def select_open_needs() -> QuerySet[Need]:
+    """Emergencies first, then by deadline; possible spam comes after the rest."""
+    needs = Need.objects.filter(stage__in=OPEN).exclude(contribution__state=State.WITHDRAWN)
+    is_calm = Case(When(urgent_since=None, then=1), default=0)
+    return needs.select_related("contribution", "owner").order_by(is_calm, "needs_review", "due_at", "pk")
+
+
+def select_reports() -> QuerySet[Match]:
+    """Whatever became of the need."""
+    return Match.objects.filter(is_reported=True).select_related("need__contribution", "need__owner").order_by("pk")
+
+
+def select_callbacks() -> QuerySet[Notification]:
+    """Notifications that no email or SMS has delivered, for people who have a phone."""
+    has_failed = Q(letter__trouble__gt="") | Q(letter__next_at=None) | Q(created_at__lt=clock.now() - MAX_PENDING)
+    pending = Notification.objects.filter(has_failed, letter__sent_at=None, called_at=None, is_obsolete=False)
+    return (
+        pending.exclude(contact__phone="").select_related("need__contribution", "need__owner").order_by("due_at", "pk")
+    )
+
+
+def select_callees() -> QuerySet[Callee]:
+    """The most worrying first."""
+    rank = Case(
+        When(outcome=Outcome.EMERGENCY, then=0),
+        When(URGENT_CALLEE, then=1),
+        When(outcome=Outcome.VISIT, then=2),
+        When(outcome__in=TO_RING, then=3),
+        default=4,
+    )
+    return Callee.objects.select_related("campaign", "owner").order_by(rank, "-unanswered", "pk")
+
+
+def get_unattended_since(need: Need) -> datetime | None:
+    """The latest reason to notify staff that nobody has acknowledged."""
+    acknowledged = need.acknowledged_at
+    triggers = [need.due_at] if need.stage == Stage.GOING else [need.due_at - DEADLINE_WARNING, need.due_at]
+    if acknowledged:
+        triggers = [at for at in triggers if at > acknowledged] or [acknowledged + SNOOZE]
+        if need.urgent_since:
+            triggers.append(acknowledged + URGENT_SNOOZE)
+    if need.attention_at:
+        triggers.append(need.attention_at)
+    return max((at for at in triggers if at <= clock.now()), default=None)
+
+
+def list_recent_texts(since: datetime) -> list[tuple[str, str]]:
+    """Keys and texts for a second danger detector, which answers with `actions.flag_danger(key)`."""
+    rows = {
+        "need": select_calm_needs().filter(text_changed_at__gte=since).values_list("pk", "contribution__text"),
+        "note": select_calm_notes().filter(at__gte=since).values_list("pk", "text"),
+        "call": select_calm_attempts().filter(at__gte=since).values_list("pk", "note"),
+    }
+    return [(f"{kind}:{pk}", text) for kind, texts in rows.items() for pk, text in texts if text]
+
+
+def select_calm_needs() -> QuerySet[Need]:
+    is_unreviewed = Q(urgency_lowered_at=None) | Q(urgency_lowered_at__lt=F("text_changed_at"))
+    return select_open_needs().filter(is_unreviewed, urgent_since=None)
+
+
+def select_calm_notes() -> QuerySet[Note]:
+    is_unreviewed = Q(match__need__urgency_lowered_at=None) | Q(match__need__urgency_lowered_at__lt=F("at"))
+    return Note.objects.filter(is_unreviewed, match__need__urgent_since=None)
+
+
+def select_calm_attempts() -> QuerySet[CallAttempt]:
+    return CallAttempt.objects.filter(is_reviewed=False).exclude(callee__outcome=Outcome.EMERGENCY)
+
+
+def _need_source() -> ItemSource:
+    is_urgent = Q(urgent_since__isnull=False)
+    return ItemSource(
+        kind="need",
+        label=_("Requests for help"),
+        rows=select_open_needs(),
+        build=lambda need: _build_need_item(
+            need,
+            key=f"need:{need.pk}",
+            status=_format_need_status(need),
+            since=need.contribution.created_at,
+            due_at=need.deadline,
+            is_urgent=need.is_urgent,
+            unattended_since=get_unattended_since(need),
+        ),
+        territory_field="contribution__territory",
+        situation_field="contribution__situation",
+        urgent=is_urgent,
+        unattended=is_urgent | Q(attention_at__isnull=False) | Q(due_at__lte=clock.now() + DEADLINE_WARNING),
+    )
+
+
+def _format_need_status(need: Need) -> str:
+    if need.is_urgent:
+        return pgettext("need", "possible danger")
+    if need.is_late:
+        return pgettext("need", "overdue")
+    if need.needs_review:
+        return pgettext("need", "to review")
+    if need.stage != Stage.GOING and need.due_at <= clock.now() + DEADLINE_WARNING:
+        return pgettext("need", "due soon")
+    return need.get_stage_display()
+
+
+def _build_need_item(need: Need, **fields: Any) -> OpenItem:
+    row = need.contribution
+    return OpenItem(
+        title=Truncator(row.text).chars(120) or row.title,
+        url=reverse("exchange:dispatch", args=[row.reference]),
+        territory_id=row.territory_id,
+        situation_id=row.situation_id,
+        owner=str(need.owner or ""),
+        **fields,
+    )
+
+
+def _report_source() -> ItemSource:
+    return ItemSource(
+        kind="match_report",
+        label=_("Problems reported between neighbours"),
+        rows=select_reports(),
+        build=_build_report_item,
+        territory_field="need__contribution__territory",
+        situation_field="need__contribution__situation",
+        urgent=EVERY_ROW,
+        unattended=EVERY_ROW,
+    )
+
+
+def _build_report_item(match: Match) -> OpenItem:
+    since, acknowledged = match.reported_at or match.proposed_at, match.need.acknowledged_at
+    return _build_need_item(
+        match.need,
+        key=f"match_report:{match.pk}",
+        status=_("somebody reports a problem"),
+        since=since,
+        is_urgent=True,
+        unattended_since=_if_past(acknowledged + SNOOZE) if acknowledged and acknowledged > since else since,
+    )
+
+
+def _callback_source() -> ItemSource:
+    return ItemSource(
+        kind="callback",
+        label=_("People to call back"),
+        rows=select_callbacks(),
+        build=lambda callback: _build_need_item(
+            callback.need,
+            key=f"callback:{callback.pk}",
+            status=_("to be informed by phone"),
+            since=callback.created_at,
+            due_at=callback.due_at,
+            unattended_since=_if_past(callback.due_at),
+        ),
+        territory_field="need__contribution__territory",
+        situation_field="need__contribution__situation",
+        unattended=Q(due_at__lte=clock.now()),
+    )
+
+
+def _welfare_call_source() -> ItemSource:
+    return ItemSource(
+        kind="welfare_call",
+        label=_("Vulnerable people to reach"),
+        rows=select_callees().filter(campaign__ended_at=None).exclude(outcome__in=SAFE),
+        build=lambda callee: OpenItem(
+            key=f"welfare_call:{callee.pk}",
+            # Names appear only on pages that write to the register's access log.
+            title=_("%(campaign)s, person no. %(number)d") % {"campaign": callee.campaign.name, "number": callee.pk},
+            status=callee.status,
+            url=reverse("exchange:one_call", args=[callee.pk]),
+            territory_id=callee.campaign.territory_id,
+            situation_id=callee.campaign.situation_id,
+            since=callee.campaign.created_at,
+            due_at=callee.attention_at or callee.due_at + MAX_CAMPAIGN_IDLE,
+            is_urgent=callee.is_urgent,
+            owner=str(callee.owner or ""),
+            unattended_since=_if_past(callee.attention_at),
+        ),
+        territory_field="campaign__territory",
+        situation_field="campaign__situation",
+        urgent=URGENT_CALLEE,
+        unattended=Q(attention_at__lte=clock.now()),
+    )
+
+
+def _idle_campaign_source() -> ItemSource:
+    """One item when the calls have stopped, rather than one notification for each person not yet called."""
+    cutoff = clock.now() - MAX_CAMPAIGN_IDLE
+    due = Callee.objects.filter(campaign=OuterRef("pk"), outcome__in=TO_RING).order_by("due_at")
+    attempts = CallAttempt.objects.filter(callee__campaign=OuterRef("pk")).order_by("-at")
+    campaigns = Campaign.objects.filter(ended_at=None).annotate(
+        first_due=Subquery(due.values("due_at")[:1]), last_call=Subquery(attempts.values("at")[:1])
+    )
+    return ItemSource(
+        kind="idle_campaign",
+        label=_("Interrupted call campaigns"),
+        rows=campaigns.filter(Q(last_call=None) | Q(last_call__lte=cutoff), first_due__lte=cutoff),
+        build=lambda campaign: OpenItem(
+            key=f"idle_campaign:{campaign.pk}",
+            title=campaign.name,
+            status=_("nobody is making the calls"),
+            url=reverse("exchange:campaign", args=[campaign.pk]),
+            territory_id=campaign.territory_id,
+            situation_id=campaign.situation_id,
+            since=campaign.created_at,
+            unattended_since=max(campaign.first_due, campaign.last_call or campaign.first_due) + MAX_CAMPAIGN_IDLE,
+        ),
+        territory_field="territory",
+        situation_field="situation",
+        unattended=EVERY_ROW,
+    )
+
+
+def _if_past(at: datetime | None) -> datetime | None:
+    return at if at and at <= clock.now() else None
