@@ -1,21 +1,24 @@
 """How much a network sends: counted by the hour under a hash whose salt changes every day; no address is kept."""
 
 from django.core.cache import cache
+from django.http import HttpRequest
 
 from boucle.foundation.guard import rules
 
 HOUR = 60 * 60
 
 
-def count_sending(*, network: str) -> int:
+def count_sending(*, network: str, scope: str = "sent") -> int:
     """Counts one more sending of a network; returns how many in this hour."""
-    key = rules.throttle_key(network)
-    cache.add(key, 0, HOUR)
-    try:
-        return cache.incr(key)
-    except ValueError:  # it ran out between the two calls
-        cache.set(key, 1, HOUR)
-        return 1
+    key = rules.throttle_key(network, scope)
+    count = int(cache.get(key, 0)) + 1
+    cache.set(key, count, HOUR)  # not `incr`: on our backends it replaces the timeout with the default five minutes
+    return count
+
+
+def is_within_limit(request: HttpRequest, *, scope: str, limit: int) -> bool:
+    """Count this request against its client's hourly `limit` for one kind of action."""
+    return count_sending(network=rules.network_hash(rules.find_client_address(request)), scope=scope) <= limit
 
 
 def use_proof(*, mark: str) -> bool:

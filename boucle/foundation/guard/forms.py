@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 from django.core import signing
+from django.core.exceptions import NON_FIELD_ERRORS
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -43,6 +44,7 @@ class GuardedForm(forms.Form):
 
     needs_proof = True  # when the network is warm
     is_proven = True  # False: somebody must still confirm by mail
+    needs_review = False  # a request for help that another form's guards might have refused
 
     def __init__(self, *args: Any, visitor: rules.Visitor, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -51,17 +53,44 @@ class GuardedForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         typed: dict[str, Any] = super().clean() or self.cleaned_data
         typed["key"] = typed.get("key") or uuid.uuid4()
-        self.check_guards(typed)
+        if self.is_help_request():
+            self._check_help_request(typed)
+        else:
+            self.check_guards(typed)
         return typed
+
+    def is_help_request(self) -> bool:
+        """Override it in a form that only sometimes carries one; `cleaned_data` is available."""
+        return False
+
+    @property
+    def must_prove(self) -> bool:
+        return self.needs_proof and self.visitor.is_warm
+
+    @property
+    def error_status(self) -> int:
+        return 429 if self.has_error(NON_FIELD_ERRORS, "throttled") else 422
+
+    def _check_help_request(self, data: dict[str, Any]) -> None:
+        # Nobody can correct a field that they do not see.
+        damaged = [name for name in GuardedForm.base_fields if self.errors.pop(name, None)]
+        is_suspect = bool(damaged or data.get("website")) or age(data.get("stamp") or "") is None
+        self.needs_review = is_suspect or self.visitor.is_warm or self.visitor.failed_csrf
+        if self.visitor.sent >= rules.MAX_HELP_REQUESTS:
+            message = _("Your message was not sent: too many came from your network. In danger, call 112.")
+            self.add_error(None, forms.ValidationError(message, code="throttled"))
 
     def check_guards(self, typed: dict[str, Any]) -> None:
         if self.visitor.is_hot:
-            self.add_error(None, _("A great many forms came from your network this hour. Send it again in an hour."))
+            message = _("A great many forms came from your network this hour. Send it again in an hour.")
+            self.add_error(None, forms.ValidationError(message, code="throttled"))
+        elif self.visitor.failed_csrf:
+            self.add_error(None, _("This form could not be verified. Allow cookies for this site, then send it again."))
         elif typed.get("website"):
             self.add_error(None, _("A field that people do not see was filled in. Empty it, then send again."))
         else:
             self.check_age(typed.get("stamp") or "")
-        if not self.errors and self.needs_proof and self.visitor.is_warm:
+        if not self.errors and self.must_prove:
             self.check_proof(typed.get("proof") or "")
 
     def check_age(self, stamped: str) -> None:
@@ -94,15 +123,14 @@ class GuardedForm(forms.Form):
 
 
 class HelpRequestForm(GuardedForm):
-    """A report or a request for help. What looks like spam is accepted and marked for review by staff."""
+    """A report or a request for help. What looks like spam is accepted, with `needs_review` set.
 
-    needs_review = False
+    Decorate its view with `guard.views.accepts_help_requests`."""
 
-    def check_guards(self, typed: dict[str, Any]) -> None:
-        if self.visitor.sent >= rules.MAX_HELP_REQUESTS:
-            self.add_error(None, _("Your message was not sent: too many came from your network. In danger, call 112."))
-        seconds = age(typed.get("stamp") or "")
-        self.needs_review = self.visitor.is_warm or bool(typed.get("website")) or seconds is None
+    needs_proof = False
+
+    def is_help_request(self) -> bool:
+        return True
 
 
 def renewed(data: Mapping[str, Any], name: str, value: str) -> Mapping[str, Any]:

@@ -23,11 +23,12 @@ log = logging.getLogger(__name__)
 DAY = 24 * 60 * 60
 UNDECLARED_PROXY = "guard:undeclared-proxy"
 WARM = 10  # sendings of a network in an hour: from then on each comes with a proof of work, or is confirmed by mail
-HOT = 300  # above, the network waits: a town hall and a mobile operator stay far below
+HOT = 2000  # above, the network waits; a shelter's Wi-Fi is one address for hundreds of people
 MAX_HELP_REQUESTS = 10_000  # in an hour: only a flood of automated requests reaches it
 HARDEST = 100_000  # hashes: about a second of a small phone
 PROOF_LASTS = timedelta(minutes=30)
-IPV4_PREFIX, IPV6_PREFIX = 24, 56
+IPV4_PREFIX, IPV6_PREFIX = 32, 56  # what one subscriber is given
+CSRF_FAILED = "boucle.csrf_failed"  # in `request.META`; no header can set this key
 
 
 @dataclass(frozen=True)
@@ -36,6 +37,7 @@ class Visitor:
 
     network: str
     sent: int
+    failed_csrf: bool = False
 
     @property
     def is_warm(self) -> bool:
@@ -48,7 +50,7 @@ class Visitor:
 
 def visitor(request: HttpRequest) -> Visitor:
     network = network_hash(find_client_address(request))
-    return Visitor(network, int(cache.get(throttle_key(network)) or 0))
+    return Visitor(network, int(cache.get(throttle_key(network)) or 0), CSRF_FAILED in request.META)
 
 
 def find_client_address(request: HttpRequest) -> str:
@@ -95,7 +97,7 @@ def has_undeclared_proxy() -> bool:
 
 
 def network_hash(typed: str) -> str:
-    """The /24 or /56 of an address, hashed with a salt of the day: two days cannot be joined, no address is kept."""
+    """An IPv4 address or an IPv6 /56, hashed with a salt of the day: two days cannot be joined, no address is kept."""
     try:
         address = ipaddress.ip_address(typed)
     except ValueError:
@@ -105,8 +107,9 @@ def network_hash(typed: str) -> str:
     return salted_hmac(f"boucle.network.{clock.today()}", str(network), algorithm="sha256").hexdigest()[:32]
 
 
-def throttle_key(network: str) -> str:
-    return f"guard:sent:{network}"
+def throttle_key(network: str, scope: str = "sent") -> str:
+    """One counter per clock hour, so that no attempt can prolong a block."""
+    return f"guard:{scope}:{network}:{int(clock.now().timestamp()) // 3600}"
 
 
 def proof_key() -> str:

@@ -1,7 +1,14 @@
-"""What scripts ask for."""
+"""The proof-of-work challenge, and the decorator of views that take requests for help."""
 
-from django.http import HttpRequest, JsonResponse
+from collections.abc import Callable
+from functools import wraps
+from typing import Any
+
+from django.contrib.auth.models import AnonymousUser
+from django.http import HttpRequest, HttpResponseBase, JsonResponse
+from django.middleware.csrf import CsrfViewMiddleware
 from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_safe
 
 from boucle.foundation.guard import rules
@@ -12,3 +19,24 @@ from boucle.foundation.guard import rules
 def challenge(request: HttpRequest) -> JsonResponse:
     """A proof of work for a script to solve."""
     return JsonResponse(rules.challenge())
+
+
+def accepts_help_requests(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
+    """Run a public view even when the CSRF check fails, as it does when cookies are blocked.
+
+    The request is then anonymous, so a forged one can do nothing that its author could not do directly. A
+    `HelpRequestForm` accepts it for review; any other guarded form is shown again with its input."""
+    check = _LenientCsrfCheck(view)
+
+    @wraps(view)
+    def wrapper(request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
+        check.process_view(request, view, args, kwargs)
+        return view(request, *args, **kwargs)
+
+    return csrf_exempt(wrapper)
+
+
+class _LenientCsrfCheck(CsrfViewMiddleware):
+    def _reject(self, request: HttpRequest, reason: str) -> None:
+        request.META[rules.CSRF_FAILED] = reason
+        request.user = AnonymousUser()

@@ -3,12 +3,12 @@
 import re
 
 import pytest
+from django.core.cache import cache
 from django.test import Client
 
 from boucle.before.plans.models import Placement, Plan, Section
 from boucle.before.plans.ways import placements
 from boucle.before.plans.ways.views import COOKIE
-from boucle.foundation.guard import actions as guard
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
 from boucle.foundation.territories.models import Territory
@@ -103,8 +103,7 @@ def test_a_place_off_the_axes_is_refused(plan: Plan, value: str) -> None:
 
 
 def test_a_network_that_sends_too_much_waits(plan: Plan) -> None:
-    for _ in range(guard_rules.HOT):
-        guard.count_sending(network=guard_rules.network_hash("127.0.0.1"))
+    cache.set(guard_rules.throttle_key(guard_rules.network_hash("127.0.0.1")), guard_rules.HOT)
     answer = plan_pages.signed().post(address(plan), {"x-norms": -80, "y-norms": 0})
     assert (answer.status_code, Placement.objects.count()) == (429, 0)
 

@@ -103,7 +103,7 @@ def test_a_consultation_in_preparation_is_not_there_for_a_stranger(client: Clien
 def test_a_network_that_joins_without_end_waits(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     row = factory.consultation()
     factory.open_round(row)
-    monkeypatch.setattr(rules.network, "MOST_JOINED", 2)
+    monkeypatch.setattr(rules.network, "MAX_JOINS", 2)
     address = f"/c/{row.contribution.reference}/join/"
     for _ in range(2):
         post(Client(), address)

@@ -274,7 +274,7 @@ def test_an_option_for_a_ballot_is_brought_the_same_way(client: Client) -> None:
 
 def test_a_network_that_brings_statements_without_end_waits(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     _row, _items, _voice, page = opinions(1, is_open_to_statements=True)
-    monkeypatch.setattr(rules.network, "MOST_BROUGHT", 1)
+    monkeypatch.setattr(rules.network, "MAX_STATEMENTS", 1)
     brought(client, page)
     html = post(client, f"{page}statement/", {"text": "Une autre idée."}, 429)
     assert "in an hour" in html

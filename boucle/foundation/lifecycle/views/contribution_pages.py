@@ -27,7 +27,7 @@ from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.views import standing
 
-REFUSED, STALE, TOO_MANY = 422, 409, 429
+REFUSED, STALE = 422, 409
 takes_a_form = method_decorator(require_http_methods(["GET", "HEAD", "POST"]))
 
 
@@ -79,7 +79,7 @@ class ContributionPages(ABC):
             return self.show_form(request, form, context)
         guard.count_sending(network=form.visitor.network)
         if not form.is_valid():
-            return self.show_form(request, form, context, status=TOO_MANY if form.visitor.is_hot else REFUSED)
+            return self.show_form(request, form, context, status=form.error_status)
         try:
             made = write()
         except rules.NotPossible as refusal:
@@ -92,7 +92,7 @@ class ContributionPages(ABC):
     def show_form(
         self, request: HttpRequest, form: GuardedForm, context: dict[str, Any], *, status: int = 200
     ) -> HttpResponse:
-        context = {"form": form, "must_prove": form.visitor.is_warm, **context}
+        context = {"form": form, "must_prove": form.must_prove, **context}
         return self.render(request, "propose", context, status=status)
 
     def give_receipt(self, request: HttpRequest, made: actions.Proposed, context: dict[str, Any]) -> HttpResponseBase:

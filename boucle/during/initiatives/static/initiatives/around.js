@@ -3,7 +3,7 @@
   'use strict';
   var button = document.getElementById('autour');
   var said = document.getElementById('autour-dit');
-  if (!button || !navigator.geolocation) return;
+  if (!button || !navigator.geolocation || !window.isSecureContext) return; // browsers refuse it over plain HTTP
   button.hidden = false;
   button.addEventListener('click', function () {
     said.textContent = button.dataset.wait;

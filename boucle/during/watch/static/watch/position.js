@@ -2,7 +2,7 @@
 (function () {
   'use strict';
   var place = document.getElementById('position');
-  if (!place || !navigator.geolocation) return;
+  if (!place || !navigator.geolocation || !window.isSecureContext) return; // browsers refuse it over plain HTTP
   var said = place.querySelector('[role=status]');
   var form = place.closest('form');
   place.hidden = false;

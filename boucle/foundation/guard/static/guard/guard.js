@@ -3,24 +3,36 @@
 (function () {
   'use strict';
   var form = document.querySelector('form[data-challenge]');
-  if (!form || !window.Worker || !(window.crypto && crypto.subtle)) return;
-  var said = form.querySelector('[role=status]');
-  var proof = form.elements.proof;
-  var isWaiting = false;
-  fetch(form.dataset.challenge).then(function (answer) { return answer.json(); }).then(function (asked) {
+  if (!form || !window.Worker) return;
+  var MAX_WAIT = 15000; // milliseconds; without a proof, the server says what to do
+  var isDone = false;
+  var waiting = null;
+
+  function finish(proof) {
+    if (isDone) return;
+    isDone = true;
+    form.elements.proof.value = proof;
+    if (!waiting) return;
+    if (form.requestSubmit) form.requestSubmit(waiting.submitter);
+    else form.submit();
+  }
+
+  function giveUp() { finish(''); }
+
+  fetch(form.dataset.challenge).then(function (response) { return response.json(); }).then(function (challenge) {
     var worker = new Worker(form.dataset.worker);
     worker.onmessage = function (event) {
-      proof.value = event.data;
       worker.terminate();
-      if (isWaiting) form.requestSubmit();
+      finish(event.data);
     };
-    worker.onerror = function () { proof.value = ' '; if (isWaiting) form.requestSubmit(); };
-    worker.postMessage(asked);
-  }).catch(function () { proof.value = ' '; });
+    worker.onerror = giveUp;
+    worker.postMessage(challenge);
+  }).catch(giveUp);
   form.addEventListener('submit', function (event) {
-    if (proof.value) return;
+    if (isDone) return;
     event.preventDefault();
-    isWaiting = true;
-    said.textContent = form.dataset.working;
+    waiting = event;
+    window.setTimeout(giveUp, MAX_WAIT);
+    form.querySelector('[role=status]').textContent = form.dataset.working;
   });
 })();
