@@ -171,7 +171,7 @@ def write_without_network(evening: Evening) -> None:
     for page, text in ((phone, "Le bus attend au pont"), (checker, "Appel au barrage"), (phone, "Le bus est reparti")):
         page.keyboard.type(f"{text}\n")
         expect(page.locator("[data-kept]").first).to_contain_text(text, timeout=PATIENCE)
-    expect(mayor.locator("#behind")).to_be_visible(timeout=PATIENCE)
+    expect(mayor.locator("#stale")).to_be_visible(timeout=PATIENCE)
     evening.look(phone)
     evening.reach_minute(19)
     for page in evening.windows:
@@ -179,7 +179,7 @@ def write_without_network(evening: Evening) -> None:
     for lines in (phone.locator("#lines > li"), checker.locator("#lines > li"), mayor.locator("#latest > li")):
         expect(lines.filter(has_text="Le bus")).to_have_count(2, timeout=PATIENCE)
         expect(lines.filter(has_text="Appel au barrage")).to_have_count(1, timeout=PATIENCE)
-    expect(mayor.locator("#behind")).to_be_hidden(timeout=PATIENCE)
+    expect(mayor.locator("#stale")).to_be_hidden(timeout=PATIENCE)
 
 
 def deny_rumour(evening: Evening) -> None:

@@ -11,7 +11,7 @@ from boucle.foundation.core.ready.marks import Start
 from boucle.foundation.live import queries
 
 PREFIX = "/live/"
-LATER = b"retry: 3000\n\n"
+UNAVAILABLE = b"event: unavailable\ndata: {}\nretry: 3000\n\n"
 HEADERS = [
     ("Content-Type", "text/event-stream; charset=utf-8"),
     ("Cache-Control", "no-store"),
@@ -44,4 +44,4 @@ def answer_page(ticket: queries.Ticket, last: str, query: str) -> bytes:
         return queries.answer(ticket.channel, int(seen) if seen.isascii() and seen.isdigit() else 0)
     except DatabaseError:
         connection.close()
-        return LATER
+        return UNAVAILABLE

@@ -1,6 +1,6 @@
-"""The same answer where no server stands before Django."""
+"""Responses to live pages: events where no server stands before Django, and acknowledgements of writes."""
 
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.views.decorators.http import require_GET
 
 from boucle.foundation.live import middleware, queries
@@ -14,3 +14,13 @@ def follow(request: HttpRequest, ticket: str) -> HttpResponse:
         raise Http404
     body = middleware.answer_page(signed, request.headers.get("Last-Event-ID", ""), request.META["QUERY_STRING"])
     return HttpResponse(body, headers=dict(middleware.HEADERS))
+
+
+def is_background_write(request: HttpRequest) -> bool:
+    """Whether `live.js` sent this form, and so expects `acknowledge` instead of a page."""
+    return "application/json" in request.headers.get("Accept", "")
+
+
+def acknowledge(error: str = "") -> HttpResponse:
+    """204 is the only proof that a write arrived: a sign-in page and a captive portal both respond 200."""
+    return JsonResponse({"error": error}, status=422) if error else HttpResponse(status=204)

@@ -21,6 +21,7 @@ from boucle.foundation.core import clock, ready
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.live import views as live
 from boucle.foundation.situations.views import standing
 from boucle.foundation.tasks import actions, engine, queries, rules
 from boucle.foundation.tasks.enums import Standing
@@ -82,8 +83,10 @@ def move(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     try:
         MOVES[wanted](task, who.member(request), form.cleaned_data if form else {})
     except NotPossible as refusal:
+        if live.is_background_write(request):
+            return live.acknowledge(str(refusal))
         messages.error(request, str(refusal))
-    return redirect(back(request, task))
+    return live.acknowledge() if live.is_background_write(request) else redirect(back(request, task))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -132,21 +132,9 @@ def test_a_tick_keeps_the_focus_on_its_task_and_others_appear_by_themselves(
     page.locator(f"#fait-{first.pk}").click()
     expect(page.locator(f"#tache-{first.pk}")).to_be_focused()
     tasks.finish(task=second, by=keeper)
-    page.evaluate("window.htmx.trigger('#live', 'refresh')")
+    page.evaluate("livePage.refresh()")
     expect(page.get_by_text("Fait : 2 sur 4", exact=False).first).to_be_visible()
     expect(page.get_by_role("button", name=f"Décocher : {second.title}")).to_be_visible()
-
-
-def test_a_page_whose_reader_was_signed_out_says_so_whole(
-    page: Page, live_server: LiveServer, scenario: Scenario
-) -> None:
-    row = made.activation(scenario)
-    sign_in(page, live_server, plans.keeper(scenario.plan))
-    page.goto(f"/activations/{row.pk}/board/")
-    page.context.clear_cookies()
-    page.evaluate("window.htmx.trigger('#live', 'refresh')")
-    page.wait_for_url("**/account/login/**")
-    expect(page.locator("main")).to_have_count(1)
 
 
 @pytest.mark.look

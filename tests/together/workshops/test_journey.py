@@ -85,7 +85,8 @@ def test_a_card_written_without_a_network_leaves_when_it_is_back(browser: Browse
         heron.get_by_label("Une idée par carte").fill("Écrite dans le tunnel")
         heron.context.set_offline(True)
         heron.get_by_role("button", name="Mettre au tableau").click()
-        expect(heron.locator(".said")).to_contain_text("Pas de réseau")
+        expect(heron.locator(".said")).to_contain_text("En attente d’envoi")
+        expect(heron.locator("#stale")).to_be_visible()
         heron.context.set_offline(False)
         expect(heron.locator(".said")).to_contain_text("C’est au tableau")
         assert [card.text for card in Card.objects.all()] == ["Écrite dans le tunnel"]

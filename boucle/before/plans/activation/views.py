@@ -38,7 +38,7 @@ def show_board(request: HttpRequest, number: int) -> HttpResponseBase:
     role = request.GET.get("role", "").strip()
     context = describe_live_board(request, activation, role, is_staff)
     if request.headers.get("HX-Request"):
-        return render_activation_page(request, "board_live", context | {"is_part": True})
+        return render_activation_page(request, "board_live", context)
     return render_activation_page(request, "board", context | describe_past_uses(request, activation, is_staff))
 
 

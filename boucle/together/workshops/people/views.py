@@ -5,7 +5,7 @@ from typing import Any
 from uuid import uuid4
 
 from django import forms
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -16,6 +16,7 @@ from boucle.foundation.core import clock, ready
 from boucle.foundation.core.fields import MailField
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.live import views as live
 from boucle.foundation.situations.views import standing
 from boucle.together.workshops.cards import actions as card_actions
 from boucle.together.workshops.cards import marks
@@ -136,16 +137,14 @@ def for_participant(act: Callable[[HttpRequest, Step, Participant], object]) -> 
         if step is None:
             raise Http404
         step.workshop = workshop
-        is_script = "application/json" in request.headers.get("Accept", "")
+        is_script = live.is_background_write(request)
         try:
             act(request, step, participant)
         except NotPossible as refusal:
             if is_script:
-                return JsonResponse({"error": str(refusal)}, status=REFUSED)
+                return live.acknowledge(str(refusal))
             return refuse_participant(request, workshop, str(refusal))
-        return (
-            HttpResponse(status=204) if is_script else redirect(f"{request.path.rsplit('/', 2)[0]}/?step={step.number}")
-        )
+        return live.acknowledge() if is_script else redirect(f"{request.path.rsplit('/', 2)[0]}/?step={step.number}")
 
     return view
 

@@ -4,7 +4,6 @@
   var page = document.querySelector('[data-live]');
   if (!page) return;
   page.addEventListener('live', function (event) {
-    if (event.detail.what !== 'alert' || document.activeElement.matches('input')) return; // nothing typed is lost
-    window.setTimeout(function () { window.location.reload(); }, Math.random() * 500);
+    if (event.detail.what === 'alert') livePage.reload();
   });
 })();

@@ -8,7 +8,8 @@
   const isNewest = "newest" in page.dataset;
   const MOST_SHOWN = 300; // a page that stays on a wall for days stays light
   const SPREAD = 1000; // milliseconds: fifty pages do not ask at one moment
-  let timer = 0;
+  const poller = livePage.createPoller(readAgain);
+  let changes = 0; // announced by events, and not shown yet
 
   page.addEventListener("live", ({ detail: told }) => {
     if (told.what === "line") {
@@ -101,14 +102,15 @@
   // What happened to a line that is there, and lines of a filter: the page says it, it is read again
 
   function readAgainSoon() {
-    timer = timer || window.setTimeout(readAgain, Math.random() * SPREAD);
+    changes += 1;
+    poller.runIn(Math.random() * SPREAD);
   }
 
   async function readAgain() {
-    timer = 0;
-    const answer = await fetch(window.location.href).catch(() => null);
-    if (!answer || !answer.ok || answer.redirected) return;
-    const fresh = new DOMParser().parseFromString(await answer.text(), "text/html");
+    const expected = changes;
+    if (!expected) return;
+    const fresh = await livePage.fetchPage();
+    changes -= expected;
     const now = [...fresh.querySelectorAll("#lines > li")];
     for (const old of isNewest ? [] : list.querySelectorAll("[data-number]")) {
       if (!now.some(one => one.id === old.id)) old.remove();

@@ -239,6 +239,7 @@
     part("file").addEventListener("click", giveFile);
     window.addEventListener("online", again);
     window.addEventListener("offline", again);
+    document.addEventListener("live:status", again);
     if (form) form.addEventListener("submit", write);
     if (list) new MutationObserver(draw).observe(list, { childList: true });
     send();

@@ -8,7 +8,7 @@
   page.addEventListener('live', function (event) {
     var told = event.detail;
     if (told.what !== 'report') return;
-    if (!form) return window.setTimeout(function () { window.location.reload(); }, Math.random() * 800);
+    if (!form) return livePage.reload();
     if (told.uid !== page.dataset.report || told.version <= Number(page.dataset.version)) return;
     page.querySelector('[data-news]').hidden = false;
   });

@@ -8,16 +8,11 @@
 
   page.addEventListener('live', function (event) {
     var told = event.detail;
-    if (told.step !== undefined) return showAnew();
+    if (told.step !== undefined) return livePage.reload(window.location.pathname);
     if (told.card && board && String(told.on) === board.dataset.step) showCard(told);
     if (told.seconds !== undefined) startClock(told.seconds, told.paused);
     if (told.answered !== undefined) showAnswered(told.answered);
   });
-
-  // Three hundred pages do not ask at the same moment.
-  function showAnew() {
-    window.setTimeout(function () { window.location.replace(window.location.pathname); }, Math.random() * 1200);
-  }
 
   function showCard(told) {
     var old = document.getElementById('card-' + told.card);
@@ -72,12 +67,12 @@
     if (!form.querySelector('.said')) { // sent as a page: the next one begins empty
       form.addEventListener('submit', function () { window.sessionStorage.removeItem(name); });
     }
-    form.addEventListener('sent', function () {
+    form.addEventListener('queued', function () {
       window.sessionStorage.removeItem(name);
       text.value = '';
       text.focus();
       var key = form.querySelector('[name="form_key"]');
-      if (key && window.crypto.randomUUID) key.value = window.crypto.randomUUID();
+      if (key) key.value = createKey();
     });
   });
 
@@ -85,27 +80,22 @@
     var said = form.querySelector('.said');
     if (!said) return;
     form.addEventListener('submit', function (event) {
-      if (!window.crypto.randomUUID && form.dataset.draft) return; // without a new key, the page itself brings one
       event.preventDefault();
-      send(form, said);
+      var text = form.querySelector('textarea');
+      var input = text ? text.value : '';
+      said.textContent = page.dataset.waiting;
+      var latest = form.latestWrite = livePage.send(form, input || form.querySelector('.button').textContent, event.submitter);
+      form.dispatchEvent(new Event('queued'));
+      latest.then(function (error) {
+        if (latest !== form.latestWrite) return;
+        said.textContent = error || page.dataset.sent;
+        if (error && text && !text.value) text.value = input;
+      });
     });
   });
 
-  function send(form, said) {
-    fetch(form.action, { method: 'POST', body: new FormData(form), headers: { Accept: 'application/json' } })
-      .then(function (answer) {
-        if (answer.status === 204) {
-          said.textContent = page.dataset.sent;
-          form.dispatchEvent(new Event('sent'));
-        } else if (answer.status === 422) {
-          answer.json().then(function (told) { said.textContent = told.error; });
-        } else {
-          form.submit();
-        }
-      })
-      .catch(function () {
-        said.textContent = page.dataset.waiting;
-        window.setTimeout(function () { send(form, said); }, 3000);
-      });
+  // A UUID without hyphens. `crypto.randomUUID` does not exist over plain HTTP.
+  function createKey() {
+    return Array.from(crypto.getRandomValues(new Uint8Array(16)), function (byte) { return byte.toString(16).padStart(2, '0'); }).join('');
   }
 })();
