@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 from functools import partial
+from smtplib import SMTPException
 
 from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
@@ -24,9 +25,9 @@ INVITATION_DAYS = 7
 
 
 @transaction.atomic
-def create_member(*, email: str, name: str = "", password: str | None = None) -> User:
+def create_member(*, email: str, name: str = "", password: str | None = None, phone: str = "") -> User:
     """An account whose address is known to be theirs; without a password, a code comes by mail at each sign-in."""
-    user = User.objects.create_user(email, password, name=text.clean_line(name))
+    user = User.objects.create_user(email, password, name=text.clean_line(name), phone=phone)
     EmailAddress.objects.create(user=user, email=user.email, verified=True, primary=True)
     return user
 
@@ -39,7 +40,7 @@ def set_password(*, user: User, password: str) -> None:
 
 
 @transaction.atomic
-def use_link(*, secret: str, name: str, password: str | None) -> User | None:
+def use_link(*, secret: str, name: str, password: str | None, phone: str = "") -> User | None:
     """Takes a link that signs in: its member, or None when somebody used it meanwhile."""
     named = rules.user_of_link(secret)
     if named is not None:
@@ -48,9 +49,10 @@ def use_link(*, secret: str, name: str, password: str | None) -> User | None:
     if user is None:
         return None
     user.name, user.last_login = text.clean_line(name), clock.now()
+    user.phone = phone or user.phone
     if password:
         user.set_password(password)
-    user.save(update_fields=["name", "last_login", "password"])
+    user.save(update_fields=["name", "phone", "last_login", "password"])
     return user
 
 
@@ -73,7 +75,7 @@ def check_shape(offer: rules.Offer) -> None:
 
 
 @transaction.atomic
-def invite(*, by: User, email: str, offer: rules.Offer) -> Invitation:
+def invite(*, by: User, email: str, offer: rules.Offer, phone: str = "") -> Invitation:
     """Offers a scope by mail with a link that works once, for seven days; an earlier offer of it is withdrawn."""
     rules.check_offer(by, offer)
     check_shape(offer)
@@ -85,6 +87,7 @@ def invite(*, by: User, email: str, offer: rules.Offer) -> Invitation:
     secret, moment = ids.secret(), clock.now()
     invitation = Invitation(
         email=email,
+        phone=phone,
         secret_hash=ids.digest(secret),
         invited_by=by,
         invited_at=moment,
@@ -102,7 +105,11 @@ def send_invitation(invitation: Invitation, secret: str) -> None:
     body = render_to_string("accounts/mail/invitation.txt", {"invitation": invitation, "link": link})
     subject = gettext("An invitation to help with %(territory)s") % {"territory": invitation.territory.name}
     post = get_connection(settings.WAITING_MAIL)
-    send_mail(f"[Boucle] {subject}", body, None, [invitation.email], connection=post)
+    try:
+        send_mail(f"[Boucle] {subject}", body, None, [invitation.email], connection=post)
+    except (SMTPException, OSError):  # the invitation stands: its sender is given a link to pass on
+        invitation.send_failed = True
+        invitation.save(update_fields=["send_failed"])
 
 
 @transaction.atomic
@@ -121,13 +128,13 @@ def accept(*, invitation_id: int, user: User) -> Scope:
 
 
 @transaction.atomic
-def join(*, invitation_id: int, name: str, password: str | None) -> User:
-    """A newcomer accepts: the link came by mail, so the address is verified."""
+def join(*, invitation_id: int, name: str, password: str | None, phone: str = "") -> User:
+    """A newcomer accepts: the link came by mail, or from a coordinator who vouches for the address."""
     invitation = Invitation.objects.select_for_update().get(pk=invitation_id)
     rules.check_invitation_open(invitation)
     if User.objects.filter(email=invitation.email).exists():
         raise ValidationError(_("You already have an account with this address: sign in to accept."))
-    user = create_member(email=invitation.email, name=name, password=password)
+    user = create_member(email=invitation.email, name=name, password=password, phone=phone)
     take_invitation(invitation, user)
     return user
 
@@ -164,10 +171,10 @@ def set_absence(*, user: User, until: date | None) -> None:
 
 
 @transaction.atomic
-def rename(*, user: User, name: str) -> None:
-    user.name = text.clean_line(name)
+def update_profile(*, user: User, name: str, phone: str) -> None:
+    user.name, user.phone = text.clean_line(name), phone
     user.full_clean(exclude=["password", "email"])
-    user.save(update_fields=["name"])
+    user.save(update_fields=["name", "phone"])
 
 
 @transaction.atomic
@@ -180,6 +187,7 @@ def erase(*, user: User) -> None:
     EmailAddress.objects.filter(user=user).delete()
     user.scopes.all().delete()
     user.email, user.name, user.is_active, user.last_login = user.tombstone, "", False, None
+    user.phone = ""
     user.is_staff = user.is_superuser = False
     user.set_unusable_password()
     user.save()

@@ -5,19 +5,31 @@ from typing import Any
 from django import forms
 from django.contrib.auth import password_validation
 from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.validators import RegexValidator
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.accounts import queries, rules
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
 SUGGESTED_PLACES = 60  # a page stays light; any other place can be typed
 
 
-class NameForm(forms.Form):
+class PhoneForm(forms.Form):
+    phone = PhoneField(
+        label=_("Phone number for emergencies"),
+        help_text=_("Shown to colleagues when an email cannot be sent. The public never sees it."),
+        required=False,
+        validators=[RegexValidator(r"^\+?(?:[\s./()-]*[0-9]){4,15}$", _("Enter one number, such as 06 39 98 12 34."))],
+    )
+
+
+class NameForm(PhoneForm):
+    field_order = ("name", "phone")
     name = forms.CharField(
         label=_("Name shown to your colleagues"),
         help_text=_("Your name, or your duty: “Transport referent, Bron”. The public never sees it."),
@@ -39,9 +51,12 @@ class JoinForm(NameForm):
         widget=forms.PasswordInput(attrs={"autocomplete": "new-password"}, render_value=True),
     )
 
-    def __init__(self, *args: Any, email: str, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, email: str, needs_password: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.email = email
+        if needs_password:
+            self.fields["password"].required = True
+            self.fields["password"].help_text = _("Ten characters at least. Sign-in codes may not reach you by email.")
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or {}
@@ -96,7 +111,7 @@ class RightsForm(forms.Form):
         return {"rights": held, "is_deputy": scope.is_deputy}
 
 
-class InviteForm(RightsForm):
+class InviteForm(PhoneForm, RightsForm):
     email = forms.EmailField(
         label=_("E-mail address"),
         error_messages={
@@ -124,7 +139,7 @@ class InviteForm(RightsForm):
         empty_label=_("Every theme"),
         help_text=_("A coordinator has every theme."),
     )
-    field_order = ("email", "post", "territory", "theme", "rights", "is_deputy")
+    field_order = ("email", "phone", "post", "territory", "theme", "rights", "is_deputy")
 
     def __init__(self, *args: Any, user: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

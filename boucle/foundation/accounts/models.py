@@ -108,6 +108,8 @@ class Scope(Rights):
 
 class Invitation(Rights):
     email = models.EmailField()
+    phone = models.CharField(max_length=30, blank=True)
+    send_failed = models.BooleanField(default=False)  # the mail backend refused it: no email is queued
     secret_hash = models.CharField(max_length=64, unique=True)
     invited_by = models.ForeignKey(User, models.CASCADE, related_name="+")
     invited_at = models.DateTimeField()

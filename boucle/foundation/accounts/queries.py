@@ -1,13 +1,17 @@
 """Reads: who may do what where, who is asked first, who is there."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import NamedTuple
 
+from django.conf import settings
 from django.contrib.auth.models import AnonymousUser
 from django.db.models import Exists, F, Q, QuerySet
 from django.db.models.expressions import RawSQL
+from django.urls import reverse
+from django.utils.crypto import constant_time_compare, salted_hmac
 
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
@@ -185,9 +189,26 @@ def find_coordinated(user: Somebody, typed: str) -> list[Territory]:
 
 
 def invitation(secret: str) -> Invitation | None:
-    """The invitation whose link holds this secret."""
+    """The invitation behind an emailed link or a fallback link."""
     invitations = Invitation.objects.select_related("territory", "theme", "invited_by")
-    return invitations.filter(secret_hash=ids.digest(secret)).first()
+    if not is_fallback_secret(secret):
+        return invitations.filter(secret_hash=ids.digest(secret)).first()
+    found = invitations.filter(pk=secret.partition(".")[0]).first()
+    return found if found and constant_time_compare(secret, _build_fallback_secret(found)) else None
+
+
+def is_fallback_secret(secret: str) -> bool:
+    return bool(re.fullmatch(r"[0-9]{1,18}\.\w+", secret))
+
+
+def build_fallback_link(invitation: Invitation) -> str:
+    """A second link, to pass on by hand. It is derived, so it is not stored and a late email still works."""
+    return settings.ORIGIN + reverse("accounts:invitation", args=[_build_fallback_secret(invitation)])
+
+
+def _build_fallback_secret(invitation: Invitation) -> str:
+    signature = salted_hmac("boucle.invitation", invitation.secret_hash, algorithm="sha256").hexdigest()
+    return f"{invitation.pk}.{signature[:32]}"
 
 
 def waiting_invitations(user: Somebody, place: Territory | None = None) -> QuerySet[Invitation]:

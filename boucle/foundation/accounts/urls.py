@@ -13,6 +13,7 @@ own: list[URLPattern] = [
     path("people/<int:number>/", people.scope, name="scope"),
     path("invite/", invitations.invite, name="invite"),
     path("invitation/<int:number>/withdraw/", people.withdraw_invitation, name="withdraw_invitation"),
+    path("invitation/<int:number>/resend/", people.resend_invitation, name="resend_invitation"),
     path("invitation/<str:secret>/", invitations.invitation, name="invitation"),
     path("link/<str:secret>/", links.sign_in_by_link, name="link"),
 ]

@@ -118,9 +118,3 @@ def entrusted_to(contact: Contact) -> QuerySet[Task]:
     """Open ones first, then what ended last."""
     tasks = select_tasks().filter(entrusted__contact=contact)
     return tasks.order_by(F("ended_at").desc(nulls_first=True), *SOON_FIRST)
-
-
-def reached_nobody(situation: Situation) -> list[str]:
-    """Roles with something to do in a situation, of whom nobody was written to."""
-    open_ = Task.objects.filter(situation=situation, standing__in=OPEN, owner__isnull=True, entrusted__isnull=True)
-    return sorted(set(open_.exclude(role="").values_list("role", flat=True)), key=text.fold)

@@ -97,8 +97,7 @@ def entrusted(request: HttpRequest, token: str) -> HttpResponseBase:
     if contact is None:
         return ready.private(standing.render_page(request, "tasks/unknown.html", {}, status=404))
     if request.method == "POST":
-        keep_answer(request, contact)
-        return redirect("tasks:entrusted", token)
+        return _answer_task(request, contact)
     tasks = list(queries.entrusted_to(contact)[:SHOWN])
     if tasks:
         standing.stand(request, tasks[0].territory, tasks[0].situation)
@@ -106,22 +105,25 @@ def entrusted(request: HttpRequest, token: str) -> HttpResponseBase:
     return ready.private(standing.render_page(request, "tasks/entrusted.html", context))
 
 
-def keep_answer(request: HttpRequest, contact: Contact) -> None:
-    """One press about one task; the page then shows how it stands."""
+def _answer_task(request: HttpRequest, contact: Contact) -> HttpResponse:
     task = queries.entrusted_to(contact).filter(pk__in=list_typed_number(request.POST.get("task", ""))).first()
     target = Standing.DONE if request.POST.get("do") == "finish" else Standing.UNDER_WAY
-    if task is None:
-        messages.error(request, _("This button is not known: go back to the task and try again."))
-        return
+    error = ""
     try:
+        if task is None:
+            raise NotPossible(_("This button is not known: go back to the task and try again."))
         actions.answer_task(task=task, contact=contact, target=target, evidence=request.POST.get("evidence", ""))
     except NotPossible as refusal:
-        messages.error(request, str(refusal))
-        return
-    sentence = (
-        _("It is done: thank you.") if target == Standing.DONE else _("Those who coordinate see that you are on it.")
-    )
-    messages.success(request, sentence)
+        error = str(refusal)
+    if live.is_background_write(request):
+        return live.acknowledge(error)
+    if error:
+        messages.error(request, error)
+    elif target == Standing.DONE:
+        messages.success(request, _("It is done: thank you."))
+    else:
+        messages.success(request, _("Those who coordinate see that you are on it."))
+    return redirect(request.path)
 
 
 def list_typed_number(typed: str) -> list[int]:

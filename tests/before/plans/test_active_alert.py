@@ -1,11 +1,14 @@
 """An activation reaches the people of the plan, and each role's pack holds what its cards name."""
 
+from importlib import import_module
 from typing import Any
 
 import pytest
+from django.apps import apps
 from django.test import Client
 from django.urls import reverse
 
+from boucle.before.plans.activation import open_items
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan
 from boucle.before.plans.paper import documents, packs
@@ -16,7 +19,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.messages import jobs
 from boucle.foundation.situations.enums import Nature
-from boucle.foundation.tasks import queries as tasks
+from boucle.foundation.tasks import actions as task_actions
 from tests.factories import accounts, plan_entries, plans
 from tests.factories import plan_active as made
 
@@ -52,9 +55,10 @@ def test_an_activation_is_told_to_everybody_of_the_plan_at_once(mailoutbox: list
     assert "Amener et essayer le groupe n° 2" in letters["travaux@example.org"].body
     assert "Tenir le standard" not in letters["travaux@example.org"].body
     assert reverse("plans:board", args=[row.pk]) in letters[member.email].body
-    assert tasks.reached_nobody(row.situation) == ["Mairie", "Réserve citoyenne"]
     client.force_login(member)
-    assert "À appeler" in client.get(reverse("plans:board", args=[row.pk])).content.decode()
+    page = client.get(reverse("plans:board", args=[row.pk]))
+    assert ("À appeler" in page.text, page.context["unreached"]) == (True, {"Mairie", "Réserve citoyenne"})
+    assert list_open_titles() == []
 
 
 def test_the_letters_of_an_exercise_say_so_first_and_last(mailoutbox: list[Any]) -> None:
@@ -94,3 +98,66 @@ def test_everybody_whose_number_a_pack_prints_is_noted_as_read(client: Client) -
     assert client.get(reverse("plans:staff_role_pdf", args=[plan.slug]), {"role": "Maire"}).status_code == 200
     read = ContactReading.objects.values_list("contact__email", flat=True)
     assert set(read) == {"garde@example.org", "travaux@example.org"}, "the order of alert too"
+
+
+def list_open_titles() -> list[str]:
+    return [source.build(row).title for source in open_items.list_item_sources() for row in source.rows]
+
+
+@pytest.fixture
+def mail_down(settings: Any, closed_port: int) -> None:
+    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+    settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
+
+
+def test_with_mail_down_the_board_lists_whom_to_call_until_they_are_reached(client: Client, mail_down: None) -> None:
+    plan = plans.plan()
+    mayor, directory = accounts.referent(plan.territory), plan_entries.section(Content.DIRECTORY, of=plan)
+    plan_entries.entry(directory, ContactDetails(email=mayor.email, phone="06 39 98 00 01"), function="Mairie", rank=1)
+    plan_entries.entry(directory, function="Logistique", public_phone="04 65 71 00 02")
+    activation = made.activation(made.scenario(plan), nature=Nature.REAL)
+    assert list_open_titles() == ["Logistique"]  # no email address
+    jobs.send_due()
+    assert list_open_titles() == ["Mairie", "Logistique"]
+    board = reverse("plans:board", args=[activation.pk])
+    reached = f"/activations/{activation.pk}/reached/?recipient={activation.recipients.get(user=mayor).pk}"
+    client.force_login(accounts.stranger())
+    assert client.post(reached).status_code == 403
+    client.force_login(plans.keeper(plan))
+    page = client.get(board)
+    assert "tel:0639980001" in page.text and "tel:0465710002" in page.text and "Mairie" in page.context["unreached"]
+    assert "Mairie" not in client.post(reached, follow=True).context["unreached"]
+    assert (list_open_titles(), ContactReading.objects.count()) == (["Logistique"], 1)
+    client.post(reached, {"undo": "1"})
+    assert "Mairie, Logistique" in client.get(f"/activations/{activation.pk}/end/").text
+
+
+def test_a_task_whose_owner_was_not_notified_gives_their_number(client: Client, mail_down: None) -> None:
+    activation = made.activation(made.scenario(plans.plan()))
+    owner, task = accounts.referent(activation.situation.territory), made.tasks(activation)[0]
+    client.force_login(owner)
+    client.post("/account/name/", {"name": "Voirie", "phone": "06 39 98 00 03"})
+    task_actions.give(task=task, by=activation.started_by, to=owner)
+    jobs.send_due()
+    client.force_login(activation.started_by)
+    for url in (f"/tasks/{task.uid}/", f"/activations/{activation.pk}/board/"):
+        assert "tel:0639980003" in client.get(url).text
+
+
+def test_ending_a_real_activation_keeps_its_tasks_and_its_situation_open(client: Client) -> None:
+    activation = made.activation(made.scenario(listed()), nature=Nature.REAL)
+    client.force_login(activation.started_by)
+    assert " checked" not in client.get(f"/activations/{activation.pk}/end/").text
+    client.post(f"/activations/{activation.pk}/end/", {"reason": ""})
+    activation.refresh_from_db()
+    assert activation.ended_at and not activation.situation.is_closed
+    assert "Actions encore ouvertes\xa0: 4" in client.get(f"/activations/{activation.pk}/debrief/").text
+
+
+def test_the_migration_finds_the_recipients_of_a_running_activation() -> None:
+    recipients = made.activation(made.scenario(listed())).recipients
+    fields = ("function", "contact", "email", "roles")
+    expected = list(recipients.exclude(email=None).values(*fields))
+    recipients.all().delete()
+    import_module("boucle.before.plans.migrations.0008_recipients_of_running").add_recipients(apps, None)
+    assert (list(recipients.values(*fields)), len(expected)) == (expected, 2)

@@ -13,6 +13,7 @@ from boucle.foundation.accounts import actions, rules
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, ids
+from boucle.foundation.messages import jobs
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 from config.translations import hold_signs
@@ -180,14 +181,31 @@ def test_a_referent_cannot_invite(bron: Territory) -> None:
     assert Client().get("/account/invite/").status_code == 302
 
 
-def test_a_mail_server_that_does_not_answer_is_said(
+def test_an_invitation_that_cannot_be_emailed_gives_its_sender_a_link(
     bron: Territory, settings: Settings, transactional_db: None, closed_port: int
 ) -> None:
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+    settings.WAITING_MAIL = "boucle.foundation.messages.backends.Waiting"
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
-    status, page = invite(signed_in(accounts.coordinator(bron)))
-    assert status == 422
-    assert "Le serveur de courriel ne répond pas" in page and f'value="{ADDRESS}"' in page
+    client = signed_in(accounts.coordinator(bron))
+
+    def list_links(reader: Client = client) -> list[str]:
+        return re.findall(r"<code>(.*?)</code>", reader.get("/account/people/").text)
+
+    invite(client, phone="06 39 98 00 01")
+    assert list_links() == []  # pending
+    jobs.send_due()
+    [old] = list_links()
+    assert "tel:0639980001" in client.get("/account/people/").text
+    assert list_links(signed_in(accounts.coordinator(bron))) == []
+    client.post(f"/account/invitation/{Invitation.objects.get().pk}/resend/")  # refused at once, this time
+    [link] = list_links()
+    assert [Client().get(url).status_code for url in (old, link[:-2] + "x/")] == [410, 410]
+    assert Client().post(link, {"name": "Nour"}).status_code == 422  # without a password they could not come back
+    Client().post(link, {"name": "Nour", "password": "une longue phrase", "phone": "06 39 98 00 02"})
+    user = User.objects.get(email=ADDRESS, phone="06 39 98 00 02", scopes__territory=bron)
+    actions.erase(user=user)
+    assert not User.objects.exclude(phone="").exists()
 
 
 def test_inviting_again_closes_the_earlier_link(bron: Territory) -> None:

@@ -14,11 +14,13 @@ from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.activation import scenarios
 from boucle.before.plans.activation.alert import alert_people
 from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.models import Activation, Debrief, Inject, Measure, Scenario
+from boucle.before.plans.models import Activation, Debrief, Inject, Measure, Recipient, Scenario
 from boucle.commons.moderation.actions import situation as situations
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as texts
+from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
@@ -174,6 +176,24 @@ def draft_task(measure: Measure, start: datetime) -> tasks.Draft:
         role=measure.role,
         due_at=due,
         origin=measure.section.contribution,
+    )
+
+
+def read_recipients(*, activation: Activation, reader: User) -> list[Recipient]:
+    """For the crisis staff. Access to their details is logged once an hour, since the board refreshes constantly."""
+    recipients = list(activation.recipients.select_related("user", "contact", "email", "reached_by"))
+    contacts = [each.contact for each in recipients if each.contact]
+    recent = ContactReading.objects.filter(reader=reader, contact__in=contacts, at__gt=clock.now() - timedelta(hours=1))
+    logged = set(recent.values_list("contact", flat=True))
+    lifecycle.note_reading(contacts=[each for each in contacts if each.pk not in logged], reader=reader)
+    return recipients
+
+
+def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
+    """Record that somebody was reached by phone, or undo it. The first caller stays on record."""
+    rules.check_staff(recipient.activation.scenario.plan, user)
+    Recipient.objects.filter(pk=recipient.pk, reached_at__isnull=is_reached).update(
+        reached_at=clock.now() if is_reached else None, reached_by=user if is_reached else None
     )
 
 

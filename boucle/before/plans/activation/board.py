@@ -11,13 +11,16 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext_lazy, npgettext_lazy, pgettext_lazy
 
 from boucle.before.plans.activation import scenarios
-from boucle.before.plans.models import Activation, Inject, Played
+from boucle.before.plans.models import Activation, Inject, Played, Recipient
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.registry import Fact
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import Letter
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine
 from boucle.foundation.tasks import queries as tasks
+from boucle.foundation.tasks.enums import Standing
 from boucle.foundation.tasks.models import Task
 
 
@@ -25,6 +28,7 @@ from boucle.foundation.tasks.models import Task
 class BoardLine:
     task: Task
     may_tick: bool
+    unsent_email: Letter | None  # to its owner, until they start it
 
 
 @dataclass(frozen=True)
@@ -52,13 +56,14 @@ def find_activation(number: int) -> Activation | None:
 
 
 def build_board(activation: Activation, user: User, *, is_staff: bool, role: str = "") -> Board:
-    """Two queries, however many tasks. A role that is not there shows nothing: the address says what was asked."""
+    """Three queries at most, however many tasks. A role that is not there shows nothing: the address says what was asked."""
     now = clock.now()
     groups = tasks.grouped(tasks.of_situation(activation.situation), now)
     wanted = text.fold(role)
     shown = [group for group in groups if not role or text.fold(group.role) == wanted]
+    unsent = _find_unsent_emails(task for group in shown for task in group.tasks) if is_staff else {}
     return Board(
-        lanes=[Lane(group.role, make_lines(group.tasks, user, is_staff), group.tally) for group in shown],
+        lanes=[Lane(group.role, make_lines(group.tasks, user, is_staff, unsent), group.tally) for group in shown],
         roles=[group.role for group in groups if group.role],
         tally=engine.tally((task for group in groups for task in group.tasks), now),
         by_role=[(group.role, group.tally) for group in groups],
@@ -67,9 +72,25 @@ def build_board(activation: Activation, user: User, *, is_staff: bool, role: str
     )
 
 
-def make_lines(rows: Iterable[Task], user: User, is_staff: bool) -> list[BoardLine]:
+def make_lines(rows: Iterable[Task], user: User, is_staff: bool, unsent: dict[int, Letter]) -> list[BoardLine]:
     ordered = sorted(rows, key=lambda task: not task.is_open)
-    return [BoardLine(task, task.owner_id == user.pk or (is_staff and task.role != "")) for task in ordered]
+    return [
+        BoardLine(task, task.owner_id == user.pk or (is_staff and task.role != ""), unsent.get(task.pk))
+        for task in ordered
+    ]
+
+
+def _find_unsent_emails(rows: Iterable[Task]) -> dict[int, Letter]:
+    waiting = {(str(task.uid), task.owner_id): task.pk for task in rows if task.standing == Standing.TO_DO}
+    emails = Letter.objects.filter(template=Template.TASK_GIVEN, sent_at=None, user__in={key[1] for key in waiting})
+    return {waiting[key]: email for email in emails if (key := (email.dedupe.split(":")[1], email.user_id)) in waiting}
+
+
+def list_unreached_roles(board: Board, recipients: list[Recipient]) -> set[str]:
+    """Roles with a task that nobody has taken or started, and of which nobody is known to be notified."""
+    rows = (line.task for lane in board.lanes for line in lane.lines)
+    waiting = {task.role for task in rows if task.standing == Standing.TO_DO and task.owner_id is None}
+    return waiting - {role for each in recipients if each.is_notified for role in each.roles}
 
 
 def list_played(activation: Activation, role: str = "") -> list[Played]:

@@ -125,7 +125,7 @@ def confirm_activation(request: HttpRequest, slug: str, number: int) -> HttpResp
         "measures": list(scenarios.list_active_measures(scenario)),
         "has_injects": scenarios.list_injects(scenario).exists(),
         "left": scenarios.gather_past_uses(scenario),
-        "letters": sum(len(people) for people in alert.list_alerted_people(plan, who.member(request))),
+        "letters": alert.count_emails(plan, who.member(request)),
     }
     return views.render_activation_page(request, "activate", context, status=attempts.status_of(form))
 

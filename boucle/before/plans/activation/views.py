@@ -4,10 +4,10 @@ from typing import Any
 
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.before.plans import rules
 from boucle.before.plans import views as plans_views
@@ -19,6 +19,7 @@ from boucle.before.plans.activation.forms import DebriefForm, EndForm
 from boucle.before.plans.models import Activation, Plan, Scenario
 from boucle.foundation.accounts.views import who
 from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.live import views as live
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.views import standing
 from boucle.foundation.tasks import queries as tasks
@@ -44,6 +45,10 @@ def show_board(request: HttpRequest, number: int) -> HttpResponseBase:
 
 def describe_live_board(request: HttpRequest, activation: Activation, role: str, is_staff: bool) -> dict[str, Any]:
     shown = activation_board.build_board(activation, who.member(request), is_staff=is_staff, role=role)
+    shows_calls = is_staff and activation.ended_at is None
+    people = (
+        activation_actions.read_recipients(activation=activation, reader=who.member(request)) if shows_calls else []
+    )
     return {
         "activation": activation,
         "plan": activation.scenario.plan,
@@ -53,8 +58,24 @@ def describe_live_board(request: HttpRequest, activation: Activation, role: str,
         "now": shown.now,
         "lede": summarise_board(shown),
         "figure": pictures.draw_progress(shown) if shown.tally.total else None,
-        "unreached": tasks.reached_nobody(activation.situation) if is_staff and activation.ended_at is None else [],
+        "unreached": activation_board.list_unreached_roles(shown, people) if shows_calls else [],
+        "to_call": [each for each in people if each.needs_call and (not role or role in each.roles)],
+        "others": [] if role else [each for each in people if not each.needs_call],
+        "notified_count": sum(each.is_notified for each in people),
+        "recipient_count": len(people),
     }
+
+
+@require_POST
+@plans_views.require_sign_in
+def mark_reached(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Records that a person was notified of the activation by phone, or undoes it."""
+    activation = find_activation(request, number)
+    rules.check_staff(activation.scenario.plan, request.user)
+    key = request.GET.get("recipient", "")
+    recipient = get_object_or_404(activation.recipients, pk=int(key[:18]) if key.isdecimal() else 0)
+    activation_actions.set_reached(recipient=recipient, user=who.member(request), is_reached="undo" not in request.POST)
+    return live.acknowledge() if live.is_background_write(request) else redirect("plans:board", number)
 
 
 def summarise_board(shown: activation_board.Board) -> str:
@@ -88,6 +109,7 @@ def end_one_activation(request: HttpRequest, number: int) -> HttpResponseBase:
         messages.success(request, _("It has ended. Write its debrief while everybody remembers."))
         return redirect("plans:debrief_write", activation.pk)
     context = {"activation": activation, "plan": activation.scenario.plan, "form": form, "left": left}
+    context["to_call"] = [each for each in activation.recipients.select_related("user", "email") if each.needs_call]
     return render_activation_page(request, "end", context, status=attempts.status_of(form))
 
 
@@ -114,6 +136,7 @@ def show_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
         "figure": pictures.draw_outcome(activation_figures) if activation_figures.tally.total else None,
         "runs": activation_rules.can_run(activation, request.user),
         "is_staff": is_staff,
+        "open_count": tasks.of_situation(activation.situation).filter(standing__in=OPEN).count() if is_staff else 0,
         "heard": list(reversed(activation_board.list_played(activation))) if is_staff else [],
     }
     return render_activation_page(request, "debrief", context)

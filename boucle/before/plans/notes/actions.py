@@ -117,7 +117,7 @@ def answer_note(*, note: Note, user: User, fate: NoteFate, words: str) -> Note:
         raise NotPossible(_("Say why, to whoever wrote it."))
     locked = lock_note(note, user)
     if locked.fate == NoteFate.TAKEN:
-        raise NotPossible(_("This note was taken up already: its author has been told."))
+        raise NotPossible(_("This note was taken up already."))
     return (
         locked
         if (locked.fate, locked.answer) == (fate, words[:LONGEST_ANSWER])

@@ -23,6 +23,7 @@ patterns: list[URLPattern] = [
     path(f"{HERE}<int:number>/injects/<int:inject>/", preparing.edit_inject, name="inject"),
     path(f"{HERE}<int:number>/injects/<int:inject>/remove/", preparing.remove_one_inject, name="inject_remove"),
     path(f"{USED}board/", views.show_board, name="board"),
+    path(f"{USED}reached/", views.mark_reached, name="reached"),
     path(f"{USED}injects/", conducting.conduct_exercise, name="conduct"),
     path(f"{USED}injects/<int:inject>/play/", conducting.play_one_inject, name="play"),
     path(f"{USED}injects/<int:inject>/seen/", conducting.write_reaction, name="seen"),

@@ -1,7 +1,5 @@
 """Inviting, and answering an invitation."""
 
-from smtplib import SMTPException
-
 from allauth.account.utils import perform_login
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -29,7 +27,10 @@ def invite(request: HttpRequest) -> HttpResponse:
         raise PermissionDenied(_("Only a coordinator can invite."))
     form = forms.InviteForm(request.POST or None, user=user, initial={"territory": own.territory.name})
     if form.is_valid() and send_invitation_form(request, form):
-        messages.success(request, _("The invitation has left for %(email)s.") % form.cleaned_data)
+        messages.success(
+            request,
+            _("The invitation for %(email)s is created. Check below that its email is sent.") % form.cleaned_data,
+        )
         return redirect("accounts:people")
     shown = {"form": form, "places": places.order_by("name", "code")[: forms.SUGGESTED_PLACES]}
     return render(request, "accounts/invite.html", shown, status=status_of(form))
@@ -37,11 +38,14 @@ def invite(request: HttpRequest) -> HttpResponse:
 
 def send_invitation_form(request: HttpRequest, form: forms.InviteForm) -> bool:
     try:
-        actions.invite(by=who.member(request), email=form.cleaned_data["email"], offer=form.offer())
+        actions.invite(
+            by=who.member(request),
+            email=form.cleaned_data["email"],
+            offer=form.offer(),
+            phone=form.cleaned_data["phone"],
+        )
     except ValidationError as error:
         form.add_error("email", forms.sentences(error))
-    except (SMTPException, OSError):
-        form.add_error("email", _("The mail server does not answer: nothing has left. Try again in a few minutes."))
     return not form.errors
 
 
@@ -58,23 +62,30 @@ def invitation(request: HttpRequest, secret: str) -> HttpResponse:
     if request.user.is_authenticated or has_account:
         shown = {"invitation": found, "has_account": has_account}
         return render(request, "accounts/invitation_sign_in.html", shown)
-    return join(request, found)
+    return join(request, found, needs_password=queries.is_fallback_secret(secret))
 
 
 def accept(request: HttpRequest, found: Invitation) -> HttpResponse:
-    if request.method == "POST":
-        actions.accept(invitation_id=found.pk, user=who.member(request))
+    user = who.member(request)
+    form = forms.PhoneForm(
+        request.POST if request.method == "POST" else None, initial={"phone": user.phone or found.phone}
+    )
+    if form.is_valid():
+        actions.accept(invitation_id=found.pk, user=user)
+        actions.update_profile(user=user, name=user.name, phone=form.cleaned_data["phone"] or user.phone)
         messages.success(request, _("Thank you: the scope is yours."))
         return redirect("accounts:space")
-    return render(request, "accounts/invitation.html", {"invitation": found})
+    return render(request, "accounts/invitation.html", {"invitation": found, "form": form}, status=status_of(form))
 
 
-def join(request: HttpRequest, found: Invitation) -> HttpResponse:
+def join(request: HttpRequest, found: Invitation, *, needs_password: bool) -> HttpResponse:
     posted = request.POST if request.method == "POST" else None
-    form = forms.JoinForm(posted, email=found.email)
+    form = forms.JoinForm(posted, email=found.email, needs_password=needs_password, initial={"phone": found.phone})
     if form.is_valid():
         data = form.cleaned_data
-        user = actions.join(invitation_id=found.pk, name=data["name"], password=data["password"] or None)
+        user = actions.join(
+            invitation_id=found.pk, name=data["name"], password=data["password"] or None, phone=data["phone"]
+        )
         answer: HttpResponse = perform_login(request, user, email_verification="none")
         return answer
     return render(request, "accounts/join.html", {"invitation": found, "form": form}, status=status_of(form))

@@ -18,11 +18,11 @@ def sign_in_by_link(request: HttpRequest, secret: str) -> HttpResponse:
     if found is None:
         return closed(request)
     posted = request.POST if request.method == "POST" else None
-    form = forms.JoinForm(posted, email=found.email, initial={"name": found.name})
+    form = forms.JoinForm(posted, email=found.email, initial={"name": found.name, "phone": found.phone})
     if not form.is_valid():
         return render(request, "accounts/link.html", {"member": found, "form": form}, status=status_of(form))
     data = form.cleaned_data
-    user = actions.use_link(secret=secret, name=data["name"], password=data["password"] or None)
+    user = actions.use_link(secret=secret, name=data["name"], password=data["password"] or None, phone=data["phone"])
     if user is None:
         return closed(request)
     answer: HttpResponse = perform_login(request, user, email_verification="none")

@@ -81,3 +81,17 @@ def withdraw_invitation(request: HttpRequest, number: int) -> HttpResponse:
     actions.withdraw_invitation(by=who.member(request), invitation=get_object_or_404(Invitation, pk=number))
     messages.success(request, _("The invitation has been withdrawn: its link no longer works."))
     return redirect("accounts:people")
+
+
+@require_POST
+@login_required
+def resend_invitation(request: HttpRequest, number: int) -> HttpResponse:
+    """Replaces an invitation with a new one, and a new email."""
+    old = get_object_or_404(Invitation, pk=number, accepted_at=None)
+    try:
+        actions.invite(by=who.member(request), email=old.email, offer=actions.offer_of(old), phone=old.phone)
+    except ValidationError as error:
+        messages.error(request, " ".join(error.messages))
+    else:
+        messages.success(request, _("The invitation is renewed: its previous link no longer works."))
+    return redirect("accounts:people")

@@ -38,10 +38,10 @@ def space(request: HttpRequest) -> HttpResponse:
 @login_required
 def name(request: HttpRequest) -> HttpResponse:
     user = who.member(request)
-    form = forms.NameForm(request.POST or None, initial={"name": user.name})
+    form = forms.NameForm(request.POST or None, initial={"name": user.name, "phone": user.phone})
     if form.is_valid():
-        actions.rename(user=user, name=form.cleaned_data["name"])
-        messages.success(request, _("Your name has changed."))
+        actions.update_profile(user=user, **form.cleaned_data)
+        messages.success(request, _("Your name and phone number are saved."))
         return redirect("accounts:space")
     return render(request, "accounts/name.html", {"form": form}, status=status_of(form))
 

@@ -104,7 +104,7 @@ def decision_page(request: HttpRequest, reference: str) -> HttpResponseBase:
         initial=fill_usual_decision(consultation),
     )
     if attempts.attempt(form, lambda: publish_typed_decision(consultation, user, form)):
-        messages.success(request, _("The decision is published, and sent to those who left an address."))
+        messages.success(request, _("The decision is published. Emails are queued for those who left an address."))
         return frame.return_to("facilitate", consultation)
     return frame.render_desk_page(
         request, consultation, "decision", {**context, "form": form}, status=frame.REFUSED if form.is_bound else 200

@@ -11,6 +11,7 @@ from django.utils import translation
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages
 from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import Letter
 from boucle.foundation.messages.queries import say_moment
 from boucle.together.consultations.enums import ConsentStep, Method
 from boucle.together.consultations.models import Consultation, Panellist, Round
@@ -24,6 +25,15 @@ def select_reachable(consultation: Consultation) -> QuerySet[Panellist]:
     """Whoever has an address and did not stop."""
     staying = consultation.panel.filter(left_on=None, contact__isnull=False).exclude(contact__email="")
     return staying.select_related("contact", "consultation__contribution__territory").order_by("id")
+
+
+def list_deliveries(consultation: Consultation, people: list[Panellist]) -> list[tuple[Panellist, Letter | None]]:
+    """Each person with their latest email. Under anonymity, their first: later ones reveal who answered or left."""
+    emails = Letter.objects.filter(contact__in=[each.contact_id for each in people]).defer("context", "once")
+    if consultation.is_anonymous:
+        emails = emails.exclude(template=Template.PANEL_REMINDER).reverse()
+    by_contact = {email.contact_id: email for email in emails}
+    return [(each, by_contact.get(each.contact_id)) for each in people]
 
 
 def write_panel_letter(

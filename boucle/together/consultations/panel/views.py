@@ -22,7 +22,7 @@ from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Group, Panellist
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.panel import lists, turnout
+from boucle.together.consultations.panel import letters, lists, turnout
 from boucle.together.consultations.preparing import actions as preparing_actions
 from boucle.together.consultations.queries import finding
 from boucle.together.consultations.views.facilitate import frame
@@ -164,7 +164,7 @@ def show_invited(request: HttpRequest, consultation: Consultation, made: panel_a
     elif made.panellist.contact and made.panellist.contact.email:
         sentence = _("%(name)s is invited: the mail leaves when the next round opens.")
         if consultation.stage == Stage.OPEN:
-            sentence = _("%(name)s is invited: the mail is on its way.")
+            sentence = _("%(name)s is invited: the email is queued.")
         messages.success(request, sentence % {"name": name})
     else:
         messages.success(request, _("%(name)s is invited. Print the letter now.") % {"name": name})
@@ -191,6 +191,7 @@ def render_panel(request: HttpRequest, consultation: Consultation, user: User, *
         "here": here,
         "people": turnout.describe_turnout(consultation, here),
         "panel": people,
+        "deliveries": letters.list_deliveries(consultation, people),
         "late": turnout.say_late_count(consultation),
         "can_remind": can_remind(consultation),
         "letters": turnout.on_paper(consultation).count(),
@@ -277,7 +278,7 @@ def renew_panellist_code(request: HttpRequest, reference: str, number: int) -> H
     somebody = find_panel_member(consultation, number)
     if not (somebody.contact and somebody.contact.email):
         return redirect(find_letters_page(consultation, [somebody]))
-    sentence = _("Another link is on its way. Those before it go on opening.")
+    sentence = _("An email with another link is queued. Earlier links still work.")
     if consultation.opened_at is None:
         sentence = _("Another link leaves when the first round opens.")
     attempts.act(request, sentence, lambda: panel_actions.renew_code(panellist=somebody, user=user))
@@ -299,8 +300,8 @@ def remind_panel(request: HttpRequest, reference: str) -> HttpResponseBase:
         messages.error(request, str(refusal))
         return frame.return_to("panel", consultation)
     if consultation.is_anonymous:
-        messages.success(request, _("Those who have not answered are written to. Nobody sees who they are."))
+        messages.success(request, _("Reminders are queued for those who have not answered. Nobody sees who they are."))
         return frame.return_to("panel", consultation)
-    sentence = ngettext("%(count)s person is reminded.", "%(count)s people are reminded.", count) % {"count": count}
+    sentence = ngettext("%(count)s reminder is queued.", "%(count)s reminders are queued.", count) % {"count": count}
     messages.success(request, sentence if count else _("Everybody was reminded today already, or has answered."))
     return frame.return_to("panel", consultation)

@@ -43,7 +43,7 @@ class ReadyPoint:
 
 def find_facilitator_step(consultation: Consultation, rounds: Sequence[Round]) -> FacilitatorStep:
     if consultation.stage == Stage.DECIDED:
-        sentence = _("The decision is published, and those who took part were told.")
+        sentence = _("The decision is published. The panel page shows which emails were sent.")
         return FacilitatorStep(
             _("It is decided"), sentence if can_be_told(consultation) else _("The decision is published.")
         )

@@ -40,7 +40,7 @@ def ask_to_meet(request: HttpRequest, actor: Actor, other: Actor, by: rules.By, 
         )
 
     if form.is_bound and attempts.attempt(form, send):
-        sentence = _("Your message is on its way to %(name)s. If they accept, each of you gets the other’s address.")
+        sentence = _("Your message to %(name)s is queued. If they accept, each of you gets the other’s address.")
         messages.success(request, sentence % {"name": other.contribution.title})
         return redirect("directory:follow", secret)
     context = {"form": form, "other": other, "secret": secret, "must_prove": visitor.is_warm}

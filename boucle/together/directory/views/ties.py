@@ -47,7 +47,7 @@ def ask_to_confirm(request: HttpRequest, actor: Actor, other: Actor, by: rules.B
         actions_tie.ask_tie(asker=actor, asked=other, by=by, answer=answer_path, theme=form.chosen)
 
     if form.is_bound and attempts.attempt(form, send):
-        sentence = _("%(name)s is asked to confirm. Nothing is shown before.")
+        sentence = _("%(name)s will be asked to confirm. Nothing is shown before.")
         messages.success(request, sentence % {"name": other.contribution.title})
         return redirect("directory:follow", secret)
     context = {"form": form, "other": other, "secret": secret, "must_prove": visitor.is_warm}

@@ -10,6 +10,8 @@ window.livePage = (() => {
   const user = status?.dataset.user;
   const sleep = delay => new Promise(done => setTimeout(done, delay));
   const parse = html => new DOMParser().parseFromString(html, "text/html");
+  const isEditing = (field = document.activeElement) =>
+    field.matches("input:not([type=number], [type=range], [type=radio], [type=checkbox])") && field.value !== field.defaultValue;
 
   // The stale notice
 
@@ -133,8 +135,7 @@ window.livePage = (() => {
   const reloader = createPoller(async () => {
     if (!reloadUrl) return;
     if (writes.some(isPending)) return RETRY;
-    const field = document.activeElement;
-    if (field.matches("input:not([type=number], [type=range])") && field.value !== field.defaultValue) throw new Problem("editing");
+    if (isEditing()) throw new Problem("editing");
     await fetchPage(reloadUrl);
     if (reloadUrl === location.href) location.reload();
     else location.replace(reloadUrl);
@@ -160,6 +161,7 @@ window.livePage = (() => {
       if (content === previous) return REFRESH;
       const deadline = performance.now() + MAX_DEFERRAL;
       while (performance.now() < Math.min(touchedAt + IDLE, deadline)) await sleep(100);
+      if (element.contains(document.activeElement) && isEditing()) throw new Problem("editing"); // a phone would close its keyboard
       previous = content;
       replaceContent(element, html);
       markPendingForms();

@@ -30,7 +30,7 @@
     write('waiting', waiting);
     tell('kept');
   }
-  var isSending = false;
+  var isSending = false, wasRefused = false;
   function sendWaiting() {
     var waiting = read('waiting') || [];
     if (!waiting.length || isSending || !token()) return;
@@ -44,11 +44,13 @@
       var rest = (read('waiting') || []).slice(1);
       write('waiting', rest.length ? rest : null);
       if (answer.ok) write('typed:' + first.url, null);
-      tell(answer.ok ? 'sent' : 'refused');
+      wasRefused = wasRefused || !answer.ok;
+      tell(wasRefused ? 'refused' : rest.length ? 'kept' : 'sent');
       sendWaiting();
     }).catch(function () { isSending = false; });
   }
   window.addEventListener('online', sendWaiting);
+  if (read('waiting')) tell('kept');
   sendWaiting();
   setInterval(sendWaiting, 20000);
 
@@ -118,8 +120,10 @@
     nextOffline(form);
   }
   document.addEventListener('htmx:sendError', keepVote);
+  document.addEventListener('htmx:timeout', keepVote);
   document.addEventListener('htmx:responseError', function (event) {
     if (event.detail.xhr.status < 500) location.reload(); // the whole page says what happened
+    else keepVote(event);
   });
   document.addEventListener('htmx:beforeRequest', function (event) {
     if (navigator.onLine) return;

@@ -1,0 +1,64 @@
+"""Delivery states for pages, including those of `accounts` and `tasks`, which lie below `messages`."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django import template
+from django.conf import settings
+from django.db.models import Q
+
+from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts.models import Invitation, User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.messages.enums import DeliveryState, Template, Trouble
+from boucle.foundation.messages.models import MAX_PENDING, Letter
+from boucle.foundation.tasks.models import Task
+
+register = template.Library()
+QUEUE_BACKEND = "boucle.foundation.messages.backends.Waiting"
+
+
+@register.inclusion_tag("running/mail_outage.html")
+def mail_outage() -> dict[str, bool]:
+    """A warning for a page that promises an email, while the mail server is down or the worker is behind."""
+    stuck = Q(trouble=Trouble.POST, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
+    return {"is_down": Letter.objects.filter(stuck).exists()}
+
+
+@register.simple_tag
+def invitation_deliveries(invitations: Iterable[Invitation], user: User) -> list[tuple[Invitation, Letter | None, str]]:
+    """Each invitation, its email, and after a failure the link that its sender may pass on."""
+    addresses = [invitation.email for invitation in invitations]
+    queued = list(
+        Letter.objects.filter(template=Template.READY, contact__email__in=addresses).select_related("contact")
+    )
+    rows = []
+    for invitation in invitations:
+        email = _find_invitation_email(invitation, queued)
+        has_failed = email is None or email.delivery_state == DeliveryState.FAILED
+        link = accounts.build_fallback_link(invitation) if has_failed and invitation.invited_by_id == user.pk else ""
+        rows.append((invitation, email, link))
+    return rows
+
+
+def _find_invitation_email(invitation: Invitation, queued: list[Letter]) -> Letter | None:
+    if invitation.send_failed:
+        return None
+    if settings.WAITING_MAIL != QUEUE_BACKEND:  # sent at once, without a row
+        return Letter(sent_at=invitation.invited_at)
+    later = (email for email in queued if email.created_at >= invitation.invited_at)
+    return next((email for email in later if email.contact and email.contact.email == invitation.email), None)
+
+
+@register.inclusion_tag("running/task_deliveries.html")
+def task_deliveries(task: Task, reader: User) -> dict[str, Any]:
+    """The latest email about a task to its owner and to each person it was entrusted to."""
+    about = Q(dedupe__startswith=f"given:{task.uid}:")
+    if activation := getattr(task.situation, "activation", None):
+        about |= Q(dedupe__startswith=f"activated:{activation.pk}:contact:")
+    holders = Q(contact__in=task.entrusted.values("contact")) | Q(user__in=[task.owner_id])
+    emails = Letter.objects.filter(about, holders).select_related("user", "contact")
+    latest = {(email.user_id, email.contact_id): email for email in emails}.values()
+    lifecycle.note_reading(contacts=[email.contact for email in latest if email.contact], reader=reader)
+    return {"emails": list(latest)}
