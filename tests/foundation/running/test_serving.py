@@ -15,7 +15,8 @@ import pytest
 from boucle.foundation.running.actions import serving
 
 WEB = """
-import sys, threading, time
+import resource, sys, threading, time
+resource.setrlimit(resource.RLIMIT_NOFILE, (1024, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))  # the usual default
 from boucle.foundation.running.actions import serving
 told = threading.Event()
 worker = serving.KeptWorker(told, lambda: time.sleep(600))
@@ -109,3 +110,14 @@ def test_web_processes_end_with_a_server_that_was_killed(server: tuple[subproces
     os.kill(process.pid, signal.SIGKILL)
     process.wait()
     wait_for(lambda: serving.is_free("127.0.0.1", port))
+
+
+def test_one_process_serves_thousands_of_open_connections(server: tuple[subprocess.Popen[bytes], int]) -> None:
+    port = server[1]
+    wait_for(lambda: answers(port))
+    with contextlib.ExitStack() as connections:
+        for _ in range(min(5000, serving.reserve_connections())):
+            # Under 30 seconds, after which the server closes idle connections and so makes room.
+            connection = connections.enter_context(socket.create_connection(("127.0.0.1", port), 20))
+            connection.sendall(b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")
+            assert connection.recv(12, socket.MSG_WAITALL) == b"HTTP/1.1 200"

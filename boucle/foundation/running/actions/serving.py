@@ -4,6 +4,7 @@ import errno
 import logging
 import multiprocessing
 import os
+import resource
 import signal
 import socket
 import threading
@@ -23,6 +24,9 @@ from boucle.foundation.running.queries import system_words
 
 logger = logging.getLogger("boucle.serve")
 PORT_WAIT = 5.0  # seconds: web processes whose server was killed end within two
+MAX_CONNECTIONS = 10_000  # per process; granian's `backpressure` counts idle keep-alive connections too
+RESERVED_FILES = 256  # for the database, the cache and static files
+BACKLOG = 4096
 HIGHEST_PORT = 65535
 GRACE = 9.0  # seconds that a worker gets to end what it has in hand; it takes eight at most
 LOOK_AT_PARENT = 1.0  # seconds
@@ -95,7 +99,7 @@ def serve(
 ) -> None:
     """Until it is told to stop. Granian starts a web process that ended again, but leaves when one ends twice in a few
     seconds: then all of them are started again, unless they never last."""
-    failures = 0
+    failures, connections = 0, reserve_connections()
     while True:
         server = WebServer(
             application,
@@ -105,7 +109,8 @@ def serve(
             interface=Interfaces.WSGI,
             workers=processes,
             blocking_threads=threads,
-            backpressure=256,
+            backpressure=connections,
+            backlog=BACKLOG,
             respawn_failed_workers=True,
             log_enabled=False,
         )
@@ -123,6 +128,21 @@ def serve(
             time.sleep(0.1)
         if server.interrupt_signal:
             return
+
+
+def reserve_connections() -> int:
+    """Raise the open file limit, often 1,024, as far as needed and allowed. Return how many connections fit in it."""
+    wanted = MAX_CONNECTIONS + RESERVED_FILES
+    limits = resource.getrlimit(resource.RLIMIT_NOFILE)
+    soft, hard = (wanted if limit == resource.RLIM_INFINITY else min(limit, wanted) for limit in limits)
+    if soft < hard:
+        with suppress(ValueError, OSError):  # some systems allow less than their hard limit
+            resource.setrlimit(resource.RLIMIT_NOFILE, (hard, limits[1]))
+            soft = hard
+    connections = max(soft - RESERVED_FILES, soft // 2)
+    if connections < MAX_CONNECTIONS:
+        logger.warning("the open file limit (ulimit -Hn) allows only %d connections per process", connections)
+    return connections
 
 
 def pause(failures: int) -> float:
