@@ -168,3 +168,14 @@ def test_pages_are_accessible(page: Page, live_server: LiveServer, scenario: Sce
     for address in (here, f"/activations/{row.pk}/debrief/", f"/activations/{row.pk}/debrief/empty/"):
         page.goto(address)
         axe.assert_accessible(page)
+
+
+def test_enter_does_not_end_an_activation(page: Page, live_server: LiveServer, scenario: Scenario) -> None:
+    row = made.activation(scenario)
+    sign_in(page, live_server, row.started_by)
+    page.goto(f"/activations/{row.pk}/end/")
+    page.evaluate("window.sent = 0; addEventListener('submit', event => { event.preventDefault(); window.sent += 1 })")
+    page.get_by_label("Pourquoi on les abandonne").press("Enter")
+    assert page.evaluate("window.sent") == 0
+    page.get_by_role("button", name="Terminer l’activation").press("Enter")
+    assert page.evaluate("window.sent") == 1
