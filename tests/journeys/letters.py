@@ -130,6 +130,7 @@ def of_workshops(territory: Territory, coordinator: User) -> None:
     dates.keep_date(date=date, user=coordinator)
     steps.go_to_step(workshop=made, user=coordinator, number=1)
     steps.end_workshop(workshop=made, user=coordinator)
+    steps.set_report_public(workshop=made, user=coordinator, is_public=True)
 
 
 def of_reports(territory: Territory, coordinator: User) -> None:

@@ -28,7 +28,7 @@ class Workshop(models.Model):
     step = models.PositiveSmallIntegerField(default=0)  # the number of the one under way; 0: none yet
     opened_at = models.DateTimeField(null=True, blank=True)
     ended_at = models.DateTimeField(null=True, blank=True)
-    reported_at = models.DateTimeField(null=True, blank=True)  # ended once: its projects stay public
+    reported_at = models.DateTimeField(null=True, blank=True)  # when its facilitator published the report
 
     class Meta:
         ordering = ["-pk"]
@@ -47,6 +47,10 @@ class Workshop(models.Model):
 
     def __str__(self) -> str:
         return self.contribution.title
+
+    @property
+    def has_public_report(self) -> bool:
+        return self.stage == Stage.ENDED and self.reported_at is not None
 
     @property
     def is_open(self) -> bool:

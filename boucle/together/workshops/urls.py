@@ -44,6 +44,7 @@ patterns = [  # of whoever facilitates
     path("workshops/<str:reference>/lead/go/", steps.go_to_step, name="go"),
     path("workshops/<str:reference>/lead/clock/", steps.change_clock, name="clock"),
     path("workshops/<str:reference>/lead/end/", steps.end_workshop, name="end"),
+    path("workshops/<str:reference>/lead/report/", results.preview_report, name="preview"),
     path("workshops/<str:reference>/lead/hand-over/", steps.hand_over, name="hand_over"),
     path("workshops/<str:reference>/lead/steps/", steps.add_step, name="add_step"),
     path("workshops/<str:reference>/lead/steps/<int:number>/", steps.change_step, name="step"),

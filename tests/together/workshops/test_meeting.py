@@ -107,6 +107,7 @@ def test_what_came_out_is_told_to_whoever_wrote(led: tuple[Workshop, User], clie
     client.post(f"/workshops/{reference}/lead/project/{card.pk}/", sheet)
     assert Client().get(f"/workshops/{reference}/report.pdf").status_code == 403
     press(client, made, "end")
+    press(client, made, "report", publish="on")
     page = read(heron, f"/w/{made.code}/")
     assert page.index("Une boîte à clés") < page.index("aucun projet ne l’a reprise")
     jobs.send_due()
@@ -129,12 +130,13 @@ def test_what_is_not_for_everybody_stays_with_whoever_facilitates(led: tuple[Wor
     assert idea.lane == 3
     assert "Cartes mises de côté" in press(client, made, "aside", on=2, card=insult.pk)
     press(client, made, "end")
+    press(client, made, "report", publish="on")
     for name in ("cards.csv", "cards.json"):
         answer = Client().get(f"/workshops/{reference}/{name}").content.decode()
         assert "Une idée" in answer and "insulte" not in answer
     assert Client().get(f"/workshops/{reference}/kit.pdf").status_code == 403
     press(client, made, "end")  # taken up again
-    assert "Ce qui en est sorti" in Client().get(f"/workshops/{reference}/").content.decode()
+    assert "Ce qui en est sorti" not in Client().get(f"/workshops/{reference}/").content.decode()
     press(client, made, "aside", on=2, card=insult.pk, back=1)
     insult.refresh_from_db()
     assert not insult.is_aside
@@ -181,6 +183,7 @@ def test_a_board_on_paper_is_photographed(led: tuple[Workshop, User], client: Cl
     refused = press(client, made, "photos", on=2, photo=text, description="")
     assert "n’est pas une image que nous savons lire" in refused and "Dites en quelques mots" in refused
     press(client, made, "end")
+    press(client, made, "report", publish="on")
     assert address in Client().get(f"/workshops/{made.contribution.reference}/").content.decode()
     press(client, made, "end")
     press(client, made, "photos/remove", on=2, photo=Photo.objects.get().pk)

@@ -98,6 +98,7 @@ def test_a_workshop_is_lived_from_questions_to_its_public_report(led: tuple[Work
     assert wrong.status_code == 422 and "Dites qui le porte" in wrong.content.decode()
     client.post(f"/workshops/{reference}/lead/project/{powerful.pk}/", sheet)
     press(client, made, "end")
+    press(client, made, "report", publish="on")
     report = Client().get(f"/workshops/{reference}/").content.decode()
     for words in ("Une réserve par immeuble", "Syndics", "31 mars 2027", "Comment garder de l’eau ?", "Héron"):
         assert words in report

@@ -18,7 +18,7 @@ from boucle.together.workshops.enums import Suits
 from boucle.together.workshops.forms import read_typed_number
 from boucle.together.workshops.meeting import attendance, dates
 from boucle.together.workshops.models import ProposedDate, Workshop
-from boucle.together.workshops.people import device
+from boucle.together.workshops.people import device, letters
 from boucle.together.workshops.people.views import find_workshop_or_404
 from boucle.together.workshops.steps.views import find_facilitated, for_facilitator
 
@@ -54,6 +54,7 @@ def prepare_meeting(request: HttpRequest, reference: str) -> HttpResponseBase:
         "roles": attendance.count_roles(workshop),
         "wanted": "\n".join(f"{number} {role}" for role, number in workshop.wanted),
         "needs": workshop.needs.all(),
+        "unsent_emails": letters.list_unsent_emails(workshop),
         "address": request.build_absolute_uri(reverse("workshops:take_part", args=[workshop.code])),
     }
     return render(request, "workshops/meeting/prepare.html", context, status=attempts.status_of(form))

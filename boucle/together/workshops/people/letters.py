@@ -5,7 +5,8 @@ from typing import Any
 
 from boucle.foundation.messages import actions as messages
 from boucle.foundation.messages.enums import Template
-from boucle.together.workshops.models import Workshop
+from boucle.foundation.messages.models import Letter
+from boucle.together.workshops.models import Participant, Workshop
 
 
 def write_to_participants(
@@ -27,3 +28,10 @@ def write_to_participants(
             once=once,
             language=contribution.language,
         )
+
+
+def list_unsent_emails(workshop: Workshop) -> list[tuple[Participant, Letter]]:
+    """The participants whose latest email is pending or has failed."""
+    people = {each.contact_id: each for each in workshop.participants.exclude(contact=None)}
+    latest = {email.contact_id: email for email in Letter.objects.filter(contact__in=list(people))}
+    return [(people[key], email) for key, email in latest.items() if email.sent_at is None]

@@ -18,6 +18,7 @@ from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.live import views as live
 from boucle.foundation.situations.views import standing
+from boucle.together.workshops import rules
 from boucle.together.workshops.cards import actions as card_actions
 from boucle.together.workshops.cards import marks
 from boucle.together.workshops.cards.views import read_key
@@ -225,6 +226,11 @@ def show_screen(request: HttpRequest, code: str) -> HttpResponse:
     """For the wall: read at eight metres, it follows the workshop by itself."""
     workshop = find_workshop_or_404(request, code)
     whole = board.read_board(workshop)
+    if workshop.stage == Stage.ENDED and not (
+        workshop.has_public_report or rules.can_facilitate(workshop, request.user)
+    ):
+        # Four characters on a wall must not open a private board for ever.
+        return render(request, "workshops/results/workshop.html", {"workshop": workshop})
     context: dict[str, Any] = {"workshop": workshop, **showing.describe_step(whole, whole.current, None)}
     context["address"] = request.build_absolute_uri(f"/w/{workshop.code}/")
     context["in_room"], context["remote"] = board.count_present(workshop)

@@ -3,19 +3,23 @@
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.views.decorators.http import require_safe
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.core import ready
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.views import standing
 from boucle.together.workshops import rules
-from boucle.together.workshops.enums import Stage, Way
+from boucle.together.workshops.enums import Way
 from boucle.together.workshops.models import Photo, Workshop
 from boucle.together.workshops.results import document, files, paper, public, report
+from boucle.together.workshops.steps import actions
 from boucle.together.workshops.steps.board import Board, read_board
+from boucle.together.workshops.steps.views import find_facilitated, for_facilitator
 
 MOST = 200
 
@@ -30,16 +34,37 @@ def show_workshops(request: HttpRequest, slug: str) -> HttpResponse:
 
 @require_safe
 def show_workshop(request: HttpRequest, reference: str) -> HttpResponse:
-    """Its board is public once it is over: until then people write among themselves."""
+    """Its date and steps; its report once the facilitator has published it."""
     workshop = find_published_or_404(request, reference)
-    context: dict[str, Any] = {"workshop": workshop, "steps": workshop.steps.all()}
-    if workshop.stage != Stage.ENDED and workshop.reported_at is not None:  # a next meeting goes on
-        context["projects"] = report.list_projects(read_board(workshop))
-    if workshop.stage == Stage.ENDED:
-        whole = read_board(workshop)
-        context["photos"] = Photo.objects.filter(step__workshop=workshop).defer("image")
-        context |= {"projects": report.list_projects(whole), "told": report.list_told_steps(whole)}
+    context = _build_report_context(workshop) if workshop.has_public_report else {"steps": workshop.steps.all()}
+    return render(request, "workshops/results/workshop.html", {"workshop": workshop, **context})
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@for_facilitator
+def preview_report(request: HttpRequest, reference: str) -> HttpResponse:
+    """The report as the public would see it, with the choice to publish or withdraw it."""
+    workshop, user = find_facilitated(request, reference)
+    if request.method == "POST":
+        is_public = "publish" in request.POST
+        message = _("The report is public.") if is_public else _("The report is private.")
+        attempts.act(
+            request, message, lambda: actions.set_report_public(workshop=workshop, user=user, is_public=is_public)
+        )
+        return redirect("workshops:lead", reference)
+    context = {"workshop": workshop, "is_preview": True, **_build_report_context(workshop)}
     return render(request, "workshops/results/workshop.html", context)
+
+
+def _build_report_context(workshop: Workshop) -> dict[str, Any]:
+    board = read_board(workshop)
+    return {
+        "shows_report": True,
+        "exported_cards": [card for card in board.cards.values() if not card.is_aside],
+        "photos": Photo.objects.filter(step__workshop=workshop).defer("image"),
+        "projects": report.list_projects(board),
+        "told": report.list_told_steps(board),
+    }
 
 
 def find_published_or_404(request: HttpRequest, reference: str) -> Workshop:
@@ -51,11 +76,11 @@ def find_published_or_404(request: HttpRequest, reference: str) -> Workshop:
 
 
 def read_own_board(request: HttpRequest, reference: str) -> Board:
-    """Of a workshop that is over, or that one facilitates."""
+    """Of a workshop whose report is public, or that one facilitates."""
     workshop = public.find_workshop(reference)
     if workshop is None:
         raise Http404
-    if workshop.stage != Stage.ENDED or workshop.contribution.state not in (State.PUBLISHED, State.ARCHIVED):
+    if not workshop.has_public_report or workshop.contribution.state not in (State.PUBLISHED, State.ARCHIVED):
         rules.check_facilitate(workshop, request.user)
     whole = read_board(workshop)
     if not rules.can_facilitate(workshop, request.user):  # what was set aside is nobody else's

@@ -191,15 +191,29 @@ def change_clock(*, workshop: Workshop, user: User, minutes: int = 0, is_paused:
 
 @transaction.atomic
 def end_workshop(*, workshop: Workshop, user: User) -> Workshop:
-    """From then on its board is read, and its report is public."""
+    """From then on its board is read-only. Its report stays private until `set_report_public`."""
     locked = lock_workshop(workshop, user)
     if not locked.is_open:
         raise NotPossible(_("It has not begun: there is nothing to end."))
     locked.stage, locked.ended_at = Stage.ENDED, clock.now()
-    locked.reported_at = locked.reported_at or locked.ended_at
+    locked.reported_at = None  # what was said since an earlier publication has not been previewed
     locked.save(update_fields=["stage", "ended_at", "reported_at"])
     tell_step(locked)
-    letters.write_to_participants(locked, Template.WORKSHOP_OVER, mark="")  # once, however often it is taken up again
+    return locked
+
+
+@transaction.atomic
+def set_report_public(*, workshop: Workshop, user: User, is_public: bool) -> Workshop:
+    """Publish the cards, nicknames, photos and projects of an ended workshop, or make them private again."""
+    rules.check_facilitate(workshop, user)
+    locked = Workshop.objects.select_for_update(of=("self",)).get(pk=workshop.pk)
+    if locked.stage != Stage.ENDED:
+        raise NotPossible(_("It is not over."))
+    locked.reported_at = clock.now() if is_public else None
+    locked.save(update_fields=["reported_at"])
+    tell_step(locked)
+    if is_public:
+        letters.write_to_participants(locked, Template.WORKSHOP_OVER, mark="")  # once, however often it is published
     return locked
 
 

@@ -30,6 +30,7 @@ from boucle.together.workshops.formats.chains import FORMATS
 from boucle.together.workshops.formats.step_kinds import STEP_KINDS
 from boucle.together.workshops.forms import read_typed_number
 from boucle.together.workshops.models import Photo, Step, Workshop
+from boucle.together.workshops.people import letters
 from boucle.together.workshops.results import public
 from boucle.together.workshops.steps import actions, board, events, photos, showing
 
@@ -167,6 +168,7 @@ def show_workshop_desk(request: HttpRequest, reference: str) -> HttpResponseBase
     in_room, remote = board.count_present(workshop)
     context: dict[str, Any] = {
         "workshop": workshop,
+        "unsent_emails": letters.list_unsent_emails(workshop),
         "address": request.build_absolute_uri(reverse("workshops:take_part", args=[workshop.code])),
         "in_room": in_room,
         "remote": remote,
@@ -266,7 +268,7 @@ def end_workshop(request: HttpRequest, workshop: Workshop, user: User) -> str:
         actions.take_up_again(workshop=workshop, user=user)
         return _("It goes on, with its cards and its projects.")
     actions.end_workshop(workshop=workshop, user=user)
-    return _("It is over. Its report is on its public page.")
+    return _("The workshop has ended. Its report stays private until you publish it.")
 
 
 @for_button

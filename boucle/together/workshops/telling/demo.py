@@ -123,6 +123,7 @@ def tell_questions(story: Story) -> None:
         projects.write_project(step=sheets, user=story.user, project=sheet, origin=origin)
     story.write(story.go_to(7), text["debrief"])
     actions.end_workshop(workshop=story.workshop, user=story.user)
+    actions.set_report_public(workshop=story.workshop, user=story.user, is_public=True)
 
 
 def choose(story: Story, step: Step, options: list[Card], weights: list[int]) -> None:
@@ -150,3 +151,4 @@ def tell_models(story: Story) -> None:
             marks.place_on_plane(step=plane, participant=participant, card=card, x=x, y=y)
     story.write(story.go_to(5), text["debrief"])
     actions.end_workshop(workshop=story.workshop, user=story.user)
+    actions.set_report_public(workshop=story.workshop, user=story.user, is_public=True)
