@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.commons.opendata import queries
 from boucle.commons.opendata.actions import Choices
+from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.models import Situation
@@ -79,10 +80,17 @@ class ColumnsForm(forms.Form):
         help_text=gettext_lazy("Otherwise the rows go to the referents, like any proposal."),
         required=False,
     )
+    publishes_personal_data = forms.BooleanField(
+        label=gettext_lazy("Also publish the personal details listed by the trial: these people have agreed"),
+        help_text=gettext_lazy("Otherwise these rows go to the referents."),
+        required=False,
+    )
 
     def __init__(self, *args: Any, run: ImportRun, **options: Any) -> None:
         super().__init__(*args, **options)
         self.run = run
+        if run.stage != Stage.TRIED or not run.rows.filter(has_personal_data=True).exists():
+            del self.fields["publishes_personal_data"]  # offered only below its preview
         for name in ("source", "licence", "default_theme", "publishes"):
             self.fields[name].initial = getattr(run, name)
         self.categories = list(run.themes)
@@ -118,6 +126,9 @@ class ColumnsForm(forms.Form):
         typed: dict[str, Any] = super().clean() or self.cleaned_data
         if "title" not in self.chosen(typed).values():
             raise forms.ValidationError(_("Say which column holds the title."))
+        is_previewed = all(self.run.mapping.get(column, "") == target for column, target in self.chosen(typed).items())
+        if typed.get("publishes_personal_data") and "go" in self.data and not is_previewed:
+            self.add_error("publishes_personal_data", _("The columns have changed: run the trial again first."))
         return typed
 
     def chosen(self, typed: dict[str, Any]) -> dict[str, str]:
@@ -134,6 +145,7 @@ class ColumnsForm(forms.Form):
             source=typed["source"],
             licence=typed["licence"],
             publishes=typed["publishes"],
+            publishes_personal_data=typed.get("publishes_personal_data", False),
         )
 
 

@@ -36,6 +36,8 @@ class ImportRun(models.Model):
     source = models.CharField(max_length=200)
     licence = models.CharField(max_length=40)
     publishes = models.BooleanField(default=False)  # the first wave, vouched for by whoever imports it
+    publishes_personal_data = models.BooleanField(default=False)  # else rows that show some wait for a referent
+    lists_people = models.BooleanField(default=False)
     stage = models.CharField(max_length=7, choices=Stage.choices, default=Stage.READ)
     total = models.PositiveIntegerField(default=0)
     created_at = models.DateTimeField()
@@ -63,6 +65,7 @@ class ImportRow(models.Model):
     key = models.CharField(max_length=200, blank=True)  # its identifier, or a hash of its title and place
     outcome = models.CharField(max_length=7, choices=Outcome.choices, blank=True)  # empty: not looked at yet
     sentence = models.CharField(max_length=500, blank=True)  # why it is set aside, or what was mended
+    has_personal_data = models.BooleanField(default=False)  # in its public fields
     title = models.CharField(max_length=120, blank=True)
     contribution = models.ForeignKey(Contribution, models.SET_NULL, null=True, blank=True, related_name="+")
 

@@ -90,7 +90,9 @@ class Photo(models.Model):
 
 class Report(models.Model):
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="reports")
-    text = models.CharField(max_length=1000)
+    text = models.CharField(max_length=2000)
+    is_urgent = models.BooleanField(default=False)  # somebody may be in danger
+    sender = models.ForeignKey("lifecycle.Contact", models.SET_NULL, null=True, blank=True, related_name="+")
     at = models.DateTimeField()
     form_key = models.UUIDField(unique=True)
     handled_at = models.DateTimeField(null=True, blank=True)

@@ -13,6 +13,7 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.during.initiatives import actions
 from boucle.during.initiatives.models import Claim, Report
+from boucle.during.initiatives.queries import open_items
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import queries, rules
@@ -200,3 +201,31 @@ def test_a_decided_claim_has_a_date(lyon: Territory) -> None:
     claim = claimed(factory.published(lyon))
     with pytest.raises(IntegrityError), transaction.atomic():
         Claim.objects.filter(pk=claim.pk).update(is_approved=True)
+
+
+@pytest.mark.parametrize("step", ["message", "report"])
+@pytest.mark.parametrize("data", [{"text": "Mon voisin se noie"}, {"text": "Venez au 3", "in_danger": "yes"}])
+def test_a_call_for_help_about_a_fiche_reaches_the_referents(lyon: Territory, step: str, data: dict[str, Any]) -> None:
+    without_cookies = Client(enforce_csrf_checks=True)
+    assert "tel:112" in send(without_cookies, factory.published(lyon), step, **data)
+    [source] = open_items.list_report_sources()
+    item, staff = source.build(source.rows.get()), Client()
+    staff.force_login(accounts.coordinator(lyon))
+    assert item.is_urgent and data["text"] in staff.get(item.url).text
+    Report.objects.update(handled_at=clock.now() - timedelta(days=31))
+    actions.purge()
+    assert not Report.objects.exists()
+
+
+def test_a_fiche_that_calls_for_help_passes_the_guards_and_is_urgent(lyon: Territory, client: Client) -> None:
+    data = factory.typed(title="Au secours", text="Mon voisin se noie", stamp=factory.stamp(0), email="")
+    assert "signalé comme urgent" in client.post(f"/t/{lyon.slug}/propose/", data).text
+    assert Contribution.objects.get().is_urgent
+
+
+def test_the_sender_of_a_message_sees_that_it_was_not_sent(lyon: Territory, client: Client) -> None:
+    row, key = factory.published(lyon), uuid.uuid4()
+    assert "mark proposed" in send(client, row, "message", text="Bonjour", key=key)
+    Letter.objects.update(trouble="post")
+    assert "mark rejected" in client.get(f"/f/{row.reference}/message/?delivery={key}").text
+    assert "ne parvient pas à envoyer" in send(client, row, "message", text="Bonjour")

@@ -7,6 +7,7 @@ from django.db import transaction
 from django.urls import reverse
 
 from boucle.commons.opendata.models import ApiKey
+from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import Origin
@@ -36,6 +37,7 @@ def propose_by_program(
         by=rules.STRANGER,
         situation=situation,
         contact=contact,
+        is_urgent=kind == "initiative" and detector.may_be_in_danger(f"{content['title']}\n{content['text']}"),
         origin=Origin.API,
         form_key=uuid.uuid5(KEYS, f"{key.pk}:{idempotency_key}") if idempotency_key else None,
     )

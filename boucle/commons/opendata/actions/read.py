@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.opendata import queries, rules
 from boucle.commons.opendata.actions import known
-from boucle.commons.opendata.engine import drafts, mapping
+from boucle.commons.opendata.engine import drafts, mapping, privacy
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation import files
@@ -41,6 +41,7 @@ class Choices:
     source: str = ""
     licence: str = ""
     publishes: bool = False
+    publishes_personal_data: bool = False
 
 
 @transaction.atomic
@@ -116,10 +117,14 @@ def set_choices(*, run: ImportRun, choices: Choices) -> ImportRun:
     """Keeps what was chosen and guesses the rest. Raises rules.Refused for a column or a target that does not exist."""
     targets = queries.targets(run.kind)
     check_columns(run, choices, targets)
-    run.mapping = choices.columns or guess_columns(run, targets)
+    columns, sample = mapping.guess_columns(run.columns, frozenset(targets)), queries.list_sample_cells(run)
+    run.lists_people = privacy.is_list_of_people(columns, run.columns, sample)
+    run.mapping = choices.columns or (
+        privacy.make_private(columns, run.columns, sample) if run.lists_people else columns
+    )
     run.default_theme = choices.default_theme
     run.licence = choices.licence or run.licence
-    run.publishes = choices.publishes
+    run.publishes, run.publishes_personal_data = choices.publishes, choices.publishes_personal_data
     theme_words = queries.theme_words(run.situation)
     categories, run.namesakes = queries.survey_rows(run)
     run.source = text.clean_line(choices.source)[:200] or recognise_list(run) or run.source
@@ -136,10 +141,6 @@ def recognise_list(run: ImportRun) -> str:
     """The name that the same list had before: “list (1)”, “list corrected” are no other list."""
     rows = run.rows.filter(problem="").values_list("cells", flat=True)[: known.COMPARED]
     return known.find_earlier_source(run, [drafts.draft(cells, run.mapping, run.namesakes) for cells in rows])
-
-
-def guess_columns(run: ImportRun, targets: Iterable[str]) -> dict[str, str]:
-    return mapping.guess_columns(run.columns, frozenset(targets))
 
 
 def check_columns(run: ImportRun, choices: Choices, targets: dict[str, object]) -> None:

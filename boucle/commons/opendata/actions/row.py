@@ -1,7 +1,7 @@
 """One row of a file: read, checked by the form of its kind, recognised, then proposed, corrected or set aside."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.core.exceptions import ValidationError
@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.commons.opendata import queries
 from boucle.commons.opendata.actions.known import KnownFiches
 from boucle.commons.opendata.actions.places import Communes
-from boucle.commons.opendata.engine import drafts, mapping
+from boucle.commons.opendata.engine import drafts, mapping, privacy
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.files import queries as files
@@ -76,7 +76,24 @@ class Reader:
             notes += self.leave_out(data)
         if self.form.errors:
             return Verdict(Outcome.ASIDE, self.refusal(self.form, draft), draft.data["title"])
-        return self.write(self.form, draft, notes)
+        details = privacy.find_personal_details(
+            draft.data, is_person=self.run.lists_people, country=self.run.territory.country
+        )
+        row.has_personal_data = bool(details)
+        publishes = self.run.publishes and (self.run.publishes_personal_data or not details)
+        verdict = self.write(self.form, draft, notes, publishes=publishes)
+        return self._warn_of_details(verdict, details) if details else verdict
+
+    def _warn_of_details(self, verdict: Verdict, details: list[str]) -> Verdict:
+        """Only a trial quotes them: the report of an import is kept."""
+        fiche = verdict.contribution
+        if self.run.stage == Stage.TRYING:
+            warning = _("Personal details that publication would show: %(details)s.") % {"details": ", ".join(details)}
+        elif self.run.publishes and fiche and (fiche.state == State.PROPOSED or fiche.has_waiting_revision):
+            warning = _("Not published: it may show personal details. A referent decides.")
+        else:
+            return verdict
+        return replace(verdict, sentence=f"{warning} {verdict.sentence}".strip())
 
     def fill(self, draft: drafts.Draft, notes: list[str]) -> dict[str, Any]:
         """What the form takes: a theme and a commune that exist here, values of its lists."""
@@ -147,11 +164,11 @@ class Reader:
             parts.append(label + " ".join(map(str, errors)))
         return " ".join(parts)
 
-    def write(self, form: Any, draft: drafts.Draft, told: Sequence[str]) -> Verdict:
+    def write(self, form: Any, draft: drafts.Draft, told: Sequence[str], *, publishes: bool) -> Verdict:
         content = form.content()
         contribution = self.known.find(draft)
         if contribution is not None:
-            return self.compare(contribution, content, draft)
+            return self.compare(contribution, content, draft, publishes=publishes)
         notes = " ".join(
             [
                 *(mended(code) for code in draft.mended),
@@ -174,17 +191,22 @@ class Reader:
         ).contribution
         if self.run.licence != OPEN_LICENCE:
             Contribution.objects.filter(pk=made.pk).update(licence=self.run.licence)
-        if self.run.publishes:
+        if publishes:
             made = lifecycle.publish(contribution=made, by=self.by)
         return Verdict(Outcome.TAKEN, notes, content["title"], made)
 
-    def compare(self, contribution: Contribution, content: dict[str, Any], draft: drafts.Draft) -> Verdict:
+    def compare(
+        self, contribution: Contribution, content: dict[str, Any], draft: drafts.Draft, *, publishes: bool
+    ) -> Verdict:
         """A row taken before: unchanged when it says what one of the revisions said, else it is corrected."""
         title = content["title"]
         if contribution.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or contribution.merged_into_id:
             sentence = _("Already there, and now: %(state)s.") % {"state": contribution.get_state_display().lower()}
             return Verdict(Outcome.KNOWN, sentence, title, contribution)
         if any(says(revision.content, content) for revision in contribution.revisions.all()):
+            is_released = publishes and self.run.publishes_personal_data and self.run.stage != Stage.TRYING
+            if is_released and contribution.state == State.PROPOSED:  # held by an earlier import
+                contribution = lifecycle.publish(contribution=contribution, by=self.by)
             return Verdict(Outcome.KNOWN, "", title, contribution)
         if self.run.user is None:
             return Verdict(
@@ -195,7 +217,7 @@ class Reader:
             contribution = lifecycle.revise(contribution=contribution, content=content, by=by)
             if contribution.source_key and not draft.has_identifier:  # its place was corrected: known by the new one
                 Contribution.objects.filter(pk=contribution.pk).update(source_key=draft.key)
-            if self.run.publishes:
+            if publishes:
                 contribution = lifecycle.publish(contribution=contribution, by=by)
         return Verdict(Outcome.REVISED, "", title, contribution)
 
@@ -211,7 +233,12 @@ def contact(given: dict[str, str]) -> lifecycle.ContactDetails:
         validate_email(email)
     except ValidationError:
         email = ""
-    return lifecycle.ContactDetails(name=given.get("name", "")[:80], email=email, phone=given.get("phone", "")[:30])
+    return lifecycle.ContactDetails(
+        name=given.get("name", "")[:80],
+        email=email,
+        phone=given.get("phone", "")[:30],
+        street=given.get("street", "")[:200],
+    )
 
 
 def broken(problem: str) -> str:

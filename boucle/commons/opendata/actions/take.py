@@ -14,7 +14,7 @@ from boucle.foundation.lifecycle import rules as lifecycle
 
 BATCH = 50  # rows in one transaction: others write between two
 SENTENCE = 500
-SETTLED = ("outcome", "sentence", "title", "contribution", "key")
+SETTLED = ("outcome", "sentence", "title", "contribution", "key", "has_personal_data")
 MOST_PLACES = 200  # that one person would answer for
 
 
@@ -32,7 +32,7 @@ def go(*, run: ImportRun) -> None:
 
 
 def start_stage(run: ImportRun, stage: Stage) -> None:
-    run.rows.update(outcome="", sentence="", title="")
+    run.rows.update(outcome="", sentence="", title="", has_personal_data=False)
     run.stage = stage
     run.save(update_fields=["stage"])
     waking.wake()

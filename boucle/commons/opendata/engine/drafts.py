@@ -8,7 +8,7 @@ from boucle.commons.opendata.engine import words
 from boucle.foundation.files.cells import marks, opening
 from boucle.foundation.files.cells.reading import Reading
 
-JOINED = {"address": " ", "text": "\n\n", "keywords": ", ", "theme": ", "}
+JOINED = {"address": " ", "text": "\n\n", "keywords": ", ", "theme": ", ", "contact_phone": ", "}
 CLEANED: dict[str, Callable[[str], str]] = {
     "lat": values.degrees,
     "lon": values.degrees,

@@ -2,7 +2,7 @@
 
 ID, KEYWORDS, POSTAL_CODE, SOURCE = "id", "keywords", "postal_code", "source"
 DETAILS = "details"  # stands in for a missing description, with the name of its column
-CONTACTS = ("contact_name", "contact_email", "contact_phone")
+CONTACTS = ("contact_name", "contact_email", "contact_phone", "contact_street")
 SKIPPED = ""
 
 # target → headers, as `files.fold_name` writes them; the first that is in the file wins

@@ -15,6 +15,7 @@ from boucle.commons.opendata.engine.cells import cut_title
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.models import Situation
 
@@ -26,6 +27,7 @@ OWN_TARGETS = {
     "contact_name": _("who to reach, never shown"),
     "contact_email": _("private e-mail, never shown"),
     "contact_phone": _("private telephone, never shown"),
+    "contact_street": _("home address, never shown"),
     words.SOURCE: _("where the row comes from, shown"),
 }
 NOT_OFFERED = {
@@ -33,6 +35,7 @@ NOT_OFFERED = {
     "sunday",
 }  # fmt: skip
 SAMPLE = 5
+PRIVACY_SAMPLE = 50
 MOST_CATEGORIES = 200
 
 
@@ -84,9 +87,22 @@ def samples(run: ImportRun) -> list[ImportRow]:
     return list(run.rows.filter(problem="")[:SAMPLE])
 
 
+def list_sample_cells(run: ImportRun) -> list[dict[str, str]]:
+    return list(run.rows.filter(problem="").values_list("cells", flat=True)[:PRIVACY_SAMPLE])
+
+
 def say_notes(run: ImportRun) -> list[str]:
     """What was understood of the file, in the reader's language."""
-    return [gettext(sentence) % values for sentence, values in run.notes]
+    notes = [gettext(sentence) % values for sentence, values in run.notes]
+    if run.lists_people:
+        notes.append(gettext("This looks like a list of people: their contact details are private by default."))
+    if (
+        run.stage == Stage.DONE
+        and run.publishes
+        and (held := run.rows.filter(has_personal_data=True, contribution__state=State.PROPOSED).count())
+    ):
+        notes.append(gettext("Rows left to the referents because of personal details: %(count)s.") % {"count": held})
+    return notes
 
 
 def survey_rows(run: ImportRun) -> tuple[list[str], list[str]]:

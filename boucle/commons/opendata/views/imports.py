@@ -111,7 +111,7 @@ def progress(run: ImportRun) -> dict[str, Any]:
 
 def report(run: ImportRun) -> dict[str, Any]:
     counts = queries.counts(run)
-    rows = run.rows.exclude(sentence="").select_related("contribution").order_by("number")
+    rows = run.rows.exclude(sentence="").select_related("contribution").order_by("-has_personal_data", "number")
     return {
         "run": run,
         "outcomes": [(outcome, counts[outcome.value]) for outcome in Outcome],

@@ -8,10 +8,11 @@ from django.db import IntegrityError, transaction
 from django.db.models import Q
 from django.urls import reverse
 
-from boucle.during.initiatives.models import Photo, Waiting
+from boucle.during.initiatives.models import Photo, Report, Waiting
 from boucle.during.initiatives.queries import fields
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core import pictures as engine
+from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Purpose
@@ -21,6 +22,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 WAITS = timedelta(days=2)
+URGENT_REPORT_RETENTION = timedelta(days=30)  # once handled: it may hold a name and a home address
 
 
 @transaction.atomic
@@ -34,6 +36,7 @@ def propose_initiative(
     form_key: UUID | None = None,
     photo: engine.Picture | None = None,
     description: str = "",
+    is_urgent: bool = False,
 ) -> lifecycle.Proposed:
     """Proposes an initiative with its photo, and mails the receipt with the private link."""
     made = lifecycle.propose(
@@ -44,6 +47,7 @@ def propose_initiative(
         situation=situation,
         contact=contact,
         form_key=form_key,
+        is_urgent=is_urgent,
     )
     if made.is_new:
         keep_photo(made.contribution, photo, description)
@@ -72,6 +76,9 @@ def revise_initiative(
 ) -> Contribution:
     """Revises it; a new photo waits with the rest, behind the public one."""
     changed = {**content, "photo": photo.key} if photo else content
+    text = "\n".join(filter(None, (content.get("title"), content.get("text"), note)))
+    if detector.may_be_in_danger(text):
+        Contribution.objects.filter(pk=contribution.pk).update(is_urgent=True)
     revised = lifecycle.revise(contribution=contribution, content=changed, by=by, note=note, seen=seen)
     keep_photo(revised, photo, description)
     return revised
@@ -151,6 +158,7 @@ def confirm_proposal(*, waiting: Waiting) -> lifecycle.Proposed:
 def purge() -> int:
     """Deletes what nobody confirmed in two days, contact included, and the addresses of those who wrote a message a
     week ago; returns how many addresses."""
+    Report.objects.filter(is_urgent=True, handled_at__lt=clock.now() - URGENT_REPORT_RETENTION).delete()
     unconfirmed = Waiting.objects.filter(created_at__lt=clock.now() - WAITS).values("contact")
     senders = Q(purpose=Purpose.SENDER, keep_until__lt=clock.today())
     contacts = Contact.objects.filter(Q(pk__in=unconfirmed) | senders)

@@ -30,11 +30,16 @@ def describe_fiche_in_letters(contribution: Contribution) -> dict[str, str]:
     }
 
 
-def report(*, contribution: Contribution, text: str, form_key: UUID) -> Report:
-    """Says that a fiche has a problem; the same form again changes nothing."""
-    made, _is_new = Report.objects.get_or_create(
-        form_key=form_key, defaults={"contribution": contribution, "text": text, "at": clock.now()}
-    )
+@transaction.atomic
+def report(
+    *, contribution: Contribution, text: str, form_key: UUID, is_urgent: bool = False, email: str = ""
+) -> Report:
+    """Tells the referents of a problem with a fiche, or of possible danger; the same form again changes nothing."""
+    fields = {"contribution": contribution, "text": text, "at": clock.now(), "is_urgent": is_urgent}
+    made, is_new = Report.objects.get_or_create(form_key=form_key, defaults=fields)
+    if is_new and email:
+        made.sender = keep_sender(contribution, email)
+        made.save(update_fields=["sender"])
     return made
 
 

@@ -8,14 +8,14 @@ from django.utils.translation import gettext_lazy
 
 from boucle.during.initiatives.forms.initiative import InitiativeForm
 from boucle.during.initiatives.forms.photos import PhotoForm
+from boucle.during.initiatives.forms.visitors import FreeTextForm
 from boucle.foundation.core.fields import MailField, PhoneField, TextField
-from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle.forms import SeenForm
 from boucle.foundation.territories.forms import AddressChoice
 
 
-class ProposeForm(AddressChoice, PhotoForm, InitiativeForm, GuardedForm):
+class ProposeForm(AddressChoice, PhotoForm, InitiativeForm, FreeTextForm):
     email = MailField(
         label=gettext_lazy("E-mail, kept private"),
         required=False,
@@ -37,6 +37,8 @@ class ProposeForm(AddressChoice, PhotoForm, InitiativeForm, GuardedForm):
 
     def clean(self) -> dict[str, Any]:
         typed = super().clean()
+        if self.is_urgent:
+            return typed
         if not typed.get("email") and not typed.get("phone") and not {"email", "phone"} & set(self.errors):
             self.add_error("email", _("Give an e-mail or a telephone: referents may have a question. Never shown."))
         return typed

@@ -1,14 +1,30 @@
 """What a visitor sends about a fiche: a problem, a claim, a message to those who hold it."""
 
+from functools import cached_property
+
 from django import forms
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core.fields import LineField, MailField, PhoneField, TextField
+from boucle.foundation.danger import detector
+from boucle.foundation.danger.forms import DangerForm
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle
 
 
-class ReportForm(GuardedForm):
+class FreeTextForm(DangerForm, GuardedForm):
+    """A form that is not meant for emergencies, but may be the first one that somebody in danger finds."""
+
+    @cached_property
+    def is_urgent(self) -> bool:
+        text = "\n".join(filter(None, map(self.cleaned_data.get, ("title", "text"))))
+        return self.declares_danger or detector.may_be_in_danger(text)
+
+    def is_help_request(self) -> bool:
+        return self.is_urgent
+
+
+class ReportForm(FreeTextForm):
     needs_proof = False  # only referents read it; better one too many than none from a closed counter
     text = TextField(
         label=gettext_lazy("What is wrong"),
@@ -18,9 +34,12 @@ class ReportForm(GuardedForm):
     )
 
 
-class MessageForm(GuardedForm):
+class MessageForm(FreeTextForm):
     text = TextField(
         label=gettext_lazy("Your message"),
+        help_text=gettext_lazy(
+            "If somebody may be in danger, the referents read it too: say where, and how to reach you."
+        ),
         max_length=2000,
         error_messages={"required": gettext_lazy("Write your message.")},
     )

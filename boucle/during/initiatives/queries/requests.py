@@ -10,9 +10,9 @@ from boucle.foundation.lifecycle.models import Contribution
 
 
 def reports(user: User) -> QuerySet[Report]:
-    """Reports that nobody has seen to, within somebody's scopes, oldest first."""
+    """Reports that nobody has seen to, within somebody's scopes, urgent then oldest first."""
     rows = Report.objects.filter(handled_at__isnull=True).filter(within(user))
-    return rows.select_related("contribution__territory", "contribution__theme").order_by("at", "id")
+    return rows.select_related("contribution__territory", "contribution__theme").order_by("-is_urgent", "at", "id")
 
 
 def claims(user: User) -> QuerySet[Claim]:
@@ -33,6 +33,10 @@ def count_waiting_requests(user: User) -> int:
 def list_requests_about(contribution: Contribution) -> tuple[list[Report], list[Claim]]:
     """What still waits about one fiche."""
     return (
-        list(contribution.reports.filter(handled_at__isnull=True).order_by("at", "id")),
+        list(
+            contribution.reports.filter(handled_at__isnull=True)
+            .select_related("sender")
+            .order_by("-is_urgent", "at", "id")
+        ),
         list(contribution.claims.filter(is_approved__isnull=True).select_related("contact").order_by("at", "id")),
     )

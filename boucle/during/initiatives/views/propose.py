@@ -19,6 +19,7 @@ from boucle.during.initiatives.views import frames
 from boucle.foundation.accounts.views import who
 from boucle.foundation.core import ids, text
 from boucle.foundation.guard import rules as guard
+from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries as contributions
 from boucle.foundation.lifecycle import rules as lifecycle
 from boucle.foundation.lifecycle.actions import Proposed
@@ -92,6 +93,7 @@ PAGES = InitiativePages()
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
+@accepts_help_requests
 def propose_fiche(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Proposes a fiche on one page, without an account; `situation` names another one than the current."""
     place = standing.open_territory(slug)
@@ -109,7 +111,7 @@ def propose_fiche(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
     def write() -> Proposed | HttpResponse:
-        close = alike(place, situation, form.content()) if not form.cleaned_data["is_seen"] else []
+        close = [] if form.cleaned_data["is_seen"] or form.is_urgent else alike(place, situation, form.content())
         if close:
             form.renew("is_seen", "1")
             return PAGES.show_form(request, form, {"close": close})
@@ -147,7 +149,9 @@ def send_fiche(request: HttpRequest, form: forms.ProposeForm, situation: Situati
         "description": typed["photo_description"],
     }
     if form.is_proven:
-        return actions_propose.propose_initiative(**common, by=lifecycle.By(user=who.reader(request)))
+        return actions_propose.propose_initiative(
+            **common, by=lifecycle.By(user=who.reader(request)), is_urgent=form.is_urgent
+        )
     actions_propose.keep_waiting_proposal(**common)
     return render(request, "initiatives/wait.html", {"title": typed["title"]})
 

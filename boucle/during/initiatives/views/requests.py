@@ -47,7 +47,7 @@ def of_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
     if request.method == "POST":
         return decide_request(request, contribution, user)
     reports, claims = waiting_queries.list_requests_about(contribution)
-    if claims:
+    if claims or any(each.sender_id for each in reports):
         lifecycle.read_contacts(contribution=contribution, reader=user)
     context = {
         "row": contribution,
@@ -80,7 +80,7 @@ def act(request: HttpRequest, contribution: Contribution, user: User) -> str:
         raise Http404
     if verb == "approve":
         actions.approve_claim(claim=claim, user=user)
-        return _("The fiche is theirs: a private link was mailed to them.")
+        return _("The fiche is theirs: the email with their private link is queued.")
     actions.refuse_claim(claim=claim, user=user)
     return _("The claim is refused, its address deleted.")
 

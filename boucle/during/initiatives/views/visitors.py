@@ -13,15 +13,17 @@ from django.views.decorators.http import require_http_methods
 from boucle.during.initiatives import actions
 from boucle.during.initiatives.forms import visitors as forms
 from boucle.during.initiatives.queries import fiche as queries
+from boucle.foundation.core import text
 from boucle.foundation.guard import actions as guard
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
+from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.messages.models import Letter
 from boucle.foundation.situations.views import standing
 
-REFUSED = 422
-Sender = Callable[[Contribution, Any], str]
+Sender = Callable[[Contribution, Any], dict[str, Any]]  # returns the context of the confirmation page
 
 
 def run_visitor_form(
@@ -43,10 +45,11 @@ def run_visitor_form(
     guard.count_sending(network=visitor.network)
     form = form_class(request.POST, visitor=visitor)
     if not form.is_valid():
-        status = 429 if visitor.is_hot else REFUSED
-        return render(request, "initiatives/visitor.html", {**context, "form": form}, status=status)
+        return render(request, "initiatives/visitor.html", {**context, "form": form}, status=form.error_status)
     return render(
-        request, "initiatives/sent.html", {**context, "said": send(contribution, form.cleaned_data | {"form": form})}
+        request,
+        "initiatives/sent.html",
+        {**context, "form": form, **send(contribution, form.cleaned_data | {"form": form})},
     )
 
 
@@ -59,12 +62,15 @@ def find_published_fiche(reference: str) -> Contribution:
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
+@accepts_help_requests
 def report(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Says that a fiche has a problem."""
 
-    def send(contribution: Contribution, typed: dict[str, Any]) -> str:
-        actions.report(contribution=contribution, text=typed["text"], form_key=typed["key"])
-        return _("Thank you. The referents read your report and correct the fiche, or take it away.")
+    def send(contribution: Contribution, typed: dict[str, Any]) -> dict[str, Any]:
+        actions.report(
+            contribution=contribution, text=typed["text"], form_key=typed["key"], is_urgent=typed["form"].is_urgent
+        )
+        return {"said": _("Thank you. The referents read your report and correct the fiche, or take it away.")}
 
     words = {"heading": _("Report a problem"), "button": _("Send to the referents")}
     words["lede"] = _("A wrong time, a closed door, a danger: say it, nobody needs to know who you are.")
@@ -73,15 +79,29 @@ def report(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
+@accepts_help_requests
 def message(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Passes a message on to those who hold a fiche; 404 where nobody can be written to."""
     published_fiche = find_published_fiche(reference)
     if not published_fiche.contacts.filter(purpose=Purpose.AUTHOR).exclude(email="").exists():
         raise Http404
+    if "delivery" in request.GET:
+        return render(
+            request, "initiatives/delivery.html", _describe_delivery(published_fiche, request.GET["delivery"])
+        )
 
-    def send(contribution: Contribution, typed: dict[str, Any]) -> str:
-        actions.relay(contribution=contribution, text=typed["text"], email=typed["email"], form_key=typed["key"])
-        return _("Your message is on its way. Boucle keeps no copy once it has left.")
+    def send(contribution: Contribution, typed: dict[str, Any]) -> dict[str, Any]:
+        fields = {
+            "contribution": contribution,
+            "text": typed["text"],
+            "email": typed["email"],
+            "form_key": typed["key"],
+        }
+        if typed["form"].is_urgent:
+            actions.report(**fields, is_urgent=True)
+        if not typed["form"].visitor.is_hot:  # claiming danger is no way to flood a mailbox
+            actions.relay(**fields)
+        return _describe_delivery(contribution, str(typed["key"]))
 
     words = {"heading": _("Write a message"), "button": _("Send the message")}
     words["lede"] = _("It goes to the people who hold this fiche. You do not see their address.")
@@ -93,7 +113,7 @@ def message(request: HttpRequest, reference: str) -> HttpResponseBase:
 def claim(request: HttpRequest, reference: str) -> HttpResponseBase:
     """An organisation asks for the fiche that describes what it holds."""
 
-    def send(contribution: Contribution, typed: dict[str, Any]) -> str:
+    def send(contribution: Contribution, typed: dict[str, Any]) -> dict[str, Any]:
         actions.claim(
             contribution=contribution,
             organisation=typed["organisation"],
@@ -101,8 +121,13 @@ def claim(request: HttpRequest, reference: str) -> HttpResponseBase:
             contact=typed["form"].contact(),
             form_key=typed["key"],
         )
-        return _("Your request has arrived. A referent checks it; the private link then comes by mail.")
+        return {"said": _("Your request has arrived. A referent checks it; the private link then comes by mail.")}
 
     words = {"heading": _("This fiche is ours"), "button": _("Ask for this fiche")}
     words["lede"] = _("Your organisation holds what this fiche describes: ask to correct it and keep it true yourself.")
     return run_visitor_form(request, find_published_fiche(reference), forms.ClaimForm, send, words)
+
+
+def _describe_delivery(contribution: Contribution, key: str) -> dict[str, Any]:
+    email = Letter.objects.filter(dedupe=f"relay:{text.clean_line(key)}").first()
+    return {"relay_key": key, "email": email, "phone": contribution.initiative.public_phone}

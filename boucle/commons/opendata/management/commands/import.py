@@ -41,6 +41,11 @@ class Command(BaseCommand):
         )
         parser.add_argument("--as", dest="user", default="", metavar="EMAIL", help="the coordinator who answers for it")
         parser.add_argument("--publish", action="store_true", help="publishes at once: the first wave, checked before")
+        parser.add_argument(
+            "--publish-personal-data",
+            action="store_true",
+            help="with --publish: also the rows that show personal details, which --dry-run lists",
+        )
         parser.add_argument("--dry-run", action="store_true", help="looks at every row, writes nothing")
         parser.add_argument("--json", action="store_true", help="prints the report as JSON")
 
@@ -53,6 +58,7 @@ class Command(BaseCommand):
         while actions.take_batch(run_id=run.pk, limit=200):
             if options["verbosity"] > 1:
                 self.stderr.write(f"{run.total - queries.counts(run)['waiting']} / {run.total}")
+        run.refresh_from_db(fields=["stage"])
         self.print_json(run) if options["json"] else self.print_lines(run)
         if options["dry_run"]:
             actions.drop_run(run=run)
@@ -82,7 +88,7 @@ class Command(BaseCommand):
         for note in queries.say_notes(run):
             self.stdout.write(note)
         for row in queries.report(run):
-            if row.outcome == Outcome.ASIDE:
+            if row.outcome == Outcome.ASIDE or (row.has_personal_data and row.sentence):
                 self.stdout.write(f"{row.number}\t{row.title}\t{row.sentence}")
         words = ", ".join(f"{Outcome(name).label} {count}" for name, count in counted(run).items())
         self.stdout.write(_("%(total)s rows: %(words)s.") % {"total": run.total, "words": words})
@@ -102,6 +108,7 @@ def read(options: dict[str, Any]) -> ImportRun:
         source=options["source"] or chosen.get("source", ""),
         licence=options["licence"] or chosen.get("licence", ""),
         publishes=options["publish"],
+        publishes_personal_data=options["publish_personal_data"],
     )
     try:
         with options["file"].open("rb") as file:

@@ -29,7 +29,7 @@
     worker.postMessage(challenge);
   }).catch(giveUp);
   form.addEventListener('submit', function (event) {
-    if (isDone) return;
+    if (isDone || form.querySelector('[name=in_danger][value=yes]:checked')) return;
     event.preventDefault();
     waiting = event;
     window.setTimeout(giveUp, MAX_WAIT);

@@ -1,0 +1,105 @@
+"""Recognises lists of people, and personal details in what a row would publish."""
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+
+from boucle.commons.opendata.engine import words
+from boucle.foundation import files
+
+# In a list of people, the private target that replaces a public one; empty: the column is left out.
+PRIVATE_TARGETS = {
+    "public_phone": "contact_phone",
+    "public_email": "contact_email",
+    "address": "contact_street",
+    **dict.fromkeys(("lat", "lon", "point", "access", "public_url"), ""),
+}
+REMARK_HEADERS = frozenset({"commentaire", "commentaires", "notes", "besoins"})  # "vit seule, code 1234"
+ACTIVITY_HEADERS = frozenset({"activite", "activites", "objet", "materiel"})  # may replace a name as the title
+PERSON_HEADER = re.compile(
+    r"\b(prenoms?|(first|last|full|given|family) ?name|surname|voornaam|achternaam|vorname|nachname|civilite|naissance"
+    r"|nom (de famille|d usage))\b|^(nom (du |de la |de l )?)?(benevole|volontaire|habitant|adherent|personne)$"
+)
+CONTACT_WORDS = words.PERSONS - {"benevole", "adherent", "personne"}  # who answers for an organisation
+MOBILE = r"(?<!\d)(?<!\d[.,])(?:(?:\+|00)(?:33 ?(?:\(0\) ?)?[67]|32 ?(?:\(0\) ?)?4)|0%s)(?:[\s./-]?\d){8}(?!\d)"
+FRENCH_MOBILE, BELGIAN_MOBILE = re.compile(MOBILE % "[67]"), re.compile(MOBILE % "[467]")  # 04 is a landline in France
+WEBMAIL = re.compile(
+    r"[\w.+-]{1,64}@(?:gmail|hotmail|outlook|live|msn|yahoo|icloud|aol|gmx|proton|protonmail|orange|wanadoo|free|sfr"
+    r"|neuf|bbox|laposte|skynet|telenet|voo|proximus|scarlet)\.\w+",
+    re.IGNORECASE,
+)
+HONORIFICS = frozenset("m mr mme mlle monsieur madame mademoiselle mrs ms".split())
+GIVEN_NAMES = frozenset(
+    """
+    ahmed alain alexandre alice andre anne annie antoine aurelie bernard brigitte bruno camille caroline catherine
+    celine chantal charles chloe christian christine christophe claire claude colette corinne daniel danielle david
+    denise didier dominique elisabeth elodie emilie emma eric fatima florence francois francoise frederic georges gerard
+    guillaume guy helene henri hugo isabelle jacqueline jacques jean jeanne jerome joseph julie julien karim laura
+    laurence laurent lea louis louise luc lucas lucie manon marc marcel maria marie martine mathieu maxime michel
+    michele mohamed monique nadia nathalie nicolas nicole odette odile olivier pascal patricia patrick paul pauline
+    philippe pierre rene robert roger sandrine sarah sebastien simone sophie stephane stephanie suzanne sylvie therese
+    thierry thomas valerie veronique vincent yves yvette
+    """.split()
+)
+PLACE_WORDS = frozenset(
+    "association boulangerie cafe centre chez college ecole espace ferme foyer garage gymnase lycee maison mediatheque"
+    " parc pharmacie place residence saint sainte salle stade".split()
+)
+CONTACT_FIELDS = ("public_phone", "public_email", "address", "lat", "point")
+
+
+def is_list_of_people(mapping: Mapping[str, str], columns: Iterable[str], rows: Sequence[Mapping[str, str]]) -> bool:
+    """By its headers, or because its titles are people's names. "Prénom du responsable" describes an organisation."""
+    headers = (name for name in map(files.fold_name, columns) if not CONTACT_WORDS & set(name.split()))
+    return any(map(PERSON_HEADER.search, headers)) or bool(_find_name_columns(mapping, rows))
+
+
+def make_private(
+    mapping: Mapping[str, str], columns: Iterable[str], rows: Sequence[Mapping[str, str]]
+) -> dict[str, str]:
+    """The guessed mapping of a list of people, without anything public that names, reaches or locates them."""
+    private = dict(mapping)
+    for column, target in mapping.items():
+        if target in PRIVATE_TARGETS:
+            is_taken = target == "public_email" and "contact_email" in private.values()  # two addresses make none
+            private[column] = "" if is_taken else PRIVATE_TARGETS[target]
+        elif files.fold_name(column) in REMARK_HEADERS:
+            private[column] = ""
+    private |= dict.fromkeys(_find_name_columns(mapping, rows), "contact_name")
+    for column in columns:
+        if column not in private and set(files.fold_name(column).split()) - words.LINKING <= words.NAMES:
+            private[column] = "contact_name"
+    if "title" not in private.values():
+        private |= dict(
+            [
+                (column, "title")
+                for column, target in private.items()
+                if target == "text" and files.fold_name(column) in ACTIVITY_HEADERS
+            ][:1]
+        )
+    return {column: target for column, target in private.items() if target}
+
+
+def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: str) -> list[str]:
+    """The public values of a row that may belong to an individual."""
+    mobile = BELGIAN_MOBILE if country.upper() == "BE" else FRENCH_MOBILE
+    found = [match for value in data.values() for pattern in (mobile, WEBMAIL) for match in pattern.findall(value)]
+    if _is_person_name(data["title"]):
+        found, is_person = [data["title"], *found], True
+    if is_person:
+        found += [data[name] for name in CONTACT_FIELDS if data.get(name)]
+    return list(dict.fromkeys(found))
+
+
+def _find_name_columns(mapping: Mapping[str, str], rows: Sequence[Mapping[str, str]]) -> list[str]:
+    """A third of the rows is enough: only common given names are known."""
+    titles = [column for column, target in mapping.items() if target == "title" and rows]
+    return [each for each in titles if 3 * sum(_is_person_name(row.get(each, "")) for row in rows) >= len(rows)]
+
+
+def _is_person_name(value: str) -> bool:
+    """True for "Mme Roux", "Anne Roux" or "ROUX Anne", but not "Salle Jean Moulin" or "Chez Anne"."""
+    parts = [files.fold_name(part).partition(" ")[0] for part in value.split()]
+    if not 2 <= len(parts) <= 4:
+        return False
+    is_surname_first = len(parts) == 2 and parts[1] in GIVEN_NAMES and parts[0] not in PLACE_WORDS
+    return parts[0] in HONORIFICS or parts[0] in GIVEN_NAMES or is_surname_first
