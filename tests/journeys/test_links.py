@@ -143,7 +143,12 @@ def follow(page: Page, letter: str, address: str) -> Iterator[str]:
     words = button.inner_text()
     answers: list[Response] = []
     page.on("response", lambda each: answers.append(each) if each.request.is_navigation_request() else None)
-    button.click()
+    if button.evaluate("button => button.form?.matches('[data-retry]')"):  # sent in the background
+        with page.expect_response(lambda each: each.request.method == "POST") as sent:
+            button.click()
+        answers.append(sent.value)
+    else:
+        button.click()
     page.wait_for_load_state()
     if not answers and not page.locator(":invalid").count():
         yield f"{letter}: “{words}” on {address} does nothing"

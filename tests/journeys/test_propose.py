@@ -137,7 +137,12 @@ def test_a_photo_is_sent_with_its_description(page: Page, tmp_path: Path) -> Non
     assert Contribution.objects.get().initiative.photo_key
 
 
-def test_on_a_warm_network_the_browser_shows_a_proof_of_work_by_itself(page: Page) -> None:
+def test_on_a_warm_network_the_browser_shows_a_proof_of_work_even_over_plain_http(page: Page) -> None:
+    insecure = "delete Crypto.prototype.subtle;"  # localhost is a secure context; a server on a local network is not
+    page.add_init_script(insecure)
+    page.context.route(
+        "**/proof.js", lambda route: route.fulfill(body=insecure + route.fetch().text(), content_type="text/javascript")
+    )
     for _ in range(rules.WARM):
         actions.count_sending(network=rules.network_hash("127.0.0.1"))
     fill(page)

@@ -42,7 +42,9 @@ def is_staff(plan: Plan, user: accounts.Somebody) -> bool:
     its sections. They read the staff texts, the directory, what the law closes."""
     if not (user.is_authenticated and user.is_active):
         return False
-    seeing = (accounts_rules.can(user, Right.SEE, territory_id=place, theme_id=None) for place in plan.place_ids)
+    if accounts_rules.can(user, Right.SEE, territory_id=plan.territory_id, theme_id=None):
+        return True  # the usual case, without the query for shared territories
+    seeing = (accounts_rules.can(user, Right.SEE, territory_id=place, theme_id=None) for place in plan.place_ids[1:])
     return any(seeing) or plan.sections.filter(keeper=user.pk).exists()
 
 

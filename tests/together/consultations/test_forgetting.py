@@ -184,7 +184,7 @@ def test_a_reminder_tells_no_number() -> None:
     row, _people = two_rounds()
     with clock.at(clock.now() + timedelta(days=12)):
         page = signed(made.facilitator(row)).post(address(row, "panel_remind"), follow=True).content.decode()
-    assert "Those who have not answered are written to. Nobody sees who they are." in page
+    assert "Reminders are queued for those who have not answered. Nobody sees who they are." in page
     assert "Fewer than 5 people have not answered yet, or nobody." in page
     assert "reminded on" not in page
 

@@ -43,9 +43,11 @@ def test_one_person_is_invited_once_and_the_mail_leaves_with_the_round() -> None
     assert not Letter.objects.exists()  # its link would lead to nothing to do
     made.open_round(row)
     page = client.post(address(row, "panel"), {"email": "deux@exemple.fr"}, follow=True)
-    assert "the mail is on its way" in page.content.decode()
+    assert "the email is queued" in page.content.decode()
     letters = Letter.objects.filter(template=Template.PANEL_INVITATION)
     assert [codes.read_code(code_in(letter)) != "" for letter in letters] == [True, True, True]
+    letters.update(trouble="post")
+    assert client.get(address(row, "panel")).text.count("message not sent") == 3
 
 
 def code_in(letter: Letter) -> str:
@@ -146,7 +148,7 @@ def test_only_the_late_are_reminded_and_once_a_day() -> None:
     sheets_actions.send_sheet(voice=voice, code=first.code)
     panel_actions.stop_taking_part(panellist=gone.panellist)
     client = signed(made.facilitator(row))
-    assert "1 person is reminded." in client.post(address(row, "panel_remind"), follow=True).content.decode()
+    assert "1 reminder is queued." in client.post(address(row, "panel_remind"), follow=True).content.decode()
     assert "reminded today already" in client.post(address(row, "panel_remind"), follow=True).content.decode()
     letters = Letter.objects.filter(template=Template.PANEL_REMINDER)
     assert [letter.contact_id for letter in letters] == [second.panellist.contact_id]
@@ -167,7 +169,7 @@ def test_a_renewed_code_opens_beside_the_lost_one() -> None:
     made.open_round(row)
     client = signed(made.facilitator(row))
     page = client.post(address(row, "panel_renew", lost.panellist.pk), follow=True)
-    assert "Those before it go on opening." in page.content.decode()
+    assert "Earlier links still work." in page.content.decode()
     fresh = code_in(Letter.objects.order_by("-pk")[0])
     assert finding.find_panellist_of_code(fresh) == finding.find_panellist_of_code(lost.code) == lost.panellist
 

@@ -67,7 +67,7 @@ def test_two_who_did_not_know_each_other_are_introduced(page_without_scripts: Pa
     page.get_by_label("Votre message").fill("Pourrais-je mesurer la pression chez vous ?")
     read(page)
     page.get_by_role("button", name="Envoyer le message").click()
-    expect(page.get_by_text("Votre message part vers Régie des eaux")).to_be_visible()
+    expect(page.get_by_text("Votre message à Régie des eaux est en attente")).to_be_visible()
     page.goto(letter_link(live_server, "meeting"))
     expect(page.get_by_text("Pourrais-je mesurer la pression chez vous ?")).to_be_visible()
     page.get_by_role("button", name="Accepter").click()

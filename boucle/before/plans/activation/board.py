@@ -56,7 +56,7 @@ def find_activation(number: int) -> Activation | None:
 
 
 def build_board(activation: Activation, user: User, *, is_staff: bool, role: str = "") -> Board:
-    """Three queries at most, however many tasks. A role that is not there shows nothing: the address says what was asked."""
+    """Three queries at most. A role that is not there shows nothing: the address says what was asked."""
     now = clock.now()
     groups = tasks.grouped(tasks.of_situation(activation.situation), now)
     wanted = text.fold(role)
