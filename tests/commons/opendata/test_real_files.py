@@ -55,7 +55,8 @@ def publish(path: object, territory: Territory, **choices: object) -> ImportRun:
     with open(str(path), "rb") as file:  # noqa: PTH123  # a path of either type
         run = actions.read_file(
             file=file, name=str(path), territory=territory, situation=None, kind="initiative",
-            user=accounts.coordinator(territory), choices=actions.Choices(publishes=True, publishes_personal_data=True, **choices),  # type: ignore[arg-type]
+            user=accounts.coordinator(territory),
+            choices=actions.Choices(publishes=True, publishes_personal_data=True, **choices),  # type: ignore[arg-type]
         )  # fmt: skip
     actions.go(run=run)
     while actions.take_batch(run_id=run.pk, limit=200):
