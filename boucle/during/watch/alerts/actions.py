@@ -11,10 +11,11 @@ from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions, rules
-from boucle.during.watch.alerts import lists
+from boucle.during.watch.alerts import approvers, lists
 from boucle.during.watch.alerts.engine import words
 from boucle.during.watch.enums import (
     CapCertainty,
@@ -82,14 +83,14 @@ def write_alert(
     if follows is not None:
         check_last(follows)
     alert = PublicAlert(uid=draft.uid, room=locked, type=find_type(follows, is_end=is_end), follows=follows)
-    return keep_alert(alert, user, draft)
+    return request_approval(keep_alert(alert, user, draft))
 
 
 @transaction.atomic
 def change_alert(*, alert: PublicAlert, user: User, draft: AlertDraft, seen: datetime | None) -> PublicAlert:
     """Other words for a draft; whoever writes last is its writer. `seen`: when it was written, as the form knew it."""
     rules.check_enter(alert.room, user)
-    return keep_alert(lock_draft(alert, seen), user, draft)
+    return request_approval(keep_alert(lock_draft(alert, seen), user, draft))
 
 
 @transaction.atomic
@@ -102,9 +103,11 @@ def discard_alert(*, alert: PublicAlert, user: User) -> None:
 
 
 @transaction.atomic
-def approve_alert(*, alert: PublicAlert, user: User, role: str = "", seen: datetime | None = None) -> PublicAlert:
-    """From now on it is public, unless it belongs to an exercise. Raises NotPossible for its own writer, for one that
-    somebody changed since the page was opened, and for one whose end is past."""
+def approve_alert(
+    *, alert: PublicAlert, user: User, role: str = "", seen: datetime | None = None, override_reason: str = ""
+) -> PublicAlert:
+    """From now on it is public, unless it belongs to an exercise. Its own writer needs an `override_reason`, which is
+    logged. Raises NotPossible without one, if it changed since the page was opened, or if its end is past."""
     rules.check_tell(alert.room, user)
     sent = PublicAlert.objects.filter(pk=alert.pk, sent_at__isnull=False).first()
     if sent is not None and sent.approved_by_id == user.pk:
@@ -118,11 +121,26 @@ def approve_alert(*, alert: PublicAlert, user: User, role: str = "", seen: datet
         check_last(locked.follows)
     locked.status = find_status(locked.room)
     locked.approved_by, locked.sent_at = user, now
+    locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     save_alert(locked)
+    if locked.override_reason:
+        text = _("Published without a second approval: %(what)s") % {"what": locked.texts[0]["headline"]}
+        approvers.log_override(room=locked.room, user=user, role=role, text=text, reason=locked.override_reason)
     write_sending(locked, user, role)
     situations.show(locked.room.situation)
     live.tell_channel(locked.room.channel, what="alert", id=locked.pk)
     return locked
+
+
+def request_approval(alert: PublicAlert) -> PublicAlert:
+    approvers.notify_approvers(
+        room=alert.room,
+        uid=alert.uid,
+        writer_id=alert.written_by_id,
+        subject=_("Alert awaiting your approval: %(what)s") % {"what": alert.texts[0]["headline"]},
+        path=reverse("watch:alert", args=[alert.room_id, alert.pk]),
+    )
+    return alert
 
 
 def write_sending(alert: PublicAlert, user: User, role: str) -> None:

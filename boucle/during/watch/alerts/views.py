@@ -8,9 +8,10 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.during.watch.alerts import actions, beginnings, files, lists, sayings
+from boucle.during.watch.alerts import actions, approvers, beginnings, files, lists, sayings
 from boucle.during.watch.alerts.forms import AlertForm
 from boucle.during.watch.models import PublicAlert
+from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.views import Inside, enter_room, for_members, render_room
 from boucle.foundation.lifecycle.views import attempts
 
@@ -85,6 +86,8 @@ def show_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponse
         "country": inside.room.situation.territory.country,
         "seen": alert.written_at.isoformat(),
     }
+    if alert.sent_at is None:
+        context["approvers"] = approvers.list_approvers(inside.room, uid=alert.uid, writer_id=alert.written_by_id)
     return render_room(request, inside, "watch/alerts/alert.html", context)
 
 
@@ -105,9 +108,13 @@ def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
         raise Http404 from error
 
     def approve() -> None:
-        actions.approve_alert(alert=alert, user=inside.user, role=inside.role, seen=seen)
+        reason = request.POST.get("override_reason", "")
+        actions.approve_alert(alert=alert, user=inside.user, role=inside.role, seen=seen, override_reason=reason)
 
-    attempts.act(request, _("It is sent."), approve)
+    published = _("Published on this site. Boucle sends no SMS and sounds no siren: use the texts below for those.")
+    attempts.act(
+        request, _("Approved. Exercise: nothing is published.") if is_exercise(inside.room) else published, approve
+    )
     return redirect("watch:alert", inside.room.pk, alert.pk)
 
 

@@ -40,7 +40,8 @@ class SituationReport(models.Model):
     ready_at = models.DateTimeField(null=True, blank=True)  # its words are there: it awaits its signature
     signed_by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")
     signed_at = models.DateTimeField(null=True, blank=True)
-    sent_to = models.PositiveIntegerField(default=0)  # how many people
+    override_reason = models.CharField(max_length=300, blank=True, default="")  # why its own writer signed it
+    sent_to = models.PositiveIntegerField(default=0)  # emails queued; their delivery states say how many were sent
 
     class Meta:
         ordering = ["-id"]
@@ -56,7 +57,7 @@ class SituationReport(models.Model):
                 condition=Q(signed_by__isnull=True, signed_at__isnull=True, number__isnull=True)
                 | (
                     Q(signed_by__isnull=False, signed_at__isnull=False, number__isnull=False)
-                    & ~Q(signed_by=F("written_by"))
+                    & (~Q(signed_by=F("written_by")) | ~Q(override_reason=""))
                 ),
                 name="report_signed_by_another",
                 violation_error_message=_("Somebody else signs what you wrote."),
@@ -105,6 +106,7 @@ class PublicAlert(models.Model):
     written_at = models.DateTimeField()
     approved_by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")
     sent_at = models.DateTimeField(null=True, blank=True)  # approved: public from then on, and changed no more
+    override_reason = models.CharField(max_length=300, blank=True, default="")  # why its own writer approved it
 
     class Meta:
         ordering = ["-id"]
@@ -116,7 +118,10 @@ class PublicAlert(models.Model):
             ),
             models.CheckConstraint(
                 condition=Q(approved_by__isnull=True, sent_at__isnull=True)
-                | (Q(approved_by__isnull=False, sent_at__isnull=False) & ~Q(approved_by=F("written_by"))),
+                | (
+                    Q(approved_by__isnull=False, sent_at__isnull=False)
+                    & (~Q(approved_by=F("written_by")) | ~Q(override_reason=""))
+                ),
                 name="alert_approved_by_another",
                 violation_error_message=_("Somebody else approves what you wrote."),
             ),

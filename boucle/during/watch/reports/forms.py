@@ -13,7 +13,7 @@ from boucle.during.watch.models import LogEntry, SituationReport
 from boucle.during.watch.reports import engine, sections
 from boucle.during.watch.reports.sections import Section, Sentences
 from boucle.during.watch.reports.writing import ReportDraft, Typed
-from boucle.foundation.core.fields import LineField, MailField, TextField
+from boucle.foundation.core.fields import LineField, MailField, PhoneField, TextField
 
 TOO_LONG = _("This is too long: %(limit_value)d signs at most.")
 SEVERITIES = [
@@ -125,6 +125,7 @@ class ReaderForm(forms.Form):
             "invalid": _("This is no mail address: it looks like name@example.org."),
         },
     )
+    phone = PhoneField(label=_("Phone"), required=False, help_text=_("Shown to staff when the email cannot be sent."))
     is_for_exercises = forms.BooleanField(
         label=_("Takes part in exercises, and gets their reports too"), required=False
     )

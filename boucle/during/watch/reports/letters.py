@@ -1,8 +1,12 @@
 """A signed report leaves by mail. Whoever reads only the mail knows its sentences, and the figures that moved."""
 
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+
 from django.conf import settings
 from django.db import transaction
-from django.db.models import F
+from django.db.models import F, Q
 from django.urls import reverse
 from django.utils import translation
 
@@ -17,10 +21,36 @@ from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import Letter
 
 
+@dataclass(frozen=True)
+class Delivery:
+    reader: Reader
+    email: Letter
+
+
+def list_deliveries(report: SituationReport) -> list[Delivery]:
+    """The readers to whom the report was emailed, each with that email."""
+    by_key = {_key(report, reader): reader for reader in readers.select_readers(report.room.situation.territory)}
+    emails = Letter.objects.in_bulk(list(by_key), field_name="dedupe")
+    return [Delivery(reader, emails[key]) for key, reader in by_key.items() if key in emails]
+
+
+def count_delivery_states(reports: Sequence[SituationReport]) -> list[dict[str, int]]:
+    """For each report, how many of its emails are in each delivery state; one query."""
+    counts: dict[str, Counter[str]] = {str(report.uid): Counter() for report in reports}
+    keys = Q(*(Q(dedupe__startswith=f"report:{uid}:") for uid in counts), Q(pk__in=[]), _connector=Q.OR)
+    for email in Letter.objects.filter(keys).defer("once", "context"):
+        counts[email.dedupe.split(":")[1]][email.delivery_state.value] += 1
+    return [dict(count) for count in counts.values()]
+
+
+def _key(report: SituationReport, reader: Reader) -> str:
+    return f"report:{report.uid}:{reader.pk}"
+
+
 def select_unsent(report: SituationReport) -> list[Reader]:
     """Readers to whom it was not written yet: some came to the list after it left."""
     found = readers.select_recipients(report.room, is_exercise=queries.is_exercise(report.room))
-    by_key = {f"report:{report.uid}:{reader.pk}": reader for reader in found}
+    by_key = {_key(report, reader): reader for reader in found}
     known = set(Letter.objects.filter(dedupe__in=list(by_key)).values_list("dedupe", flat=True))
     return [reader for key, reader in by_key.items() if key not in known]
 
@@ -38,7 +68,7 @@ def send_report(*, report: SituationReport, user: User) -> int:
             link = readers.make_token(reader, report)
             messages.send(
                 template=Template.SITUATION_REPORT,
-                dedupe=f"report:{report.uid}:{reader.pk}",
+                dedupe=_key(report, reader),
                 contact=reader.contact,
                 once={
                     **words,

@@ -44,7 +44,9 @@ def select_recipients(room: Room, *, is_exercise: bool) -> QuerySet[Reader]:
 
 
 @transaction.atomic
-def add_reader(*, territory: Territory, user: User, function: str, email: str, is_for_exercises: bool) -> Reader:
+def add_reader(
+    *, territory: Territory, user: User, function: str, email: str, is_for_exercises: bool, phone: str = ""
+) -> Reader:
     """Raises NotPossible for an address that is on the list already."""
     check_keep_list(territory, user)
     Territory.objects.select_for_update(of=("self",)).get(pk=territory.pk)  # sent twice, they are one reader
@@ -54,7 +56,7 @@ def add_reader(*, territory: Territory, user: User, function: str, email: str, i
     if there.count() >= MOST:
         raise NotPossible(_("The list is full: %(most)d readers. Take some off first.") % {"most": MOST})
     contact = Contact.objects.create(
-        purpose=Purpose.SUBSCRIBER, email=email, consent_at=clock.now(), keep_until=clock.today() + KEPT
+        purpose=Purpose.SUBSCRIBER, email=email, phone=phone, consent_at=clock.now(), keep_until=clock.today() + KEPT
     )
     named = texts.clean_line(function)
     return Reader.objects.create(

@@ -6,6 +6,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import rules
+from boucle.during.watch.alerts import approvers
 from boucle.during.watch.log import lines
 from boucle.during.watch.log.lines import LineDraft
 from boucle.during.watch.models import SituationReport
@@ -16,15 +17,18 @@ from boucle.foundation.lifecycle.rules import NotPossible
 
 
 @transaction.atomic
-def sign_report(*, report: SituationReport, user: User, version: int, role: str = "") -> SituationReport:
+def sign_report(
+    *, report: SituationReport, user: User, version: int, role: str = "", override_reason: str = ""
+) -> SituationReport:
     """`version`: of the page that was read. Signed twice, it is signed once.
 
-    Raises NotPossible when somebody wrote since, for whoever wrote it, and when nothing is written."""
+    Raises NotPossible when somebody wrote since, for its writer without an `override_reason`, and when it is empty."""
     rules.check_tell(report.room, user)
     there = SituationReport.objects.select_related("room__situation").get(pk=report.pk)
     if there.signed_by_id == user.pk:
         return there
     locked = writing.lock_draft(report, user)
+    locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     check_sign(locked, user)
     if locked.version != version:
         raise NotPossible(_("Somebody wrote in this report since you read it. Read it again, then sign."))
@@ -38,6 +42,9 @@ def sign_report(*, report: SituationReport, user: User, version: int, role: str 
     locked.number = room.last_report
     locked.signed_by, locked.signed_at = user, clock.now()
     writing.save_draft(locked)
+    if locked.override_reason:
+        text = _("Situation report %(number)d is signed by its own writer.") % {"number": locked.number}
+        approvers.log_override(room=room, user=user, role=role, text=text, reason=locked.override_reason)
     words = _("Situation report %(number)d is signed.") % {"number": locked.number}
     lines.write_line(room=room, draft=LineDraft(words), user=user, role=role)
     return locked
@@ -47,5 +54,5 @@ def check_sign(report: SituationReport, user: User) -> None:
     """Raises NotPossible with the reason."""
     if not report.sentences:
         raise NotPossible(_("Nothing is written in this report yet: write a sentence first."))
-    if report.written_by_id == user.pk:
+    if report.written_by_id == user.pk and not report.override_reason:
         raise NotPossible(_("You wrote most of this report: somebody else signs it."))

@@ -13,13 +13,16 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.commons.moderation import engine as diffs
 from boucle.during.watch import rules
+from boucle.during.watch.alerts import approvers
 from boucle.during.watch.enums import CapCertainty, CapSeverity
 from boucle.during.watch.models import SituationReport
 from boucle.during.watch.reports import figures, finding, formats, letters, paper, sections, signing, writing
 from boucle.during.watch.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
 from boucle.during.watch.views import Inside, enter_room, for_members, render_room
 from boucle.foundation.core import ready
+from boucle.foundation.lifecycle.actions import contact as contacts
 from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.messages.enums import DeliveryState
 
 FILES = {
     "pdf": (paper.print_report, "application/pdf"),
@@ -42,10 +45,12 @@ def show_reports(request: HttpRequest, number: int) -> HttpResponseBase:
     """What is being written and who is awaited, then those that are signed."""
     inside = enter_room(request, number)
     draft = finding.find_draft(inside.room)
+    reports = list(finding.select_reports(inside.room).exclude(signed_at=None).order_by("-number"))
     context = {
         "draft": draft,
         "awaited": finding.find_awaited(draft) if draft else None,
-        "reports": list(finding.select_reports(inside.room).exclude(signed_at=None).order_by("-number")),
+        "reports": reports,
+        "rows": list(zip(reports, letters.count_delivery_states(reports), strict=True)),
     }
     return render_room(request, inside, "watch/reports/list.html", context)
 
@@ -69,12 +74,17 @@ def show_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
     context = {
         **describe_content(report),
         "awaited": None if is_signed else finding.find_awaited(report),
-        "can_sign": not is_signed
-        and rules.can_tell(inside.room, inside.user)
-        and report.written_by_id != inside.user.pk,
+        "can_sign": not is_signed and rules.can_tell(inside.room, inside.user),
+        "is_mine": report.written_by_id == inside.user.pk,
         "recipients": len(letters.select_unsent(report)),
         "has_taken": any(each.is_taken for each in sections.read_sentences(report).values()),
     }
+    if is_signed:
+        context["deliveries"] = deliveries = letters.list_deliveries(report)
+        to_call = [each.reader.contact for each in deliveries if each.email.delivery_state == DeliveryState.FAILED]
+        contacts.note_reading(contacts=[contact for contact in to_call if contact.phone], reader=inside.user)
+    elif report.ready_at:
+        context["approvers"] = approvers.list_approvers(inside.room, uid=report.uid, writer_id=report.written_by_id)
     return render_room(request, inside, "watch/reports/report.html", context)
 
 
@@ -163,7 +173,12 @@ def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
     signed: list[SituationReport] = []
 
     def sign() -> None:
-        signed.append(signing.sign_report(report=report, user=inside.user, version=version, role=inside.role))
+        reason = request.POST.get("override_reason", "")
+        signed.append(
+            signing.sign_report(
+                report=report, user=inside.user, version=version, role=inside.role, override_reason=reason
+            )
+        )
 
     if attempts.act(request, _("The report is signed."), sign) and "send" in request.POST:
         say_sent(request, letters.send_report(report=signed[0], user=inside.user))
@@ -180,8 +195,8 @@ def send_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
 
 
 def say_sent(request: HttpRequest, count: int) -> None:
-    said = ngettext("It leaves for one reader.", "It leaves for %(count)d readers.", count) % {"count": count}
-    messages.success(request, said if count else _("Everybody on the list has it."))
+    said = ngettext("One email is queued.", "%(count)d emails are queued.", count) % {"count": count}
+    messages.success(request, said if count else _("No new reader to email."))
 
 
 @require_safe

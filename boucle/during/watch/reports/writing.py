@@ -5,9 +5,11 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from django.db import transaction
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions, rules
+from boucle.during.watch.alerts import approvers
 from boucle.during.watch.enums import CapCertainty, CapSeverity
 from boucle.during.watch.models import Room, SituationReport
 from boucle.during.watch.reports import engine, figures, finding, sections
@@ -99,7 +101,19 @@ def write_report(*, report: SituationReport, user: User, draft: ReportDraft) -> 
     locked.written_by_id = sections.find_main_writer(sentences, user.pk)
     locked.written_at, locked.ready_at = now, now if draft.is_ready else None
     save_draft(locked)
+    if draft.is_ready:
+        request_signature(locked)
     return joined
+
+
+def request_signature(report: SituationReport) -> None:
+    approvers.notify_approvers(
+        room=report.room,
+        uid=report.uid,
+        writer_id=report.written_by_id,
+        subject=_("Situation report awaiting your signature"),
+        path=reverse("watch:report", args=[report.room_id, report.uid]),
+    )
 
 
 @transaction.atomic

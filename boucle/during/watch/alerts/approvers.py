@@ -1,0 +1,65 @@
+"""The two-person rule of alerts and situation reports: who is asked to approve, and the logged override."""
+
+from dataclasses import dataclass
+from uuid import UUID
+
+from django.conf import settings
+from django.db.models import QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.during.watch import queries
+from boucle.during.watch.enums import EntryKind
+from boucle.during.watch.log import lines
+from boucle.during.watch.models import Room
+from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core import text as texts
+from boucle.foundation.messages import actions as messages
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import Letter
+
+MAX_REASON_LENGTH = 300
+
+
+@dataclass(frozen=True)
+class Approver:
+    user: User
+    email: Letter | None  # None: they got their rights after the request
+
+
+def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
+    """Who may approve the draft `uid`, with the email that asked them."""
+    users = list(_select_users(room, writer_id))
+    emails = {email.user_id: email for email in Letter.objects.filter(dedupe__in=[_key(uid, user) for user in users])}
+    return [Approver(user, emails.get(user.pk)) for user in users]
+
+
+def notify_approvers(*, room: Room, uid: UUID, writer_id: int, subject: str, path: str) -> None:
+    """Email each approver once per draft, however often it is edited."""
+    prefix = f"[{_('Exercise')}] " if queries.is_exercise(room) else ""
+    situation = f"{room.situation.territory.name}, {room.situation.name}"
+    text = "\n".join([f"{prefix}{subject}", situation, "", _("Please read it now:"), settings.ORIGIN + path])
+    for user in _select_users(room, writer_id):
+        once = {"subject": f"{prefix}{subject}", "text": text}
+        messages.send(template=Template.READY, dedupe=_key(uid, user), user=user, once=once)
+
+
+def clean_reason(reason: str) -> str:
+    return texts.clean_line(reason)[:MAX_REASON_LENGTH]
+
+
+def log_override(*, room: Room, user: User, role: str, text: str, reason: str) -> None:
+    draft = lines.LineDraft(text, kind=EntryKind.DECISION, sender=str(user), reason=reason)
+    lines.write_line(room=room, draft=draft, user=user, role=role)
+
+
+def _select_users(room: Room, writer_id: int) -> QuerySet[User]:
+    scopes = Scope.objects.filter(
+        accounts.covering(room.situation.territory_id, None), accounts.having(Right.DECIDE), accounts.match_present()
+    )
+    return User.objects.filter(pk__in=scopes.values("user")).exclude(pk=writer_id).order_by("name", "pk")
+
+
+def _key(uid: UUID, user: User) -> str:
+    return f"approval:{uid}:{user.pk}"
