@@ -36,13 +36,26 @@ def frame(request: HttpRequest) -> dict[str, Any]:
         "territory": territory,
         "home_territory": home,
         "alerts_now": SimpleLazyObject(lambda: banner.list_shown_alerts(home)),
+        "warnings_now": SimpleLazyObject(lambda: banner.list_shown_warnings(home)),
         "situation": getattr(request, "situation", None),
-        "emergency": str(territory.country if territory else settings.BOUCLE["EMERGENCY"]).lower(),
+        "emergency": territory.country.lower() if territory else SimpleLazyObject(lambda: _guess_country(request)),
         "other_languages": SimpleLazyObject(lambda: other_languages(request)),
         "my_space_url": navigation.find_first_route(navigation.MY_SPACE),
         "page_date": clock.now(),
         "duties": SimpleLazyObject(lambda: duties.duties(request)),
     }
+
+
+def _guess_country(request: HttpRequest) -> str:
+    """For a page that names no territory. Empty shows 112 alone, which works in every country."""
+    configured = str(settings.BOUCLE["EMERGENCY"]).lower()
+    countries = queries.list_open_countries()
+    if not countries or configured not in ("fr", "be"):
+        return configured
+    if len(countries) == 1:
+        return countries[0].lower()
+    # Other packages' pages, such as private links, concern a place that may be in either country.
+    return configured if navigation.folder_of(request).startswith("boucle.site") else ""
 
 
 NATIVE_NAMES = {"fr": "Français", "en": "English"}

@@ -45,3 +45,7 @@ def only_territory() -> Territory | None:
     """The one territory that is open, when there is exactly one: pages outside any territory are framed by it."""
     opened = list(territories.open_territories()[:2])
     return opened[0] if len(opened) == 1 else None
+
+
+def list_open_countries() -> list[str]:
+    return list(territories.open_territories().order_by("country").values_list("country", flat=True).distinct())

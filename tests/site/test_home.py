@@ -74,8 +74,10 @@ def test_a_place_that_nobody_knows_is_said_to_be_unknown(db: None, client: Clien
     assert b"<script>alert" not in answer.content
 
 
-def test_a_territory_that_is_not_open_has_no_home(db: None, client: Client) -> None:
+def test_a_commune_has_a_home_only_inside_an_open_territory(db: None, client: Client) -> None:
     places.only("Bron")
+    assert client.get("/t/bron/").status_code == 200
+    Territory.objects.update(is_open=False)
     assert client.get("/t/bron/").status_code == 404
     assert client.get("/t/atlantide/").status_code == 404
 

@@ -93,5 +93,7 @@ def situation_url(context: Context) -> str:
     territory, situation = context.get("home_territory"), context.get("situation")
     if not territory or not situation:
         return navigation.find_home(territory)
-    first_route = navigation.find_first_route(["moderation:situation_public"], territory.slug, situation.slug)
+    # A slug is unique only within its own territory: a commune and its basin may each have had an "inondation".
+    owner = territory if situation.territory_id == territory.pk else situation.territory
+    first_route = navigation.find_first_route(["moderation:situation_public"], owner.slug, situation.slug)
     return first_route or f"{navigation.find_home(territory)}#situation"

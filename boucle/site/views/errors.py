@@ -68,5 +68,7 @@ def alone(request: HttpRequest, status: int, **said: object) -> HttpResponse:
     """A page that needs nothing but its template."""
     if request.path.startswith(API_PREFIX):
         return problem(status)
-    context = {"emergency": settings.BOUCLE["EMERGENCY"], "page_date": clock.now(), "address": request.get_full_path()}
+    territory = getattr(request, "territory", None)
+    country = territory.country.lower() if territory else settings.BOUCLE["EMERGENCY"]
+    context = {"emergency": country, "page_date": clock.now(), "address": request.get_full_path()}
     return HttpResponse(loader.render_to_string(f"site/errors/{status}.html", {**context, **said}), status=status)

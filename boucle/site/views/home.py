@@ -7,9 +7,9 @@ from django.views.decorators.http import require_safe
 from boucle.commons.search.counts import overview
 from boucle.during.initiatives.queries import listing
 from boucle.during.watch.checking.notices import listing as notices
+from boucle.during.watch.sources import coverage
 from boucle.foundation.core import ready
 from boucle.foundation.situations import queries as situations
-from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import standing
 from boucle.foundation.territories import queries as territories
@@ -33,8 +33,8 @@ def show_way_in(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def territory(request: HttpRequest, slug: str) -> HttpResponse:
-    place = territories.by_slug(slug)
-    if place is None or not place.is_open:
+    place = standing.find_covered_territory(slug)
+    if place is None:
         raise Http404
     return show_home(request, place)
 
@@ -45,11 +45,14 @@ def choose(request: HttpRequest, opened: list[Territory]) -> HttpResponse:
     return render(request, "site/choose.html", known)
 
 
-def show_home(request: HttpRequest, place: Territory) -> HttpResponse:
-    """`?situation=` shows another situation than the current one: an exercise is only reached in this way."""
-    going_on = situations.active(place)
+def show_home(request: HttpRequest, visited: Territory) -> HttpResponse:
+    """`?situation=` shows another situation than the current one: an exercise is only reached in this way.
+
+    A commune that is not open gets the home of the territory around it, with the situations that concern it."""
+    place = territories.open_around(visited)
+    going_on = situations.list_overlapping(visited)
     asked = request.GET.get("situation", "")
-    situation = pick(place, going_on, asked)
+    situation = pick(place, asked) if asked or going_on else None
     standing.stand(request, place, situation)
     is_apart = situation is not None and standing.is_trial(situation.nature)
     context = {
@@ -60,14 +63,16 @@ def show_home(request: HttpRequest, place: Territory) -> HttpResponse:
         "latest": listing.number_rows(overview.list_latest(place, situation, limit=LATEST)),
         "checked": [] if is_apart else notices.list_latest(place, LATEST),
         "kept": situation.slug if situation and asked else "",
-        "others": [each for each in going_on if each != situation and each.nature in PUBLIC_NATURES],
+        "others": [] if is_apart else [each for each in going_on if each != situation],
+        "accepts_reports": bool(going_on),
+        "coverage": coverage.get_coverage(place),
     }
     return ready.public(render(request, "site/home.html", context), place)
 
 
-def pick(place: Territory, going_on: list[Situation], asked: str) -> Situation | None:
+def pick(place: Territory, asked: str) -> Situation | None:
     if not asked:
-        return next((each for each in going_on if each.nature in PUBLIC_NATURES), None)
+        return situations.current(place)
     situation = situations.by_slug(place, asked) if "\x00" not in asked else None
     if situation is None:
         raise Http404

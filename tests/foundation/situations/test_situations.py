@@ -143,9 +143,9 @@ def test_what_the_public_lives_comes_before_an_exercise(
     older, newer = situations.situation(place), situations.situation(place, nature=Nature.PLANNED)
     drill, over = situations.exercise(place), situations.closed(place)
     with django_assert_num_queries(1):
-        assert queries.active(place) == [newer, older, drill]
+        assert queries.active(place) == [older, newer, drill]  # a real crisis comes before a later event
     with django_assert_num_queries(1):
-        assert queries.current(place) == newer
+        assert queries.current(place) == older
     with django_assert_num_queries(1):
         assert queries.by_slug(place, over.slug) == over
     assert queries.by_slug(place, "inconnue") is None

@@ -48,9 +48,8 @@ def list_public(place: Territory) -> QuerySet[PublicAlert]:
 
 
 def list_going_on(place: Territory) -> list[PublicAlert]:
-    """In force now, and ends that were told lately. A closed situation has neither."""
-    alerts = list_public(place).filter(~Exists(FOLLOWERS), expires_at__gt=clock.now())
-    return list(alerts.filter(room__situation__closed_at=None))
+    """In force now, and ends that were told lately. Only its expiry or a Cancel ends an alert, as in the CAP feed."""
+    return list(list_public(place).filter(~Exists(FOLLOWERS), expires_at__gt=clock.now()))
 
 
 def list_told(place: Territory) -> list[PublicAlert]:

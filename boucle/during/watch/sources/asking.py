@@ -45,6 +45,7 @@ class News:
     cursor: str = ""
     minutes: int = 0  # how long the feed asks to be left alone
     is_whole: bool = True  # False: there is more to read soon
+    is_partial: bool = False  # the feed lists alerts that could not be fetched yet
     headers: Mapping[str, str] = field(default_factory=dict)
 
 
@@ -146,6 +147,7 @@ def fetch_alerts(source: Source, known: Collection[str], is_wanted: Callable[[En
         minutes=feed.minutes,
         mark=read_mark(answer) if has_all else Mark(),
         is_whole=len(missing) <= MOST_ALERTS,
+        is_partial=not has_all,
         headers=answer.headers,
     )
 

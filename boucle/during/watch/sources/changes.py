@@ -34,6 +34,7 @@ def add_source(
         return there
     if Source.objects.filter(territory=territory).count() >= MOST_SOURCES:
         raise NotPossible(_("Fifty sources are watched already: remove one first."))
+    outside_alerts.renew_pages([territory.pk])
     return Source.objects.create(
         territory=territory,
         variety=variety,

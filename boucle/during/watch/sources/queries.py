@@ -13,6 +13,7 @@ from boucle.during.watch.models import OutsideAlert, Source
 from boucle.during.watch.sources import homes
 from boucle.during.watch.sources.engine import areas, mastodon
 from boucle.foundation.core import clock
+from boucle.foundation.territories import queries as territories
 from boucle.foundation.territories.models import Territory
 
 IN_FORCE = ("Alert", "Update")
@@ -67,11 +68,16 @@ def choose_text(texts: Sequence[dict[str, str]]) -> dict[str, str]:
 
 
 def list_alerts_in_force(territory: Territory) -> list[SaidAlert]:
-    """What others warn of here, the worst first, each alert once: by the sources of the territory and of those around.
+    return [read_alert(each) for each in list_warnings(territory)]
+
+
+def list_warnings(territory: Territory) -> list[OutsideAlert]:
+    """Official warnings in force, the worst first, each once, from the sources of every territory in or around this.
 
     An alert that was received for a wider territory is shown where its own area touches."""
-    found = OutsideAlert.objects.filter(
-        source__territory__inward__inside=territory,
+    inside = territories.lies_in([territory.pk], "source__territory")
+    found = OutsideAlert.objects.annotate(is_inside=inside).filter(
+        inside | territories.lies_around(territory.pk, "source__territory"),
         source__is_on=True,
         is_here=True,
         is_over=False,
@@ -79,19 +85,11 @@ def list_alerts_in_force(territory: Territory) -> list[SaidAlert]:
         type__in=IN_FORCE,
         expires_at__gt=clock.now(),
     )
-    alerts = {(each.sender, each.identifier): each for each in found.select_related("source")}
-    home = (
-        homes.find_home(territory)
-        if any(each.source.territory_id != territory.pk for each in alerts.values())
-        else None
-    )
-    near = [each for each in alerts.values() if home is None or touches(each, home, territory)]
+    alerts = {(each.sender, each.identifier): each for each in found.order_by("is_inside", "pk")}.values()
+    home = None if all(each.is_inside for each in alerts) else homes.find_home(territory)
+    near = [each for each in alerts if each.is_inside or (home is not None and areas.is_shape_near(each.shape, home))]
     near.sort(key=lambda each: (RANKS.get(each.severity, len(RANKS)), -each.sent_at.timestamp(), each.pk))
-    return [read_alert(each) for each in near[:MOST_SHOWN]]
-
-
-def touches(alert: OutsideAlert, home: areas.Home, territory: Territory) -> bool:
-    return alert.source.territory_id == territory.pk or areas.is_shape_near(alert.shape, home)
+    return list(near[:MOST_SHOWN])
 
 
 def find_page(source: Source) -> str:

@@ -14,7 +14,7 @@ from django.db.models import Exists, Min, OuterRef, Q, QuerySet
 from boucle.during.watch.enums import Origin, SourceVariety
 from boucle.during.watch.models import Source
 from boucle.during.watch.signals import arriving
-from boucle.during.watch.sources import asking, homes, outside_alerts, rooms
+from boucle.during.watch.sources import asking, coverage, homes, outside_alerts, rooms
 from boucle.during.watch.sources.asking import News, Trouble
 from boucle.during.watch.sources.engine import areas, cap, manners
 from boucle.during.watch.sources.engine.feeds import Entry
@@ -114,8 +114,11 @@ def keep_news(source: Source, news: News) -> None:
     }  # fmt: skip
     if count:
         fields["news_at"] = now
+    if news.is_partial:
+        fields |= {"read_at": source.read_at, "trouble": "partial"}
     watched = Source.objects.filter(pk=source.pk)
     watched.update(**fields)
+    refresh_public_pages(source, is_current=not news.is_partial)
     if news.mark.address and not Source.objects.filter(
         territory=source.territory_id, address=news.mark.address, query=source.query
     ):
@@ -132,6 +135,13 @@ def note_trouble(sources: Sequence[Source], trouble: Trouble) -> None:
         Source.objects.filter(pk=source.pk).update(
             failures=min(failures, 1000), trouble=trouble.code, next_at=now + wait, is_on=trouble.code != "410"
         )
+        refresh_public_pages(source, is_current=False)
+
+
+def refresh_public_pages(source: Source, *, is_current: bool) -> None:
+    """Cached pages say whether official warnings are being read. `source` is the row from before this reading."""
+    if source.variety == SourceVariety.ALERTS and coverage.is_current(source) != is_current:
+        outside_alerts.renew_pages([source.territory_id])
 
 
 def keep_messages(source: Source, entries: Sequence[Entry]) -> int:

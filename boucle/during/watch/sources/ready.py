@@ -39,6 +39,14 @@ READY = {
     ],
 }
 
+OFFICIAL_SITES = {
+    "FR": [
+        ("Vigilance Météo-France", "https://vigilance.meteofrance.fr/"),
+        ("Vigicrues", "https://www.vigicrues.gouv.fr/"),
+    ],
+    "BE": [("IRM", "https://www.meteo.be/"), ("BE-Alert", "https://www.be-alert.be/")],
+}
+
 
 def list_ready_sources(territory: Territory, watched: Sequence[Source]) -> list[ReadySource]:
     """Those that are not watched yet."""

@@ -12,7 +12,7 @@ from boucle.during.watch import actions
 from boucle.during.watch import queries as rooms
 from boucle.during.watch.enums import SourceVariety
 from boucle.during.watch.models import Source
-from boucle.during.watch.sources import changes, files, finding, queries, ready, words
+from boucle.during.watch.sources import changes, coverage, files, finding, queries, ready, words
 from boucle.during.watch.sources.asking import Trouble
 from boucle.during.watch.sources.forms import AddressForm, MessagesForm, SourceForm
 from boucle.during.watch.sources.rooms import list_open_situations
@@ -49,6 +49,7 @@ def list_watched(request: HttpRequest, slug: str) -> HttpResponseBase:
         "place": place,
         "sources": [(each, words.say_trouble(each.trouble), queries.find_page(each)) for each in sources],
         "alerts": queries.list_alerts_in_force(place),
+        "stale": [source for source in coverage.get_coverage(place).failing if source.read_at],
         "form": AddressForm(),
         "can_change": accounts.can(user, Right.DECIDE, territory_id=place.pk, theme_id=None),
         "ready": ready.list_ready_sources(place, sources),

@@ -28,6 +28,7 @@ TROUBLES = {
     ),
     "no feed": gettext_lazy("What is at this address is no longer a feed."),
     "no alerts": gettext_lazy("What is at this address no longer holds alerts."),
+    "partial": gettext_lazy("Some of the alerts that it lists could not be read yet."),
     "no posts": gettext_lazy("This server has no such account or hashtag, or shows it only to people who sign in."),
     "unexpected": gettext_lazy("Something unexpected is in what it sends. It is tried again later."),
 }

@@ -6,14 +6,16 @@ from datetime import date
 from django.db.models import F, OuterRef, Q, QuerySet, Subquery
 
 from boucle.foundation.core import clock, rows
-from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.situations.queries.themes import Branch, theme_tree
+from boucle.foundation.territories import queries as territories
 from boucle.foundation.territories.models import Territory, Within
 
 CURRENT = (
     "WHERE territory_id IN (SELECT outside_id FROM territories_within WHERE inside_id = %s) AND closed_at IS NULL"
-    f" AND nature IN ({', '.join(['%s'] * len(PUBLIC_NATURES))}) ORDER BY activated_at DESC, id DESC LIMIT 1"
+    f" AND nature IN ({', '.join(['%s'] * len(PUBLIC_NATURES))})"
+    f" ORDER BY nature <> '{Nature.REAL.value}', activated_at DESC, id DESC LIMIT 1"
 )
 
 
@@ -24,13 +26,20 @@ def list_around(territory: Territory) -> QuerySet[Situation]:
 
 
 def active(territory: Territory) -> list[Situation]:
-    """What goes on here now: what the public lives first, exercises and tests after, newest first; one query."""
+    """What goes on here now: real crises, then planned events, then exercises and tests, newest first; one query."""
     situations = list_around(territory).filter(closed_at__isnull=True)
-    return sorted(situations, key=lambda situation: situation.nature not in PUBLIC_NATURES)
+    return sorted(situations, key=lambda each: (each.nature not in PUBLIC_NATURES, each.nature != Nature.REAL))
+
+
+def list_overlapping(territory: Territory) -> list[Situation]:
+    """Open public situations in or around a territory: real ones first, then the newest; one query."""
+    overlaps = territories.lies_around(territory.pk) | territories.lies_in([territory.pk])
+    found = Situation.objects.filter(overlaps, closed_at=None, nature__in=PUBLIC_NATURES).select_related("territory")
+    return sorted(found.order_by("-activated_at", "-id"), key=lambda each: each.nature != Nature.REAL)
 
 
 def current(territory: Territory) -> Situation | None:
-    """The one that the home shows: the newest that is no exercise. One query."""
+    """The one that the home shows: the newest real one, else the newest planned event. One query."""
     situation = next(iter(rows.select(Situation, CURRENT, territory.pk, *PUBLIC_NATURES)), None)
     if situation is not None and situation.territory_id == territory.pk:
         situation.territory = territory

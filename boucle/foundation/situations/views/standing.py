@@ -31,6 +31,12 @@ def open_territory(slug: str) -> Territory:
     return place
 
 
+def find_covered_territory(slug: str) -> Territory | None:
+    """A territory that is open, or lies in an open one: its residents guess its address."""
+    place = territories.by_slug(slug)
+    return place if place is not None and territories.open_around(place).is_open else None
+
+
 def stand(request: HttpRequest, place: Territory | None, situation: Situation | None) -> None:
     """Tells the frame of the page where it is; None: outside any territory."""
     framed = cast(Standing, request)

@@ -29,6 +29,11 @@ def lies_in(outside: Iterable[int], path: str = "territory") -> Exists:
     return Exists(Within.objects.filter(inside=OuterRef(path), outside__in=list(outside)))
 
 
+def lies_around(inside: int, path: str = "territory") -> Exists:
+    """The reverse of `lies_in`: rows whose territory is this one, or lies around it."""
+    return Exists(Within.objects.filter(inside=inside, outside=OuterRef(path)))
+
+
 def is_within(territory_id: int, outside_id: int) -> bool:
     return Within.objects.filter(inside=territory_id, outside=outside_id).exists()
 

@@ -53,6 +53,12 @@ class Change:
     reference: str
     at: datetime
     is_wrong: bool
+    is_over: bool  # neither: it only left the lists, and may still be true
+
+
+def is_over(notice: Notice) -> bool:
+    """Only staff say that a road is open again, by giving the notice an end. Archiving it says nothing of the kind."""
+    return notice.until is not None and notice.until <= clock.now()
 
 
 def list_changes(place: Territory, situation: Situation | None) -> list[Change]:
@@ -70,9 +76,15 @@ def list_changes(place: Territory, situation: Situation | None) -> list[Change]:
         left = left.filter(contribution__nature__in=PUBLIC_NATURES)
     else:
         left = left.filter(contribution__situation=situation)
-    last = {each.contribution_id: each for each in left.select_related("contribution").order_by("at")[:200]}
+    last = {each.contribution_id: each for each in left.select_related("contribution__notice").order_by("at")[:200]}
     changes = [
-        Change(each.contribution.title, each.contribution.reference, each.at, each.reason == Reason.UNVERIFIABLE)
+        Change(
+            each.contribution.title,
+            each.contribution.reference,
+            each.at,
+            is_wrong=each.reason == Reason.UNVERIFIABLE,
+            is_over=is_over(each.contribution.notice),
+        )
         for each in last.values()
     ]
     return sorted(changes, key=lambda change: change.at, reverse=True)[:MOST_CHANGED]

@@ -33,7 +33,7 @@ TAKE_AWAY = (("csv", _("CSV (spreadsheet)")), ("geojson", _("GeoJSON (map)")), (
 def list_notices(request: HttpRequest, slug: str) -> HttpResponseBase:
     """What is true and what is false, the latest first; `situation` shows an exercise's; with `format` the same rows as
     CSV, GeoJSON, JSON or Atom."""
-    place = find_public_home(slug)
+    place = territories.open_around(standing.find_covered_territory(slug) or find_public_home(slug))
     search_filter, sentences = reading.read_filter(request.GET, place, KIND)
     form = exports.wanted(request)
     if form:
@@ -116,6 +116,7 @@ def show_notice(request: HttpRequest, reference: str) -> HttpResponseBase:
         "exercise": is_trial,
         "left": left,
         "is_wrong": left is not None and left.reason == Reason.UNVERIFIABLE,
+        "is_over": listing.is_over(notice),
         "instead": listing.find_next(notice) if left else None,
         "corrections": listing.list_corrections(notice),
         "share": "" if left else listing.write_share_text(notice, address, is_trial=is_trial),

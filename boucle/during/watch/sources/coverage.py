@@ -1,0 +1,43 @@
+"""Whether the official warnings of a territory are really being read. Silence is good news only if they are."""
+
+from dataclasses import dataclass
+from datetime import timedelta
+
+from django.db.models import Q
+
+from boucle.during.watch.enums import SourceVariety
+from boucle.during.watch.models import Source
+from boucle.during.watch.sources.engine import manners
+from boucle.foundation.core import clock
+from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories.models import Territory
+
+# The longest pause between two readings, plus a margin. Judged by the clock, because a stopped worker reports no error.
+STALE_AFTER = manners.LONGEST_REST + timedelta(minutes=10)
+
+
+@dataclass(frozen=True)
+class Coverage:
+    current: list[Source]
+    failing: list[Source]  # unreadable, stale or never read
+    is_whole: bool  # some source is watched for the whole territory, not only for a commune in it
+
+    @property
+    def is_reliable(self) -> bool:
+        return self.is_whole and not self.failing
+
+
+def get_coverage(territory: Territory) -> Coverage:
+    # A source that answered 410 was switched off by the worker, not by a person: it still counts as failing.
+    watched = Source.objects.filter(Q(is_on=True) | ~Q(trouble=""), variety=SourceVariety.ALERTS)
+    around = territories.lies_around(territory.pk)
+    sources = list(watched.filter(around | territories.lies_in([territory.pk])).annotate(is_around=around))
+    return Coverage(
+        current=[source for source in sources if is_current(source)],
+        failing=[source for source in sources if not is_current(source)],
+        is_whole=any(source.is_around for source in sources),
+    )
+
+
+def is_current(source: Source) -> bool:
+    return not source.trouble and source.read_at is not None and clock.now() - source.read_at <= STALE_AFTER

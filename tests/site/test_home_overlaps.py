@@ -1,0 +1,66 @@
+"""Every situation that concerns a place is on its home page, with the emergency numbers of its country."""
+
+import pytest
+from django.test import Client
+
+from boucle.during.watch import actions as rooms
+from boucle.during.watch.alerts import actions as alerts
+from boucle.foundation.situations import queries
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories.models import Territory
+from tests.during.watch import test_alerts
+from tests.factories import accounts, contributions, situations
+from tests.site import places
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def basin() -> Territory:
+    communes = [contributions.commune("Bron"), contributions.commune("Oullins")]
+    made = territories.make_basin(name="Vallée", communes=communes)
+    Territory.objects.update(is_open=False)
+    return places.opened(made)
+
+
+def find(slug: str) -> Territory:
+    return Territory.objects.get(slug=slug)
+
+
+def test_the_crisis_and_the_alert_of_a_commune_are_on_the_home_of_its_basin(basin: Territory, client: Client) -> None:
+    mayor = accounts.coordinator(find("bron"))
+    crisis = situations.situation(find("bron"), by=mayor, name="Crue du Thier", instructions=["Coupez le gaz."])
+    alert = alerts.write_alert(room=rooms.open_room(crisis), user=mayor, draft=test_alerts.draft())
+    alerts.approve_alert(alert=alert, user=mayor, override_reason="Seul")
+    places.crisis(find("oullins"), "Nuit noire", Nature.EXERCISE)
+    for url in ("/t/vallee/", "/t/bron/"):
+        page = client.get(url).text
+        assert all(text in page for text in ("Crue du Thier", "Coupez le gaz.", test_alerts.LOUD))
+        assert "Nuit noire" not in page
+    assert "Crue du Thier" not in client.get("/t/oullins/").text
+    assert client.get("/t/oullins/alerts/").status_code == 200
+
+
+def test_a_later_event_does_not_hide_a_real_crisis(basin: Territory, client: Client) -> None:
+    crisis = places.crisis(basin, "Crue de la vallée")
+    places.crisis(places.opened(find("bron")), "Fête du pont", Nature.PLANNED)
+    assert queries.current(find("bron")) == crisis
+    for url in ("/t/vallee/", "/t/bron/"):
+        page = client.get(url).text
+        assert page.index("Crue de la vallée") < page.index("Fête du pont")
+
+
+def test_the_banner_does_not_lead_to_a_closed_situation_of_the_same_name(basin: Territory, client: Client) -> None:
+    situations.closed(places.opened(find("bron")), name="Crue")
+    places.crisis(basin, "Crue")
+    assert 'href="/t/vallee/s/crue/"' in client.get("/t/bron/").text
+
+
+def test_pages_outside_a_territory_show_the_numbers_of_the_open_ones(basin: Territory, client: Client) -> None:
+    places.opened(find("bron"))
+    Territory.objects.update(country="BE")
+    for url in ("/", "/account/login/", "/no-such-page/"):
+        assert client.get(url).context["emergency"] == "be"
+    Territory.objects.filter(slug="bron").update(country="FR")
+    assert client.get("/account/login/").context["emergency"] == ""
