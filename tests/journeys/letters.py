@@ -24,6 +24,7 @@ from boucle.during.initiatives.actions import propose as actions_propose
 from boucle.during.watch import actions as rooms
 from boucle.during.watch.checking import actions as checking
 from boucle.during.watch.enums import FirstHand
+from boucle.during.watch.open_items import escalation
 from boucle.during.watch.reports import engine as reports_engine
 from boucle.during.watch.reports import letters as report_letters
 from boucle.during.watch.reports import readers, signing, writing
@@ -144,6 +145,8 @@ def of_reports(territory: Territory, coordinator: User) -> None:
         follow=lambda secret: reverse("watch:follow", args=[secret]),
     )
     signal = made.contribution.messages.get().signal
+    with clock.at(clock.now() + timedelta(hours=1)):
+        escalation.escalate_items()
     evidence = checking.Evidence(first_hand=FirstHand.TEAM, note="patrouille 2")
     checking.confirm_signal(signal=signal, user=coordinator, evidence=evidence, answer="La rue rouvre demain.")
 

@@ -80,7 +80,7 @@ def decide_them_all(page: Page, scene: Scene) -> None:
     page.locator(".queue").get_by_role("link", name=double.title).click()
     page.get_by_role("button", name="Publier").click()
     assert state(double) == State.PUBLISHED
-    expect(page.get_by_text("Rien n’attend ici")).to_be_visible()
+    expect(page.get_by_text("Aucune fiche n’attend votre décision")).to_be_visible()
 
 
 def test_a_referent_decides_on_everything_that_awaits_them(

@@ -15,7 +15,9 @@ class WatchConfig(AppConfig):
     label = "watch"
 
     def ready(self) -> None:
+        from boucle.during.exchange import events
         from boucle.during.watch.board import debrief
+        from boucle.during.watch.log import receivers
         from boucle.during.watch.signals import injects
         from boucle.foundation.lifecycle import registry
 
@@ -23,7 +25,9 @@ class WatchConfig(AppConfig):
         registry.register_kind(notice_kind())
         registry.register_facts("watch", debrief.list_facts)
         registry.register_listener("watch", injects.hear_news)
+        events.danger_reported.connect(receivers.log_danger)
         register_work()
+        register_escalation()
 
 
 def register_work() -> None:
@@ -46,6 +50,16 @@ def register_work() -> None:
     register_periodic(Periodic("watched sources", 3, reading.read_due_sources, threads=READERS, next_in=next_in))
     register_periodic(Periodic("alerts of others", A_MINUTE, outside_alerts.end_alerts))
     register_periodic(Periodic("old alerts of others", A_DAY, outside_alerts.forget_alerts, is_final=True))
+
+
+def register_escalation() -> None:
+    from boucle.during.watch.open_items import escalation, screening
+    from boucle.foundation.lifecycle.registry import Periodic, register_periodic
+
+    register_periodic(Periodic("new emergencies", 5, escalation.escalate_emergencies))
+    register_periodic(Periodic("unattended items", A_MINUTE, escalation.escalate_items))
+    register_periodic(Periodic("old escalations", A_DAY, escalation.purge_escalations, is_final=True))
+    register_periodic(Periodic("danger model", 5, screening.screen_recent_texts, threads=1))
 
 
 def notice_kind() -> "registry.Kind":

@@ -18,6 +18,7 @@ class Template(models.TextChoices):
     STILL_TRUE = "still_true", _("is it still true?")
     RELAY = "relay", _("somebody writes to you")
     CLAIM_APPROVED = "claim_approved", _("this fiche is yours")
+    OPEN_ITEMS = "open_items", _("open items that need attention")
     ESCALATION = "escalation", _("a fiche now awaits you")
     CONFIRM = "confirm", _("confirm your subscription")
     CONFIRM_PROPOSAL = "confirm_proposal", _("confirm your proposal")

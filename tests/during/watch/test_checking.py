@@ -126,17 +126,16 @@ def test_a_page_that_is_behind_decides_nothing(crew: Crew, bridge: Signal) -> No
         actions.deny_signal(signal=bridge, user=crew.mayor, evidence=Evidence(note="Non"), seen=0)
 
 
-def test_a_closed_situation_and_a_joined_signal_stay_as_they_are(crew: Crew, bridge: Signal) -> None:
+def test_a_joined_signal_is_frozen_and_one_of_a_closed_situation_is_not(crew: Crew, bridge: Signal) -> None:
     other = watch.signal(crew.room, "Odeur de gaz")
     Signal.objects.filter(pk=other.pk).update(merged_into=bridge)
     with pytest.raises(NotPossible):
         actions.take_signal(signal=other, user=crew.checker)
     actions.take_signal(signal=bridge, user=crew.checker)
     situations.close(situation=crew.room.situation, by=crew.mayor, report={})
-    with pytest.raises(NotPossible):
-        actions.take_signal(signal=bridge, user=crew.checker)
     with clock.at(clock.now() + 2 * HELD_FOR):
-        assert actions.free_forgotten() == 0
+        assert actions.free_forgotten() == 1
+    assert actions.take_signal(signal=bridge, user=crew.mayor).holder == crew.mayor
 
 
 def test_the_messages_to_choose_from_begin_with_those_that_say_something_new(bridge: Signal) -> None:

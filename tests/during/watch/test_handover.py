@@ -78,7 +78,8 @@ def test_a_shift_finds_late_tasks_and_signals_that_somebody_checks(crew: Crew) -
     draft = tasks.Draft("Ouvrir la salle", role="Logistique", due_at=now - timedelta(hours=1))
     late = tasks.make(territory=situation.territory, situation=situation, draft=draft, by=crew.mayor)
     found = queries.read_handover(crew.room)
-    assert (found.signals, found.tasks) == ([signal], [late])
+    items = {item.key: item.owner for group in found.groups for item in group.items}
+    assert items == {f"signal:{signal.pk}": "Checker", f"task:{late.pk}": ""}
 
 
 def test_who_takes_over_has_the_place_and_the_log_says_so_once(crew: Crew) -> None:

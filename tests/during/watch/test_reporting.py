@@ -11,7 +11,9 @@ from django.urls import reverse
 from PIL import Image
 
 from boucle.during.watch.models import Observation, Signal
+from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
+from boucle.during.watch.signals import sorting
 from boucle.during.watch.signals.reporting.actions import forget_photos
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
@@ -65,16 +67,60 @@ def test_a_report_becomes_a_signal_that_the_room_alone_reads(crew: Crew) -> None
     assert client.get(reverse("watch:signal", args=[crew.room.pk, signal.pk])).status_code == 302
 
 
-def test_whoever_speaks_of_danger_is_first_told_whom_to_call(crew: Crew) -> None:
-    danger = "Il y a de la fumée et quelqu’un est coincé"
-    page = send(crew, 422, text=danger)
-    assert 'href="tel:112"' in page and "quelqu’un est coincé" in page and not Signal.objects.exists()
-    send(crew, text=danger, is_safe="on")
-    assert Signal.objects.get().title == danger
+def test_an_emergency_is_accepted_at_once_and_told_whom_to_call(crew: Crew) -> None:
+    danger = "Mon voisin se noie, le 112 ne répond pas"
+    page = send(crew, text=danger, in_danger="no")
+    assert 'href="tel:112"' in page and "Personne ne l’a encore lu" in page
+    assert list(Signal.objects.values_list("title", "urgency")) == [(danger, 2)]
+
+
+def test_a_declared_danger_is_urgent_whatever_its_words(crew: Crew) -> None:
+    send(crew, text="Venez au 4", in_danger="yes")
+    send(crew, text="", in_danger="yes", address="rue Neuve")
+    assert list(Signal.objects.values_list("urgency", flat=True)) == [2, 2]
+
+
+@pytest.mark.parametrize(
+    ("fields", "kept"),
+    [
+        ({"email": "odile chez free"}, "odile chez free"),
+        ({"phone": "06 39 98 00 01 ou sinon chez ma fille au 04 65 71 20 01"}, "04 65 71 20 01"),
+        ({"commune": "Nulle-Part"}, "Nulle-Part"),
+        ({"photo": SimpleUploadedFile("a.heic", b"not a picture")}, "photo"),
+        ({"lat": "48.85", "lon": "2.35"}, BRIDGE),
+        ({"lat": "north", "lon": "2.35", "address": "x" * 300}, BRIDGE),
+        ({"stamp": "", "website": "spam"}, BRIDGE),
+        ({"text": "Début. " + "Il pleut. " * 900 + "La fin."}, "La fin."),
+    ],
+)
+def test_no_invalid_field_stops_a_report(crew: Crew, fields: dict[str, Any], kept: str) -> None:
+    send(crew, **fields)
+    assert kept in crew.room.messages.get(is_unread=True).text
+
+
+def test_a_report_arrives_without_cookies(crew: Crew) -> None:
+    response = Client(enforce_csrf_checks=True).post("/t/bron/report/", {"text": BRIDGE})
+    assert (response.status_code, Signal.objects.get().title) == (200, BRIDGE)
+
+
+def test_a_form_opened_before_the_closing_still_arrives(crew: Crew) -> None:
+    Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor)
+    assert BRIDGE in read(find_link(send(crew)))
+    assert [group.count for group in list_open_items(user=crew.mayor)] == [1]
+
+
+def test_a_correction_is_unread_again_and_can_raise_urgency(crew: Crew) -> None:
+    link = find_link(send(crew))
+    assert "Personne ne l’a encore lu" in read(link)
+    sorting.end_signal(signal=Signal.objects.get(), user=crew.phone)
+    assert "l’a clos" in read(link)
+    read(f"{link}revise/", text=f"{BRIDGE}, un enfant se noie")
+    signal = Signal.objects.get()
+    assert (signal.is_open, signal.urgency, signal.unread_since is not None) == (True, 2, True)
 
 
 def test_a_telephone_that_is_elsewhere_is_not_believed(crew: Crew) -> None:
-    assert "Bron" in send(crew, 422, lat="48.85", lon="2.35")
+    assert "Bron" in send(crew, 422, text="Un lampadaire est éteint", lat="48.85", lon="2.35", in_danger="no")
     send(crew, lat="48.85", lon="2.35", address="rue Neuve")
     assert Signal.objects.get().lat is None
 

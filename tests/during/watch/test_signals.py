@@ -98,7 +98,7 @@ def test_the_queue_puts_urgency_then_voices_then_age_first_and_hides_nothing(cre
     for signal, reading, urgency, voices in zip(
         signals, ("noise", "damage", "damage", "request"), (1, 2, 1, 1), (9, 1, 1, 2), strict=True
     ):
-        Signal.objects.filter(pk=signal.pk).update(reading=reading, urgency=urgency, voices=voices)
+        Signal.objects.filter(pk=signal.pk).update(reading=reading, urgency=urgency, voices=voices, unread_since=None)
     client = Client()
     client.force_login(crew.phone)
     page = read(client, f"/room/{crew.room.pk}/signals/")
@@ -133,7 +133,7 @@ def test_a_call_is_noted_in_seconds_and_one_press_more_writes_the_log(crew: Crew
     call = {"text": "Fumée noire à l’usine Valor", "phone": "06 00 00 00 01", "origin": "phone", "is_urgent": "on"}
     for _twice in range(2):
         page = read(client, address, **call, key=key, log="1")
-    assert "personne ne l’avait encore dit" in page
+    assert "Enregistré comme urgence" in page
     message, entry = Message.objects.get(), LogEntry.objects.get()
     assert entry.signal == message.signal and "06 00" not in entry.text + entry.sender
     assert message.signal.urgency == 2

@@ -94,7 +94,7 @@ def draw_lines(moments: list[datetime]) -> Figure:
 def list_left(room: Room) -> list[tuple[int, Any, str]]:
     """What nobody finished: how many, what, where to read it."""
     lines = handover.select_open_lines(room).count()
-    waiting = Q(rung__in=(Rung.REPORTED, Rung.CHECKING), ended_at=None, merged_into=None) & ~queue.IDLE
+    waiting = Q(rung__in=(Rung.REPORTED, Rung.CHECKING)) & queue.OPEN
     signals = room.signals.filter(waiting).count()
     left = [
         (

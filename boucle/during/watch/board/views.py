@@ -12,7 +12,7 @@ from django.views.decorators.http import require_safe
 from boucle.during.watch import queries
 from boucle.during.watch.board import overview, places
 from boucle.during.watch.models import Room
-from boucle.during.watch.signals import queue
+from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.views import enter_room, for_members, render_room
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.registry import Shortage
@@ -45,11 +45,10 @@ def read_board(room: Room, needs: list[Shortage]) -> dict[str, Any]:
         "room": room,
         "seats": queries.list_seats(room),
         "changes": overview.list_changes(room),
-        "forgotten": overview.list_forgotten(room, needs),
-        "unheld": room.signals.filter(queue.match_unheld(), ended_at=None, merged_into=None).count(),
+        "groups": list_open_items(situation=room.situation),
+        "is_exercise": queries.is_exercise(room),
         "lines": list(overview.list_latest_lines(room)),
         "next_report": overview.find_next_report(room),
-        "open_tasks": overview.count_open_tasks(room),
         "places": shown,
         "map": places.draw_places(territory, shown, places.find_help(room)),
         "outline": reverse("maps:outline", args=[territory.slug]),

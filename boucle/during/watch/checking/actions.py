@@ -17,7 +17,7 @@ from boucle.during.watch.enums import HELD_FOR, FirstHand, Origin, Rung
 from boucle.during.watch.log import lines
 from boucle.during.watch.log.lines import LineDraft
 from boucle.during.watch.models import Check, Room, Signal
-from boucle.during.watch.signals import voices
+from boucle.during.watch.signals import attention, voices
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as texts
@@ -53,6 +53,7 @@ def take_signal(*, signal: Signal, user: User, role: str = "", is_taking_over: b
     checking.check_undecided(locked)
     if not is_taking_over:
         checking.check_free(locked, user)
+    attention.mark_read(locked)
     was_mine = checking.is_held(locked) and locked.holder_id == user.pk
     former = checking.name_holder(locked) if checking.is_held(locked) and not was_mine else ""
     locked.holder, locked.held_until = user, clock.now() + HELD_FOR
@@ -108,6 +109,11 @@ def decide_signal(
         )
     own = dict(locked.messages.filter(pk__in=evidence.messages).values_list("pk", "origin"))
     check_evidence(locked, rung, evidence, own)
+    if rung == Rung.DENIED:
+        attention.check_all_seen(locked)
+    elif locked.notices.filter(is_denial=True).exists():  # it was denied, then reopened by new information
+        notices.take_back_notices(signal=locked, user=user, role=role)
+    attention.mark_read(locked)
     locked.holder = locked.held_until = None
     move_signal(locked, rung, user=user, role=role, note=evidence.words, messages=sorted(own))
     telling.tell_reporters(signal=locked, answer=answer)
@@ -142,9 +148,7 @@ def take_back(*, signal: Signal, user: User, reason: str, role: str = "") -> Sig
 
 def free_forgotten() -> int:
     """Claims whose time is over end, each in a short transaction; returns how many."""
-    late = Signal.objects.filter(
-        rung=Rung.CHECKING, held_until__lte=clock.now(), room__situation__closed_at=None, merged_into=None
-    )
+    late = Signal.objects.filter(rung=Rung.CHECKING, held_until__lte=clock.now(), merged_into=None)
     return sum(free_signal(pk, room_id) for pk, room_id in late.order_by("pk").values_list("pk", "room_id")[:200])
 
 
@@ -154,7 +158,7 @@ def free_signal(pk: int, room_id: int) -> bool:
     room = actions.lock_room(Room(pk=room_id))
     locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=pk)
     locked.room = room
-    if locked.rung != Rung.CHECKING or checking.is_held(locked) or room.situation.is_closed:
+    if locked.rung != Rung.CHECKING or checking.is_held(locked):
         return False
     note = _("%(name)s did not end the check in time.") % {"name": checking.name_holder(locked)}
     locked.holder = locked.held_until = None

@@ -11,6 +11,6 @@ def lock_signal(signal: Signal, user: User) -> Signal:
     rules.check_enter(signal.room, user)
     room = actions.lock_room(signal.room)
     locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=signal.pk)
-    locked.room = room
+    locked.room, locked.last_seen_message = room, signal.last_seen_message
     checking.check_alive(locked)
     return locked

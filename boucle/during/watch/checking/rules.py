@@ -41,11 +41,9 @@ def check_free(signal: Signal, user: User) -> None:
 
 
 def check_alive(signal: Signal) -> None:
-    """Raises NotPossible for one that was joined to another, and once its situation is closed."""
+    """Raises NotPossible for one that was joined to another. Closing a situation leaves its signals open."""
     if signal.merged_into_id is not None:
         raise NotPossible(_("This signal was joined to another one: open that one."))
-    if signal.room.situation.is_closed:
-        raise NotPossible(_("This situation is closed: its signals stay as they are."))
 
 
 def check_undecided(signal: Signal) -> None:

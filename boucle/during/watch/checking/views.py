@@ -14,6 +14,7 @@ from boucle.during.watch.checking.forms import DecisionForm
 from boucle.during.watch.checking.notices import actions as notices
 from boucle.during.watch.checking.notices.forms import NoticeForm
 from boucle.during.watch.enums import Rung
+from boucle.during.watch.signals import queue
 from boucle.during.watch.signals.views import find_signal
 from boucle.during.watch.views import enter_room, for_members, render_room
 from boucle.foundation.lifecycle.views import attempts
@@ -24,7 +25,7 @@ from boucle.foundation.lifecycle.views import attempts
 def take_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """`over`: from whoever checks it now."""
     inside = enter_room(request, number)
-    found = find_signal(inside, signal)
+    found = find_signal(request, inside, signal)
     attempts.act(
         request,
         _("You check it: everybody in the room sees it."),
@@ -39,7 +40,7 @@ def take_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseB
 @for_members
 def let_go(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     inside = enter_room(request, number)
-    found = find_signal(inside, signal)
+    found = find_signal(request, inside, signal)
     attempts.act(request, "", lambda: actions.let_go(signal=found, user=inside.user, role=inside.role))
     return redirect("watch:signal", number, signal)
 
@@ -48,7 +49,7 @@ def let_go(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
 @for_members
 def take_back(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     inside = enter_room(request, number)
-    found, reason = find_signal(inside, signal), request.POST.get("reason", "")
+    found, reason = find_signal(request, inside, signal), request.POST.get("reason", "")
     attempts.act(
         request,
         _("It is taken back. You check it now."),
@@ -62,7 +63,8 @@ def take_back(request: HttpRequest, number: int, signal: int) -> HttpResponseBas
 def decide(request: HttpRequest, number: int, signal: int, rung: str) -> HttpResponseBase:
     """What it rests on, then it is true, or false."""
     inside = enter_room(request, number)
-    found = find_signal(inside, signal)
+    found = find_signal(request, inside, signal)
+    last_message = found.last_seen_message or queue.get_last_message_id(inside.room)
     said = queries.list_said(found)
     last = found.checks.order_by("-id").values_list("id", flat=True).first() or 0
     form = DecisionForm(
@@ -88,6 +90,7 @@ def decide(request: HttpRequest, number: int, signal: int, rung: str) -> HttpRes
         "signal": found,
         "form": form,
         "said": said,
+        "last_message": last_message,
         "is_true": rung == Rung.CONFIRMED,
         "is_held": rules.is_held(found) and found.holder_id != inside.user.pk,
         "ticked": set(form["messages"].value() or ()),
@@ -101,7 +104,7 @@ def write_notice(request: HttpRequest, number: int, signal: int) -> HttpResponse
     """What everybody will read of a signal that was confirmed or denied, or its correction."""
     inside = enter_room(request, number)
     room_rules.check_tell(inside.room, inside.user)
-    found = find_signal(inside, signal)
+    found = find_signal(request, inside, signal)
     if found.rung not in rules.DECIDED:
         messages.error(request, rules.say_unchecked())
         return redirect("watch:signal", number, signal)
@@ -123,7 +126,7 @@ def write_notice(request: HttpRequest, number: int, signal: int) -> HttpResponse
 def end_notice(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """The road is open again."""
     inside = enter_room(request, number)
-    notice = notices.find_current(find_signal(inside, signal))
+    notice = notices.find_current(find_signal(request, inside, signal))
     if notice is None:
         raise Http404
     attempts.act(

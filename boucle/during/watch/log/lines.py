@@ -59,7 +59,7 @@ def write_line(*, room: Room, draft: LineDraft, user: User | None = None, role: 
         if there.room_id != room.pk:
             raise NotPossible(_("This line is in the log of another room."))
         return there
-    if locked.situation.is_closed:
+    if locked.situation.is_closed and draft.signal is None:  # signals are followed to their end
         raise NotPossible(_("This situation is closed: its log stays as it is."))
     entry = make_entry(locked, draft)
     entry.written_by, entry.role = user, role

@@ -1,5 +1,6 @@
 """Tables, by subject: see the package's introduction."""
 
+from boucle.during.watch.models.escalation import Escalation
 from boucle.during.watch.models.log import LogEntry, LogFile, Strike, Tick
 from boucle.during.watch.models.room import Room, Seat
 from boucle.during.watch.models.signals import (
@@ -15,6 +16,7 @@ from boucle.during.watch.models.telling import OutsideAlert, PublicAlert, Reader
 
 __all__ = [
     "Check",
+    "Escalation",
     "LikenessKey",
     "LogEntry",
     "LogFile",

@@ -72,6 +72,11 @@ class Signal(models.Model):
     ended_at = models.DateTimeField(null=True, blank=True)  # nothing is left to do about it
     outcome = models.CharField(max_length=300, blank=True)  # what was done
     tasks = models.ManyToManyField(Task, related_name="signals", blank=True)  # given because of it, at its place
+    unread_since = models.DateTimeField(null=True, blank=True)  # when its oldest unread message arrived
+    # When staff are notified unless somebody acts. Null only in situations closed before this column existed.
+    attention_at = models.DateTimeField(null=True, blank=True)
+
+    last_seen_message: int | None = None  # set by views: the newest message id that the submitted page could show
 
     class Meta:
         ordering = ["-last_at", "-id"]
@@ -105,6 +110,12 @@ class Signal(models.Model):
     def __str__(self) -> str:
         return self.title
 
+    @property
+    def is_open(self) -> bool:
+        """Nobody has ended, denied or dismissed it."""
+        is_dismissed = self.rung == Rung.DENIED or (self.is_sorted and self.reading == Reading.NOISE)
+        return self.ended_at is None and self.merged_into_id is None and not is_dismissed
+
 
 class Message(models.Model):
     """One time that somebody said it. `author`: a digest, by which the same voice is known again."""
@@ -126,6 +137,8 @@ class Message(models.Model):
     received_at = models.DateTimeField()
     copies = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")  # repeats its words
     photo = models.BinaryField(null=True)  # drawn anew, without its metadata
+    is_unread = models.BooleanField(default=False)
+    is_urgent = models.BooleanField(default=False)  # its author or a detector says that somebody may be in danger
 
     class Meta:
         ordering = ["-said_at", "-id"]
@@ -134,7 +147,10 @@ class Message(models.Model):
                 fields=["room", "origin", "external_id"], condition=~Q(external_id=""), name="message_once"
             )
         ]
-        indexes = [models.Index(fields=["room", "received_at"], name="message_received")]
+        indexes = [
+            models.Index(fields=["room", "received_at"], name="message_received"),
+            models.Index(fields=["signal"], condition=Q(is_unread=True), name="message_unread"),
+        ]
 
     def __str__(self) -> str:
         return self.text[:60]

@@ -1,7 +1,7 @@
 """What a text is at first sight, and the place that it names."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from pathlib import Path
 
@@ -9,6 +9,7 @@ import numpy as np
 
 from boucle.during.watch.enums import Reading, Topic, Urgency
 from boucle.during.watch.reading.engine import phrases, weighing
+from boucle.foundation.danger import detector
 from boucle.foundation.territories.addresses import finding, lookups
 from boucle.foundation.territories.engine import names, points
 from boucle.foundation.territories.enums import Level
@@ -28,6 +29,11 @@ class FirstReading:
     urgency: Urgency
     certainty: float  # from 0 to 1: how far the reading stands above the others
 
+    def as_emergency(self) -> "FirstReading":
+        """Somebody in danger is never shown as an offer, or as nothing to do."""
+        reading = Reading.REQUEST if self.reading in (Reading.OFFER, Reading.NOISE) else self.reading
+        return replace(self, reading=reading, urgency=Urgency.HIGH)
+
 
 @dataclass(frozen=True)
 class FoundPlace:
@@ -40,7 +46,12 @@ class FoundPlace:
 
 
 def read_texts(messages: Sequence[str]) -> list[FirstReading]:
-    """In the same order."""
+    """In the same order. The highest urgency comes from the danger detector alone."""
+    pairs = zip(_classify(messages), detector.detect_danger(messages), strict=True)
+    return [reading.as_emergency() if is_flagged else reading for reading, is_flagged in pairs]
+
+
+def _classify(messages: Sequence[str]) -> list[FirstReading]:
     weights = load_shipped()
     told = weights.suggest(messages)
     column = {question: place for place, question in enumerate(weights.questions)}
@@ -49,7 +60,7 @@ def read_texts(messages: Sequence[str]) -> list[FirstReading]:
     certainties = ranked[:, -1] - ranked[:, -2]
     topics = told[:, [column[topic] for topic in TOPICS]]
     is_high, is_soon = (told[:, column[question]] > EVEN for question in ("high", "soon"))
-    urgencies = np.where(is_high, Urgency.HIGH, np.where(is_soon, Urgency.SOON, Urgency.LOW))
+    urgencies = np.where(is_high | is_soon, Urgency.SOON, Urgency.LOW)
     return [
         FirstReading(
             READINGS[reading],

@@ -6,13 +6,13 @@ from django.http import HttpRequest, HttpResponseBase
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from boucle.during.watch.enums import BRIEF_READINGS, Topic, Urgency
+from boucle.during.watch.enums import BRIEF_READINGS, Topic
 from boucle.during.watch.reading import first
 from boucle.during.watch.views import enter_room, for_members, render_room
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.stacks import Stack, Stacks
 
-NAMES = {**dict(Topic.choices), **{key.value: name for key, name in BRIEF_READINGS.items()}, "high": Urgency.HIGH.label}
+NAMES = {**dict(Topic.choices), **{key.value: name for key, name in BRIEF_READINGS.items()}}
 
 
 @require_safe
@@ -30,6 +30,7 @@ def show_quality(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def draw_scores(key: str, title: str, scores: dict[str, dict[str, float]]) -> Figure:
+    scores = {question: score for question, score in scores.items() if question in NAMES}
     names = [str(NAMES[question]) for question in scores]
     recall, precision, f1 = (
         [round(100 * score[measure]) for score in scores.values()] for measure in ("recall", "precision", "f1")

@@ -9,11 +9,11 @@ from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions
-from boucle.during.watch.enums import Origin, Reading
+from boucle.during.watch.enums import Origin, Urgency
 from boucle.during.watch.models import Message, Room, Signal, Source
 from boucle.during.watch.reading import first
 from boucle.during.watch.reading.first import FoundPlace
-from boucle.during.watch.signals import knowing, voices
+from boucle.during.watch.signals import attention, knowing, voices
 from boucle.during.watch.signals.engine.grouping import Signals
 from boucle.during.watch.signals.engine.words import Sense
 from boucle.foundation.core import clock
@@ -23,6 +23,8 @@ from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.live import actions as live
 
 AT_ONCE = 250  # messages of one transaction: whoever writes a line of the log meanwhile waits for no more than these
+# Somebody took the trouble to write or call: always news, and accepted even after the situation is closed.
+DIRECT = (Origin.RESIDENT, Origin.PHONE, Origin.FIELD)
 
 
 @dataclass(frozen=True)
@@ -40,6 +42,7 @@ class MessageDraft:
     contribution: Contribution | None = None
     contact: Contact | None = None
     photo: bytes | None = None
+    is_urgent: bool = False  # declared by whoever sent or typed it
 
 
 @dataclass(frozen=True)
@@ -53,11 +56,20 @@ class Read:
     place: FoundPlace | None
 
 
+@dataclass(frozen=True)
+class Placement:
+    """Where a message goes. Rows that are not saved yet have negative numbers."""
+
+    signal: int
+    copied: int | None  # the message whose words it repeats
+    is_news: bool
+
+
 def receive_messages(*, room: Room, drafts: Sequence[MessageDraft]) -> list[Message]:
     """In the same order. One that is there already, by its origin and external id, is given back.
 
     Thousands are written in several transactions: sent again after a failure, none is there twice.
-    Raises NotPossible once the situation is closed."""
+    Raises NotPossible for feeds and files once the situation is closed."""
     received: list[Message] = []
     for at in range(0, len(drafts), AT_ONCE):
         received += keep_messages(room, read_drafts(room, drafts[at : at + AT_ONCE]))
@@ -79,14 +91,14 @@ def read_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[Read]:
         lat, lon = (place.lat, place.lon) if place and place.is_exact else (None, None)
         sense = knowing.read_sense(text, draft.origin, typed, lat, lon, reading.reading)
         placed = replace(draft, place=typed, lat=lat, lon=lon)
-        reads.append(Read(placed, text, reading, sense, place))
+        reads.append(Read(placed, text, reading.as_emergency() if draft.is_urgent else reading, sense, place))
     return reads
 
 
 @transaction.atomic
 def keep_messages(room: Room, reads: Sequence[Read]) -> list[Message]:
     locked = actions.lock_room(room)
-    if locked.situation.is_closed:
+    if locked.situation.is_closed and any(read.draft.origin not in DIRECT for read in reads):
         raise NotPossible(_("This situation is closed: it takes no more messages."))
     there = find_known(locked, [read.draft for read in reads])
     new = {name_draft(read.draft) or index: read for index, read in enumerate(reads)}
@@ -107,19 +119,16 @@ def find_known(room: Room, drafts: Iterable[MessageDraft]) -> dict[tuple[str, st
 
 
 def group_messages(room: Room, reads: list[Read]) -> list[Message]:
-    """Signals and messages that are not written yet go by numbers below zero."""
     known = knowing.read_signals(room, [read.sense for read in reads])
-    places: list[tuple[int, int | None]] = []  # for each message its signal, and the message that it copies
-    for number, read in enumerate(reads, 1):
-        places.append(place_message(known, number, read.sense))
+    places = [place_message(known, number, read) for number, read in enumerate(reads, 1)]
     signals = write_signals(room, reads, places)
     messages = Message.objects.bulk_create(
-        write_message(room, read, signals[signal], copied) for read, (signal, copied) in zip(reads, places, strict=True)
+        write_message(room, read, signals[place.signal], place) for read, place in zip(reads, places, strict=True)
     )
     copies = []
-    for message, (_signal, copied) in zip(messages, places, strict=True):
-        if copied is not None and copied < 0:
-            message.copies = messages[-copied - 1]
+    for message, place in zip(messages, places, strict=True):
+        if place.copied is not None and place.copied < 0:
+            message.copies = messages[-place.copied - 1]
             copies.append(message)
     Message.objects.bulk_update(copies, ["copies"])
     knowing.write_keys(room, ((message.signal, read.sense) for message, read in zip(messages, reads, strict=True)))
@@ -128,39 +137,36 @@ def group_messages(room: Room, reads: list[Read]) -> list[Message]:
     return messages
 
 
-def place_message(known: Signals, number: int, sense: Sense) -> tuple[int, int | None]:
-    found = known.find(sense)
+def place_message(known: Signals, number: int, read: Read) -> Placement:
+    found = known.find(read.sense)
     signal, copied = (found.signal, found.copied) if found else (-number, None)
-    known.add(signal, -number, sense, is_copy=copied is not None)
-    return signal, copied
+    # A repost that adds a single word may add the one that matters.
+    is_repost = any(each.message == copied and read.sense.words <= each.sense.words for each in known.members[signal])
+    known.add(signal, -number, read.sense, is_copy=copied is not None)
+    return Placement(signal, copied, is_news=read.draft.origin in DIRECT or not is_repost)
 
 
-def write_signals(room: Room, reads: list[Read], places: list[tuple[int, int | None]]) -> dict[int, Signal]:
-    """By the numbers that they were chosen by. Urgency only rises, unless somebody has said what it is. One that was
-    over comes back when somebody says it anew; when old words are repeated, it does not."""
-    signals: dict[int, Signal] = Signal.objects.in_bulk({number for number, _copied in places if number > 0})
+def write_signals(room: Room, reads: list[Read], places: list[Placement]) -> dict[int, Signal]:
+    """Create or update the signals, keyed by `Placement.signal`."""
+    signals: dict[int, Signal] = Signal.objects.in_bulk({place.signal for place in places if place.signal > 0})
     there = list(signals.values())
-    for (number, copied), read in zip(places, reads, strict=True):
+    for place, read in zip(places, reads, strict=True):
         said_at = min(read.draft.said_at or clock.now(), clock.now())
-        if number not in signals:
-            signals[number] = start_signal(room, read, said_at)
-            continue
-        signal = signals[number]
+        if place.signal not in signals:
+            signals[place.signal] = start_signal(room, read, said_at)
+        signal = signals[place.signal]
+        signal.room = room
         signal.first_at, signal.last_at = min(signal.first_at, said_at), max(signal.last_at, said_at)
-        if not signal.is_sorted and read.first.urgency > signal.urgency:
-            signal.urgency = read.first.urgency
-        if not signal.is_sorted and signal.reading == Reading.NOISE:
-            signal.reading = read.first.reading
         place_signal(signal, read)
-        if copied is None:
-            signal.ended_at = None
-    Signal.objects.bulk_update(there, ["first_at", "last_at", "urgency", "reading", "ended_at", "place", "lat", "lon"])
+        if place.is_news:
+            attention.register_news(signal, read.first, read.draft.origin)
+    Signal.objects.bulk_update(there, ["first_at", "last_at", "place", "lat", "lon", *attention.FIELDS])
     Signal.objects.bulk_create(signal for number, signal in signals.items() if number < 0)
     return signals
 
 
 def start_signal(room: Room, read: Read, said_at: datetime) -> Signal:
-    signal = Signal(
+    return Signal(
         room=room,
         title=knowing.write_title(read.text),
         topic=read.first.topic,
@@ -170,8 +176,6 @@ def start_signal(room: Room, read: Read, said_at: datetime) -> Signal:
         first_at=said_at,
         last_at=said_at,
     )
-    place_signal(signal, read)
-    return signal
 
 
 def place_signal(signal: Signal, read: Read) -> None:
@@ -181,8 +185,8 @@ def place_signal(signal: Signal, read: Read) -> None:
         signal.lat, signal.lon = read.place.lat, read.place.lon
 
 
-def write_message(room: Room, read: Read, signal: Signal, copied: int | None) -> Message:
-    draft, now = read.draft, clock.now()
+def write_message(room: Room, read: Read, signal: Signal, place: Placement) -> Message:
+    draft, copied, now = read.draft, place.copied, clock.now()
     return Message(
         room=room,
         signal=signal,
@@ -201,6 +205,8 @@ def write_message(room: Room, read: Read, signal: Signal, copied: int | None) ->
         received_at=now,
         copies_id=copied if copied and copied > 0 else None,
         photo=draft.photo,
+        is_unread=place.is_news,
+        is_urgent=read.first.urgency == Urgency.HIGH,
     )
 
 

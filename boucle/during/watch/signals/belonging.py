@@ -8,8 +8,10 @@ from django.utils.translation import gettext as _
 from boucle.during.watch import actions
 from boucle.during.watch.checking import rules as checking
 from boucle.during.watch.checking.locking import lock_signal
+from boucle.during.watch.enums import Reading, Rung, Urgency
 from boucle.during.watch.models import LikenessKey, Message, Notice, Room, Signal
-from boucle.during.watch.signals import knowing, voices
+from boucle.during.watch.reading import first
+from boucle.during.watch.signals import attention, knowing, voices
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotPossible
@@ -42,6 +44,7 @@ def join_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     kept.first_at, kept.last_at = min(kept.first_at, gone.first_at), max(kept.last_at, gone.last_at)
     if gone.ended_at is None:
         kept.ended_at = None
+    _carry_attention(kept, gone)
     kept.tasks.add(*gone.tasks.all())
     kept.place = kept.place or gone.place
     if kept.lat is None:
@@ -49,6 +52,18 @@ def join_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     kept.save()
     settle_signals([kept])
     return kept
+
+
+def _carry_attention(kept: Signal, gone: Signal) -> None:
+    """Merging never dismisses what was still unread or urgent."""
+    if not gone.is_open:
+        return
+    kept.attention_at = min(filter(None, [kept.attention_at, gone.attention_at]), default=None)
+    if gone.unread_since or gone.urgency == Urgency.HIGH:
+        if kept.reading == Reading.NOISE:
+            kept.reading, kept.is_sorted = gone.reading, gone.is_sorted
+        if kept.rung == Rung.DENIED:
+            attention.reopen_denied(kept)
 
 
 @transaction.atomic
@@ -74,6 +89,7 @@ def take_message_out(*, message: Message, user: User) -> Signal:
         lon=message.lon,
         first_at=min(hours),
         last_at=max(hours),
+        attention_at=clock.now(),
     )
     Message.objects.filter(pk__in=[pk for pk, _said_at in moved]).update(signal=own)
     Message.objects.filter(pk=message.pk).update(copies=None)
@@ -93,7 +109,9 @@ def delete_messages(messages: Iterable[Message]) -> None:
 
 
 @transaction.atomic
-def correct_message(*, message: Message, text: str, place: str, lat: float | None, lon: float | None) -> None:
+def correct_message(
+    *, message: Message, text: str, place: str, lat: float | None, lon: float | None, is_urgent: bool = False
+) -> None:
     """Whoever said it says it in other words."""
     room = actions.lock_room(Room(pk=message.room_id))
     signal = Signal.objects.select_for_update(of=("self",)).get(pk=message.signal_id)
@@ -104,6 +122,8 @@ def correct_message(*, message: Message, text: str, place: str, lat: float | Non
     if signal.messages_count == 1:
         signal.place, signal.lat, signal.lon = message.place, lat, lon
     settle_signals([signal], former_words=former)
+    suggested = first.read_texts([text])[0]
+    attention.flag_message(message, signal, suggested.as_emergency() if is_urgent else suggested)
 
 
 def settle_signals(signals: list[Signal], *, former_words: str = "") -> None:
@@ -120,6 +140,7 @@ def settle_signals(signals: list[Signal], *, former_words: str = "") -> None:
             signal.title = knowing.write_title(said[0].text)
             signal.place, signal.lat, signal.lon = said[0].place, said[0].lat, said[0].lon
         signal.save(update_fields=["title", "place", "lat", "lon", "ended_at"])
+        attention.refresh_unread(signal)
         LikenessKey.objects.filter(signal=signal).delete()
         senses = [knowing.read_message(message) for message in said]
         knowing.write_keys(signal.room, ((signal, sense) for sense in senses))

@@ -10,10 +10,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.during.watch import rules
-from boucle.during.watch.enums import Channel, Direction, Origin, Priority, Urgency
+from boucle.during.watch.enums import Channel, Direction, Origin, Priority
 from boucle.during.watch.log import lines
 from boucle.during.watch.log.lines import LineDraft
-from boucle.during.watch.models import Message, Room, Signal
+from boucle.during.watch.models import Message, Room
 from boucle.during.watch.signals.arriving import MessageDraft, receive_messages
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
@@ -40,7 +40,7 @@ class CallForm(forms.Form):
         widget=forms.RadioSelect,
         initial=Origin.PHONE,
     )
-    is_urgent = forms.BooleanField(label=gettext_lazy("It cannot wait"), required=False)
+    is_urgent = forms.BooleanField(label=gettext_lazy("Somebody is, or may be, in danger"), required=False)
     key = forms.UUIDField(widget=forms.HiddenInput, initial=ids.uuid7, required=False)
 
 
@@ -59,12 +59,11 @@ def note_call(*, room: Room, user: User, typed: dict[str, Any], role: str = "", 
         author=typed["phone"] or typed["name"],
         place=typed["place"],
         contact=keep_caller(room, typed),
+        is_urgent=typed["is_urgent"],
     )
     message = receive_messages(room=room, drafts=[draft])[0]
-    if typed["is_urgent"]:
-        Signal.objects.filter(pk=message.signal_id).update(urgency=Urgency.HIGH)
     if is_logged:
-        log_message(message=message, user=user, role=role, is_urgent=typed["is_urgent"])
+        log_message(message=message, user=user, role=role, is_urgent=message.is_urgent)
     return message
 
 

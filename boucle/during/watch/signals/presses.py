@@ -22,14 +22,18 @@ from boucle.foundation.lifecycle.views import attempts
 def sort_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """Somebody says what it is, in the place of the first reading; from the queue, back to the same rows."""
     inside = enter_room(request, number)
-    found, typed = find_signal(inside, signal), request.POST
+    found, typed = find_signal(request, inside, signal), request.POST
     changes = {
         name: typed[name] for name in ("reading", "topic", "urgency", "title", "place", "point") if name in typed
     }
     is_done = attempts.act(
         request,
         "" if "back" in typed else _("It is noted."),
-        lambda: sorting.sort_signal(signal=found, user=inside.user, changes=changes),
+        lambda: (
+            sorting.sort_signal(signal=found, user=inside.user, changes=changes)
+            if changes
+            else sorting.mark_signal_read(signal=found, user=inside.user)
+        ),
     )
     if "back" not in typed:
         return redirect("watch:signal", number, signal)
@@ -43,7 +47,7 @@ def sort_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseB
 def press(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """One of `PRESSES`, then the signal as it stands."""
     inside = enter_room(request, number)
-    found, act = find_signal(inside, signal), PRESSES.get(request.POST.get("do", ""))
+    found, act = find_signal(request, inside, signal), PRESSES.get(request.POST.get("do", ""))
     if act is None:
         raise Http404
     shown = [found]

@@ -1,24 +1,35 @@
-"""What waits in a room: by urgency, then voices, then age. What is denied or idle comes last, never hidden."""
+"""What waits in a room: emergencies, then unread messages, then the rest. Dismissed signals come last."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Case, Count, Exists, OuterRef, Q, QuerySet, When
+from django.db.models import Case, Count, Exists, OuterRef, Prefetch, Q, QuerySet, When
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import Origin, Reading, Rung, Topic, Urgency
 from boucle.during.watch.models import Message, Observation, Room, Signal
+from boucle.during.watch.signals import attention
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 
 PAGE = 50
-SAID = 50  # messages on the page of a signal
-# What is urgent is "nothing to do" only when a person says so.
-IDLE = Q(reading=Reading.NOISE) & (Q(is_sorted=True) | Q(urgency__lt=Urgency.HIGH))
-ORDER = (Case(When(IDLE | Q(rung=Rung.DENIED), then=1), default=0), "-urgency", "-voices", "first_at", "id")
+MAX_UNREAD_IN_ROW = 4
+DISMISSED = Q(reading=Reading.NOISE, is_sorted=True) | Q(rung=Rung.DENIED)
+OPEN = Q(ended_at=None, merged_into=None) & ~DISMISSED
+UNREAD = Q(unread_since__isnull=False)
+URGENT = Q(urgency=Urgency.HIGH)
+RANK = Case(
+    When(DISMISSED, then=5),
+    When(URGENT & UNREAD, then=0),
+    When(URGENT, then=1),
+    When(UNREAD, then=2),
+    When(reading=Reading.NOISE, then=4),
+    default=3,
+)
+ORDER = (RANK, "-urgency", "-voices", "first_at", "id")
 HELD = {"nobody": _("nobody"), "me": _("me"), "somebody": _("somebody")}
 
 
@@ -87,9 +98,20 @@ def list_waiting(room: Room, user: User, filters: Filters, page: int = 1) -> Que
     pages = max(1, -(-count // PAGE))
     page = min(max(page, 1), pages)
     start = (page - 1) * PAGE
-    rows = list(shown.order_by(*ORDER)[start : start + PAGE])
+    rows = list(shown.order_by(*ORDER).prefetch_related(prefetch_unread(MAX_UNREAD_IN_ROW + 1))[start : start + PAGE])
     unheld = shown.filter(match_unheld()).count()
     return Queue(rows, counts, count, unheld, page, pages)
+
+
+def prefetch_unread(limit: int) -> "Prefetch[Any]":
+    """Sets `unread` on each signal: its most pressing unread messages."""
+    unread = Message.objects.filter(is_unread=True).defer("photo").order_by(*attention.UNREAD_ORDER)
+    return Prefetch("messages", unread[:limit], to_attr="unread")
+
+
+def get_last_message_id(room: Room) -> int:
+    """Read before the rest of a page and sent back by its forms: see `Signal.last_seen_message`."""
+    return room.messages.order_by("-id").values_list("id", flat=True).first() or 0
 
 
 def held() -> Q:
@@ -99,7 +121,7 @@ def held() -> Q:
 
 def match_unheld() -> Q:
     """It is neither confirmed nor denied, and nobody checks it."""
-    return Q(rung__in=(Rung.REPORTED, Rung.CHECKING)) & ~held()
+    return Q(rung__in=(Rung.REPORTED, Rung.CHECKING)) & ~held() & ~DISMISSED
 
 
 def choose_signals(room: Room, user: User, filters: Filters) -> QuerySet[Signal]:
@@ -130,16 +152,16 @@ class SaidLine:
 
 
 def list_said(signal: Signal) -> list[SaidLine]:
-    """Those that copy none first, the newest first."""
+    """Unread ones first, then those that copy none; the newest first."""
     observed = Observation.objects.filter(contribution=OuterRef("contribution"), photo__isnull=False)
     rows = (
         signal.messages.select_related("source", "contact", "contribution")
         .prefetch_related("contribution__contacts")
         .annotate(is_copy=Q(copies__isnull=False), own_photo=Q(photo__isnull=False), observed=Exists(observed))
         .defer("photo")
-        .order_by("is_copy", "-said_at", "-id")
-    )
-    return [SaidLine(message, message.own_photo or message.observed, list_contacts(message)) for message in rows[:SAID]]
+        .order_by("-is_unread", Case(When(is_unread=True, is_urgent=True, then=0), default=1), "is_copy", "-id")
+    )[: attention.MAX_SHOWN]
+    return [SaidLine(message, message.own_photo or message.observed, list_contacts(message)) for message in rows]
 
 
 def list_contacts(message: Message) -> list[Contact]:

@@ -11,6 +11,7 @@ from boucle.during.watch.log import lines
 from boucle.during.watch.log.lines import LineDraft
 from boucle.during.watch.models import Signal
 from boucle.during.watch.reading import first
+from boucle.during.watch.signals import attention
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as texts
@@ -25,22 +26,41 @@ LONGEST = {"title": 160, "place": 200}
 
 @transaction.atomic
 def sort_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> Signal:
-    """`changes`: any of reading, topic, urgency, title, place and point. The first reading changes nothing of it any
-    more."""
+    """`changes`: any of reading, topic, urgency, title, place and point."""
     locked = lock_signal(signal, user)
+    former_urgency, was_open = locked.urgency, locked.is_open
     for name, values in LISTS.items():
         if name in changes:
             if changes[name] not in values:
                 raise NotPossible(_("Choose words of the lists."))
-            setattr(locked, name, changes[name])
+            setattr(locked, name, int(changes[name]) if name == "urgency" else changes[name])
     move_point(locked, changes)
     for name, longest in LONGEST.items():
         if name in changes:
             setattr(locked, name, texts.clean_line(changes[name])[:longest] or getattr(locked, name))
-    locked.is_sorted = True
+    # Correcting a title or a place does not endorse the classifier's "nothing to do".
+    locked.is_sorted = locked.is_sorted or "reading" in changes or locked.reading != Reading.NOISE
+    if locked.urgency < former_urgency or (was_open and not locked.is_open):
+        attention.check_all_seen(locked)
+        if former_urgency == Urgency.HIGH:
+            text = _("No longer treated as an emergency: “%(title)s”.") % {"title": locked.title}
+            lines.write_line(room=locked.room, draft=LineDraft(text, signal=locked), user=user)
+    elif locked.urgency == Urgency.HIGH > former_urgency and locked.reading == Reading.NOISE:
+        locked.reading = Reading.REQUEST
     locked.save(update_fields=[*LISTS, *LONGEST, "lat", "lon", "is_sorted"])
+    attention.mark_read(locked)
+    if locked.urgency == Urgency.HIGH > former_urgency:
+        locked.attention_at = clock.now()
+        locked.save(update_fields=["attention_at"])
     live.tell_channel(locked.room.channel, what="signal", id=locked.pk, count=0)
     return locked
+
+
+@transaction.atomic
+def mark_signal_read(*, signal: Signal, user: User) -> None:
+    locked = lock_signal(signal, user)
+    attention.mark_read(locked)
+    live.tell_channel(locked.room.channel, what="signal", id=locked.pk, count=0)
 
 
 def move_point(signal: Signal, changes: Mapping[str, str]) -> None:
@@ -74,6 +94,7 @@ def give_task(*, signal: Signal, user: User, role: str = "", title: str, to: str
         return
     task = tasks.make(territory=situation.territory, draft=draft, by=user, situation=situation)
     locked.tasks.add(task)
+    attention.mark_read(locked)
     said = _("Task given: %(title)s") % {"title": task.title}
     lines.write_line(room=locked.room, draft=LineDraft(said, recipient=task.role, signal=locked), user=user, role=role)
 
@@ -84,6 +105,8 @@ def end_signal(*, signal: Signal, user: User, role: str = "", outcome: str = "")
     locked = lock_signal(signal, user)
     if locked.ended_at is not None:
         return locked
+    attention.check_all_seen(locked)
+    attention.mark_read(locked)
     locked.ended_at, locked.outcome = clock.now(), texts.clean_line(outcome)[:300]
     locked.save(update_fields=["ended_at", "outcome"])
     words = _("Nothing is left to do about “%(title)s”.") % {"title": locked.title}
@@ -99,5 +122,6 @@ def reopen_signal(*, signal: Signal, user: User) -> Signal:
     locked = lock_signal(signal, user)
     locked.ended_at = None
     locked.save(update_fields=["ended_at"])
+    attention.mark_read(locked)
     live.tell_channel(locked.room.channel, what="signal", id=locked.pk, count=0)
     return locked

@@ -32,10 +32,13 @@ def show_queue(request: HttpRequest, number: int) -> HttpResponseBase:
 
 def read_queue(request: HttpRequest, inside: Inside) -> dict[str, Any]:
     filters = queue.read_filters(request.GET)
+    last_message = queue.get_last_message_id(inside.room)
     waiting = queue.list_waiting(inside.room, inside.user, filters, read_page(request.GET))
     address = filters.write_address()
     return {
         "queue": waiting,
+        "last_message": last_message,
+        "max_unread": queue.MAX_UNREAD_IN_ROW,
         "filters": filters,
         "address": address,
         "tabs_of_readings": [
@@ -67,12 +70,14 @@ def list_filters(filters: queue.Filters) -> list[tuple[str, str, list[tuple[Any,
     ]
 
 
-def find_signal(inside: Inside, signal: int) -> Signal:
+def find_signal(request: HttpRequest, inside: Inside, signal: int) -> Signal:
     """Raises Http404 for none of this room."""
     found = inside.room.signals.select_related("holder", "merged_into").filter(pk=signal).first()
     if found is None:
         raise Http404
     found.room = inside.room
+    seen = request.POST.get("last_message", "")
+    found.last_seen_message = int(seen) if seen.isdecimal() and len(seen) < 16 else None
     return found
 
 
@@ -81,7 +86,8 @@ def find_signal(inside: Inside, signal: int) -> Signal:
 def show_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """What was said, by whom, and what is known of it. One that was joined to another leads there."""
     inside = enter_room(request, number)
-    found = find_signal(inside, signal)
+    last_message = queue.get_last_message_id(inside.room)
+    found = find_signal(request, inside, signal)
     if found.merged_into is not None:
         return redirect("watch:signal", number, found.merged_into.pk)
     said = queue.list_said(found)
@@ -90,6 +96,7 @@ def show_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseB
     context = {
         "signal": found,
         "said": said,
+        "last_message": last_message,
         "more": found.messages_count - len(said),
         "shows_who": "who" in request.GET,
         "has_contacts": any(line.contacts for line in said),
@@ -148,6 +155,8 @@ def note_call(request: HttpRequest, number: int) -> HttpResponseBase:
 
 def say_noted(signal: Signal) -> str:
     """What the agent can tell the caller at once."""
+    if signal.urgency == Urgency.HIGH:
+        return _("Saved as an emergency, at the top of the queue. If a life is in danger, call 112 now.")
     if signal.messages_count < 2:
         return _("It is noted: nobody had said it yet.")
     return _("It is noted. Others say it too: “%(title)s” (%(rung)s).") % {

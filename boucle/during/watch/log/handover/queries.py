@@ -10,11 +10,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.during.watch.enums import STAY_OPEN, EntryKind, Priority
-from boucle.during.watch.models import LogEntry, Room, Seat, Signal, Tick
+from boucle.during.watch.models import LogEntry, Room, Seat, Tick
+from boucle.during.watch.open_items.queries import ItemGroup, list_open_items
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as texts
-from boucle.foundation.tasks import queries as tasks
-from boucle.foundation.tasks.models import Task
 
 LAST_HOURS = timedelta(hours=6)  # an urgent line that is older is known, or open
 
@@ -43,8 +42,7 @@ class Handover:
     questions: list[LogEntry]
     asked: list[Asked]
     urgent: list[LogEntry]
-    signals: list[Signal]
-    tasks: list[Task]
+    groups: list[ItemGroup]  # everything else that is open
     now: datetime
 
     @property
@@ -55,16 +53,15 @@ class Handover:
     @property
     def tally(self) -> list[tuple[int, str]]:
         """What is open, by sort, in words; sorts of which nothing is open are left out."""
-        ticks, signals = len(self.asked), len(self.signals)
+        ticks = len(self.asked)
         counts = [
             (len(self.decisions), ngettext("%(count)s decision", "%(count)s decisions", len(self.decisions))),
             (len(self.promises), ngettext("%(count)s promise", "%(count)s promises", len(self.promises))),
             (len(self.questions), ngettext("%(count)s question", "%(count)s questions", len(self.questions))),
             (ticks, ngettext("%(count)s line to tick", "%(count)s lines to tick", ticks)),
-            (signals, ngettext("%(count)s signal being checked", "%(count)s signals being checked", signals)),
-            (len(self.tasks), ngettext("%(count)s late task", "%(count)s late tasks", len(self.tasks))),
         ]
-        return [(count, words % {"count": count}) for count, words in counts if count]
+        entries = [(count, words % {"count": count}) for count, words in counts if count]
+        return entries + [(group.count, f"{group.label.lower()} ({group.count})") for group in self.groups]
 
     @property
     def summary(self) -> str:
@@ -82,8 +79,7 @@ def read_handover(room: Room) -> Handover:
         questions=by_kind[EntryKind.QUESTION],
         asked=list_asked(room),
         urgent=list_urgent(room, now, but=lines),
-        signals=list(select_held(room, now)),
-        tasks=list(tasks.late(now).filter(situation=room.situation)),
+        groups=[group for group in list_open_items(situation=room.situation, limit=10) if group.kind != "log_entry"],
         now=now,
     )
 
@@ -111,11 +107,6 @@ def list_urgent(room: Room, now: datetime, *, but: Iterable[LogEntry] = ()) -> l
     """Of the last hours, the latest first; without those that stand elsewhere on the page."""
     lines = room.entries.filter(priority=Priority.URGENT, happened_at__gte=now - LAST_HOURS, strike=None)
     return list(lines.exclude(pk__in=[line.pk for line in but]).order_by("-happened_at", "-number"))
-
-
-def select_held(room: Room, now: datetime) -> QuerySet[Signal]:
-    held = room.signals.filter(holder__isnull=False, held_until__gt=now, ended_at=None, merged_into=None)
-    return held.select_related("holder").order_by("-urgency", "held_until", "id")
 
 
 def list_places(room: Room) -> list[Place]:

@@ -1,10 +1,12 @@
 """A report comes in, is corrected, taken back or erased; its message in the room follows."""
 
 from collections.abc import Callable
+from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
 from django.db import transaction
+from django.db.models import F, Q
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions as rooms
@@ -22,7 +24,11 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.messages import actions as messages
 from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
+
+ACCEPTED_AFTER_CLOSING = timedelta(days=2)  # from a form that was opened before
 
 
 def take_observation(
@@ -35,10 +41,12 @@ def take_observation(
     user: User | None = None,
     form_key: UUID | None = None,
     follow: Callable[[str], str],
+    home: Territory | None = None,
+    is_urgent: bool = False,
 ) -> lifecycle.Proposed:
     """`author`: by which the same voice is known again, when no telephone nor address was left. `follow`: the path of
-    the private page for a secret. Raises NotPossible when nothing goes on here."""
-    situation = situations.current(territory)
+    the private page for a secret. `home`: where the form was opened. Raises NotPossible when no room can take it."""
+    situation = find_receiving_situation(territory, home or territory)
     if situation is None:
         raise rules.NotPossible(_("Nobody follows reports here at the moment. In danger, call 112."))
     with transaction.atomic():
@@ -47,65 +55,89 @@ def take_observation(
             territory=territory,
             content={**content, "topic": first.read_texts([content["text"]])[0].topic},
             by=rules.By(user=user),
-            situation=situation,
+            situation=None if situation.is_closed else situation,
             contact=contact,
             form_key=form_key,
         )
         if made.is_new:
             if photo is not None:
                 Observation.objects.filter(pk=made.contribution.pk).update(photo=photo.image)
-            tell_room(made.contribution, author=contact.phone or contact.email or author)
+            tell_room(
+                made.contribution, situation, author=contact.phone or contact.email or author, is_urgent=is_urgent
+            )
     if made.is_new and contact.email:
         messages.send_receipt(contribution=made.contribution, path=follow(made.secret))
     return made
 
 
-def tell_room(contribution: Contribution, *, author: str = "") -> Message:
-    assert contribution.situation is not None, "a report is of a situation"
+def find_receiving_situation(territory: Territory, home: Territory) -> Situation | None:
+    """The one under way there. Rather than lose a report: one elsewhere in `home`, or one that has just closed."""
+    if current := situations.current(territory):
+        return current
+    related = Situation.objects.filter(Q(territory__outward__outside=home) | Q(territory__inward__inside=territory))
+    recent = related.filter(Q(closed_at=None) | Q(closed_at__gt=clock.now() - ACCEPTED_AFTER_CLOSING))
+    ordered = recent.filter(nature__in=PUBLIC_NATURES).order_by(F("closed_at").desc(nulls_first=True), "-id")
+    return ordered.select_related("territory").first()
+
+
+def tell_room(
+    contribution: Contribution, situation: Situation, *, author: str = "", is_urgent: bool = False
+) -> Message:
     draft = arriving.MessageDraft(
         text=contribution.text,
         origin=Origin.RESIDENT,
         said_at=contribution.created_at,
         author=author,
         external_id=str(contribution.uid),
-        place=name_place(contribution),
+        place=name_place(contribution, situation),
         lat=contribution.lat,
         lon=contribution.lon,
         contribution=contribution,
+        is_urgent=is_urgent,
     )
-    return arriving.receive_messages(room=rooms.open_room(contribution.situation), drafts=[draft])[0]
+    return arriving.receive_messages(room=rooms.open_room(situation), drafts=[draft])[0]
 
 
-def name_place(contribution: Contribution) -> str:
+def name_place(contribution: Contribution, situation: Situation) -> str:
     """With its commune, where the room watches several."""
-    assert contribution.situation is not None, "a report is of a situation"
     commune = contribution.territory.name
-    is_known = contribution.territory_id == contribution.situation.territory_id or commune in contribution.address
+    is_known = contribution.territory_id == situation.territory_id or commune in contribution.address
     return ", ".join(filter(None, [contribution.address, "" if is_known else commune]))
 
 
 @transaction.atomic
 def correct_observation(
-    *, contribution: Contribution, content: dict[str, Any], photo: Picture | None, by: rules.By, seen: int | None
+    *,
+    contribution: Contribution,
+    content: dict[str, Any],
+    photo: Picture | None,
+    by: rules.By,
+    seen: int | None,
+    is_urgent: bool = False,
 ) -> None:
     """Those who follow the signal read the new words."""
     revised = lifecycle.revise(contribution=contribution, content=content, by=by, seen=seen)
     if photo is not None:
         Observation.objects.filter(pk=contribution.pk).update(photo=photo.image)
-    for message in contribution.messages.select_related("signal__room"):
+    for message in contribution.messages.select_related("room__situation"):
         belonging.correct_message(
-            message=message, text=revised.text, place=name_place(revised), lat=revised.lat, lon=revised.lon
+            message=message,
+            text=revised.text,
+            place=name_place(revised, message.room.situation),
+            lat=revised.lat,
+            lon=revised.lon,
+            is_urgent=is_urgent,
         )
 
 
 def follow_transition(transition_id: int) -> None:
     """What was taken back leaves the room, and returns when it is brought back."""
     contribution = Transition.objects.select_related("contribution__situation").get(pk=transition_id).contribution
-    is_followed = contribution.situation is not None and not contribution.situation.is_closed
+    situation = contribution.situation or find_receiving_situation(contribution.territory, contribution.territory)
     if contribution.state == State.WITHDRAWN:
         forget_observation(contribution)
-    elif contribution.erased_at is None and not contribution.messages.exists() and is_followed:
-        tell_room(contribution)
+    elif contribution.erased_at is None and not contribution.messages.exists() and situation is not None:
+        tell_room(contribution, situation)
 
 
 def forget_observation(contribution: Contribution) -> None:
@@ -116,6 +148,6 @@ def forget_observation(contribution: Contribution) -> None:
 def forget_photos() -> int:
     """They may show faces: they go when the addresses of their authors do. Gives how many were deleted."""
     before = clock.now() - KEPT_AFTER_SITUATION
-    return Observation.objects.filter(photo__isnull=False, contribution__situation__closed_at__lt=before).update(
-        photo=None
-    )
+    is_old = Q(contribution__situation__closed_at__lt=before)
+    is_old |= Q(contribution__situation=None, contribution__created_at__lt=before)
+    return Observation.objects.filter(is_old, photo__isnull=False).update(photo=None)

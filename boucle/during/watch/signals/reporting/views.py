@@ -16,6 +16,7 @@ from boucle.during.watch.sources.rooms import list_open_situations
 from boucle.during.watch.views import find_watched
 from boucle.foundation.accounts.views import who
 from boucle.foundation.guard import rules as guard
+from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.actions import Proposed
 from boucle.foundation.lifecycle.enums import Verb
@@ -33,12 +34,15 @@ class ReportPages(ContributionPages):
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)
     templates = {
         "propose": "watch/reporting/report.html",
+        "receipt": "watch/reporting/receipt.html",
         "follow": "watch/reporting/follow.html",
         "revise": "watch/reporting/revise.html",
     }
     mine, yours = gettext_lazy("my report"), gettext_lazy("your report")
     arrived = gettext_lazy("Your report has arrived")
-    what_follows = gettext_lazy("It is in the crisis room, to be checked. Nothing of it is public.")
+    what_follows = gettext_lazy(
+        "It is in the queue of the crisis room. Nobody has read it yet. Nothing of it is public."
+    )
 
     def find(self, request: HttpRequest, secret: str) -> Observation | None:
         contribution = queries.by_secret(secret)
@@ -48,8 +52,8 @@ class ReportPages(ContributionPages):
         return Observation.objects.defer("photo").select_related("contribution").get(pk=contribution.pk)
 
     def describe(self, own: Observation) -> dict[str, Any]:
-        message = own.contribution.messages.select_related("signal").first()
-        return {"signal": message.signal if message else None}
+        message = own.contribution.messages.select_related("signal").defer("photo").first()
+        return {"signal": message.signal if message else None, "message": message}
 
     def make_form(self, request: HttpRequest, own: Observation) -> CorrectReportForm:
         row = own.contribution
@@ -62,7 +66,12 @@ class ReportPages(ContributionPages):
     def save_form(self, own: Observation, form: CorrectReportForm, by: rules.By) -> None:
         typed = form.cleaned_data
         actions.correct_observation(
-            contribution=own.contribution, content=form.content(), photo=typed["photo"], by=by, seen=typed["seen"]
+            contribution=own.contribution,
+            content=form.content(),
+            photo=typed["photo"],
+            by=by,
+            seen=typed["seen"],
+            is_urgent=form.may_be_in_danger,
         )
 
     def say_corrected(self, contribution: Contribution) -> str:
@@ -72,19 +81,22 @@ class ReportPages(ContributionPages):
 PAGES = ReportPages()
 
 
+@accepts_help_requests
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def report_signal(request: HttpRequest, slug: str) -> HttpResponseBase:
     """One page, no account. When nothing goes on, it says whom to call."""
     place, visitor = standing.dress(request, find_watched(slug)), guard.visitor(request)
-    context = {
+    context: dict[str, Any] = {
         "title": _("Report what you see"),
         "back": reverse("exchange:start", args=[territories.open_around(place).slug]),
         "back_label": _("Help one another"),
     }
     inside = list_open_situations().filter(territory__outward__outside=place)
-    if situations.current(place) is None and not inside.exists():
-        return standing.render_page(request, "watch/reporting/nothing.html", {"place": place, **context})
+    is_open = situations.current(place) is not None or inside.exists()
+    if not is_open and (request.method != "POST" or actions.find_receiving_situation(place, place) is None):
+        context |= {"place": place, "text": request.POST.get("text", "")}
+        return standing.render_page(request, "watch/reporting/nothing.html", context)
     form = ReportForm(attempts.typed(request), request.FILES or None, territory=place, visitor=visitor)
 
     def write() -> Proposed | HttpResponse:
@@ -97,6 +109,8 @@ def report_signal(request: HttpRequest, slug: str) -> HttpResponseBase:
             user=who.reader(request),
             form_key=form.cleaned_data["key"],
             follow=PAGES.find_path,
+            home=place,
+            is_urgent=form.may_be_in_danger,
         )
 
     return PAGES.receive_proposal(request, form, write, context)

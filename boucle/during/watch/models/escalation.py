@@ -1,0 +1,37 @@
+"""Who was notified of an open item that nobody attends to."""
+
+from django.db import models
+
+from boucle.foundation.core.open_items import OpenItem
+from boucle.foundation.messages.enums import DeliveryState
+from boucle.foundation.messages.models import Letter
+from boucle.foundation.territories.models import Territory
+
+
+class Escalation(models.Model):
+    key = models.CharField(max_length=60, unique=True)  # `OpenItem.key`
+    territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
+    unattended_since = models.DateTimeField()
+    is_urgent = models.BooleanField()
+    rounds = models.PositiveIntegerField()  # notifications since `unattended_since`
+    notified_at = models.DateTimeField()
+    emails = models.ManyToManyField(Letter, related_name="+")  # of the latest round; none: nobody to notify
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return self.key
+
+    def covers(self, item: OpenItem) -> bool:
+        """False once the item has raised a new alarm, or has become urgent."""
+        is_newer = item.unattended_since is not None and item.unattended_since > self.unattended_since
+        return not is_newer and self.is_urgent >= item.is_urgent
+
+    @property
+    def has_failures(self) -> bool:
+        return any(email.delivery_state == DeliveryState.FAILED for email in self.emails.all())
+
+    @property
+    def sent_count(self) -> int:
+        return sum(email.delivery_state == DeliveryState.SENT for email in self.emails.all())

@@ -1,0 +1,1 @@
+"""Everything unresolved, across packages: one query for the pages that list it, and its escalation to staff."""

@@ -1,0 +1,137 @@
+"""The one list of open items, read by the wall, the handover, the staff home and the closing page."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+from urllib.parse import urlencode
+
+from django.db.models import Count, Prefetch, Q, QuerySet
+from django.urls import reverse
+
+from boucle.before.plans.activation import open_items as activations
+from boucle.during.exchange import queries as exchange
+from boucle.during.initiatives.queries import open_items as initiatives
+from boucle.during.watch.models import Escalation
+from boucle.during.watch.open_items import sources
+from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.core import clock
+from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.messages.models import Letter
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories
+
+MAX_URGENT_SHOWN = 20  # emergencies are shown beyond the limit of their group, up to this many
+
+
+@dataclass(frozen=True)
+class ItemGroup:
+    kind: str
+    label: str
+    count: int
+    urgent_count: int
+    items: list[OpenItem]  # the most pressing of them
+    url: str  # the page that lists them all
+    escalations: dict[str, Escalation]  # by item key
+
+    @property
+    def rows(self) -> list[tuple[OpenItem, Escalation | None]]:
+        """Each item with its current escalation: one that predates the latest alarm proves nothing about it."""
+        pairs = [(item, self.escalations.get(item.key)) for item in self.items]
+        return [(item, found if found and found.covers(item) else None) for item, found in pairs]
+
+    @property
+    def hidden_count(self) -> int:
+        return max(0, self.count - len(self.items))
+
+
+def list_sources() -> list[ItemSource]:
+    signals, *rest = sources.list_item_sources()
+    return [
+        signals,
+        *exchange.list_item_sources(),
+        *initiatives.list_report_sources(),
+        *activations.list_item_sources(),
+        *rest,
+    ]
+
+
+def list_open_items(
+    *,
+    situation: Situation | None = None,
+    user: accounts.Somebody | None = None,
+    limit: int = 5,
+    kind: str = "",
+    offset: int = 0,
+) -> list[ItemGroup]:
+    """The kinds that have open items, those with emergencies first.
+
+    With `situation`, its items; for a real one, also those of its territory that belong to no open situation. Without,
+    everything real. With `user`, only where they may see everything."""
+    places = None if user is None else list_visible_places(user)
+    if places == []:
+        return []
+    query = {"situation": situation.pk} if situation else {}
+    found = []
+    for source in list_sources():
+        if kind in ("", source.kind):
+            rows = _select_rows(source, situation, places)
+            counts = rows.aggregate(all=Count("pk"), urgent=Count("pk", filter=source.urgent or Q(pk=None)))
+            if counts["all"]:
+                shown = rows[offset : offset + max(limit, min(counts["urgent"], MAX_URGENT_SHOWN))]
+                found.append((source, counts, [source.build(row) for row in shown]))
+    escalations = _load_escalations([item for _source, _counts, items in found for item in items])
+    url = reverse("watch:open_items")
+    groups = [
+        ItemGroup(
+            kind=source.kind,
+            label=source.label,
+            count=counts["all"],
+            urgent_count=counts["urgent"],
+            items=items,
+            url=f"{url}?{urlencode({**query, 'kind': source.kind})}",
+            escalations=escalations,
+        )
+        for source, counts, items in found
+    ]
+    return sorted(groups, key=lambda group: not group.urgent_count)
+
+
+def list_visible_places(user: accounts.Somebody) -> list[int]:
+    scopes = accounts.scopes_of(user).filter(accounts.having(Right.SEE), theme=None)
+    return list(scopes.values_list("territory", flat=True))
+
+
+def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, OpenItem]]:
+    """On the whole site. Exercises notify nobody."""
+    now = clock.now()
+    for source in list_sources():
+        if source.unattended is None or (urgent_only and source.urgent is None):
+            continue
+        rows = _select_rows(source, None, None).filter(source.unattended)
+        for row in rows.filter(source.urgent) if urgent_only else rows:
+            item = source.build(row)
+            if item.unattended_since is not None and item.unattended_since <= now:
+                yield source, item
+
+
+def _select_rows(source: ItemSource, situation: Situation | None, places: list[int] | None) -> QuerySet[Any]:
+    path = source.situation_field
+    has_none = Q(**{f"{path}__isnull": True})
+    is_real = Q(**{f"{path}__nature__in": PUBLIC_NATURES})
+    rows = source.rows if places is None else source.rows.filter(territories.lies_in(places, source.territory_field))
+    if situation is None:
+        return rows.filter(has_none | is_real)
+    is_own = Q(**{path: situation.pk})
+    if situation.is_closed or situation.nature not in PUBLIC_NATURES:
+        return rows.filter(is_own)
+    is_inside = Q(territories.lies_in([situation.territory_id], source.territory_field))
+    is_left_over = is_real & Q(**{f"{path}__closed_at__isnull": False})
+    return rows.filter(is_own | (is_inside & (has_none | is_left_over)))
+
+
+def _load_escalations(items: list[OpenItem]) -> dict[str, Escalation]:
+    keys = [item.key for item in items if item.is_urgent or item.unattended_since]
+    emails = Prefetch("emails", Letter.objects.select_related("user").defer("context", "once"))
+    return {found.key: found for found in Escalation.objects.filter(key__in=keys).prefetch_related(emails)}

@@ -1,0 +1,152 @@
+"""The open items of the crisis room itself: signals, tasks and log entries."""
+
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.db.models import Exists, F, OuterRef, Q
+from django.urls import reverse
+from django.utils.text import Truncator
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from boucle.during.watch.checking import rules as checking
+from boucle.during.watch.enums import STAY_OPEN, Priority, Reading, Urgency
+from boucle.during.watch.models import LogEntry, Signal
+from boucle.during.watch.signals import queue
+from boucle.foundation.core import clock
+from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.tasks import engine as tasks
+from boucle.foundation.tasks.enums import OPEN, Standing
+from boucle.foundation.tasks.models import Task
+
+MAX_TITLE = 200
+# For a task given from a signal, by (is urgent, is started).
+TASK_DELAYS = {
+    (True, False): timedelta(minutes=15),
+    (True, True): timedelta(hours=1),
+    (False, False): timedelta(hours=4),
+    (False, True): timedelta(hours=12),
+}
+
+
+def list_item_sources() -> list[ItemSource]:
+    return [_signal_source(), _task_source(), _log_entry_source()]
+
+
+def _signal_source() -> ItemSource:
+    is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
+    signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
+        has_task=Exists(Task.objects.filter(signals=OuterRef("pk"), standing__in=OPEN))
+    )
+    is_unanswered = (queue.URGENT | Q(reading=Reading.REQUEST)) & Q(has_task=False)
+    rows = signals.select_related("room__situation", "holder").prefetch_related(queue.prefetch_unread(1))
+    return ItemSource(
+        kind="signal",
+        label=_("Signals"),
+        rows=rows.order_by(*queue.ORDER),
+        build=_build_signal_item,
+        territory_field="room__situation__territory",
+        situation_field="room__situation",
+        urgent=queue.URGENT,
+        unattended=Q(attention_at__lte=clock.now()) & (queue.UNREAD | is_unanswered),
+    )
+
+
+def _build_signal_item(signal: Any) -> OpenItem:
+    """`signal` is a row of `_signal_source`, with its annotations."""
+    is_urgent = signal.urgency == Urgency.HIGH
+    is_unanswered = (is_urgent or signal.reading == Reading.REQUEST) and not signal.has_task
+    due_at = signal.attention_at if signal.unread or is_unanswered else None
+    if signal.unread:
+        status = _("unread")
+    else:
+        status = _("a task was assigned") if signal.has_task else signal.get_rung_display()
+    title = Truncator(signal.unread[0].text if signal.unread else signal.title).chars(MAX_TITLE)
+    return OpenItem(
+        key=f"signal:{signal.pk}",
+        title=f"{title} ({signal.place})" if signal.place and signal.place not in title else title,
+        status=status,
+        url=reverse("watch:signal", args=[signal.room_id, signal.pk]),
+        territory_id=signal.room.situation.territory_id,
+        situation_id=signal.room_id,
+        since=signal.unread_since or signal.first_at,
+        due_at=None if is_urgent else due_at,
+        is_urgent=is_urgent,
+        owner=str(signal.holder) if checking.is_held(signal) else "",
+        unattended_since=_if_past(due_at),
+    )
+
+
+def _task_source() -> ItemSource:
+    now = clock.now()
+    emergencies = Signal.objects.filter(queue.OPEN, queue.URGENT, tasks=OuterRef("pk"))
+    answered = Signal.objects.filter(queue.OPEN, tasks=OuterRef("pk"))
+    rows = Task.objects.filter(standing__in=OPEN, situation__isnull=False)
+    rows = rows.annotate(is_urgent=Exists(emergencies), has_signal=Exists(answered))
+    return ItemSource(
+        kind="task",
+        label=_("Tasks"),
+        rows=rows.select_related("owner", "situation").order_by("-is_urgent", F("due_at").asc(nulls_last=True), "id"),
+        build=_build_task_item,
+        territory_field="territory",
+        situation_field="situation",
+        urgent=Q(is_urgent=True),
+        unattended=Q(has_signal=True) | Q(due_at__lte=now, situation__closed_at=None),
+    )
+
+
+def _build_task_item(task: Any) -> OpenItem:
+    is_started = task.standing == Standing.UNDER_WAY
+    due_at = task.due_at and max(task.due_at, task.created_at + tasks.AT_ONCE)
+    if task.has_signal and due_at is None:  # the signal no longer escalates while it has a task, so the task must
+        due_at = task.created_at + TASK_DELAYS[task.is_urgent, is_started]
+    late_since = _if_past(due_at)
+    status = task.get_standing_display() if is_started or task.owner else pgettext("task", "not started")
+    return OpenItem(
+        key=f"task:{task.pk}",
+        title=f"{task.title} ({task.role})" if task.role else task.title,
+        status=pgettext("task", "overdue") if late_since else status,
+        url=reverse("tasks:task", args=[task.uid]),
+        territory_id=task.territory_id,
+        situation_id=task.situation_id,
+        since=task.created_at,
+        due_at=due_at,
+        is_urgent=task.is_urgent,
+        owner=str(task.owner or (task.role if is_started else "")),
+        # After closing, the daily reminder of late tasks takes over.
+        unattended_since=late_since if task.has_signal or not task.situation.is_closed else None,
+    )
+
+
+def _log_entry_source() -> ItemSource:
+    settled = LogEntry.objects.filter(settles=OuterRef("pk"), strike=None)
+    entries = LogEntry.objects.filter(~Exists(settled), kind__in=STAY_OPEN, strike=None)
+    return ItemSource(
+        kind="log_entry",
+        label=_("Open decisions, promises and questions"),
+        # A closed log cannot be written to, so its entries can no longer be settled.
+        rows=entries.filter(room__situation__closed_at=None)
+        .select_related("room__situation")
+        .order_by("-priority", F("due_at").asc(nulls_last=True), "number"),
+        build=lambda entry: OpenItem(
+            key=f"log_entry:{entry.pk}",
+            title=Truncator(entry.text).chars(MAX_TITLE),
+            status=entry.get_kind_display(),
+            url=reverse("watch:line", args=[entry.room_id, entry.number]),
+            territory_id=entry.room.situation.territory_id,
+            situation_id=entry.room_id,
+            since=entry.happened_at,
+            due_at=entry.due_at,
+            is_urgent=entry.priority == Priority.URGENT,
+            owner=entry.role,
+            unattended_since=_if_past(entry.due_at),
+        ),
+        territory_field="room__situation__territory",
+        situation_field="room__situation",
+        urgent=Q(priority=Priority.URGENT),
+        unattended=Q(due_at__lte=clock.now()),
+    )
+
+
+def _if_past(at: datetime | None) -> datetime | None:
+    return at if at and at <= clock.now() else None

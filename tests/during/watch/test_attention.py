@@ -1,0 +1,131 @@
+"""New information reopens a signal, and only a person who has seen it lowers urgency."""
+
+import csv
+
+import pytest
+from django.test import Client
+
+from boucle.during.watch.checking import actions as checking
+from boucle.during.watch.enums import Origin, Rung, Urgency
+from boucle.during.watch.models import Signal
+from boucle.during.watch.open_items import screening
+from boucle.during.watch.signals import arriving, belonging, queue, sorting
+from boucle.during.watch.signals.arriving import MessageDraft
+from boucle.foundation.danger import detector
+from tests import scenes
+from tests.conftest import SHARED
+from tests.factories import watch
+
+CELLAR = "La cave est inondée au 12 rue des Tanneurs"
+TRAPPED = f"{CELLAR}, mon mari est coincé dedans"
+
+
+@scenes.scene
+def crew() -> watch.Crew:
+    return watch.crew()
+
+
+@pytest.fixture
+def agent(crew):
+    client = Client()
+    client.force_login(crew.phone)
+    return client
+
+
+def receive(crew, text, origin=Origin.PHONE, **options):
+    [message] = arriving.receive_messages(room=crew.room, drafts=[MessageDraft(text, origin, **options)])
+    return Signal.objects.get(pk=message.signal_id)
+
+
+def list_queue(crew):
+    return queue.list_waiting(crew.room, crew.phone, queue.Filters()).rows
+
+
+def deny(crew, signal):
+    checking.deny_signal(signal=signal, user=crew.checker, evidence=checking.Evidence(note="Patrouille"))
+
+
+@pytest.mark.shared
+def test_the_sample_emergencies_are_urgent_and_none_is_an_offer(crew):
+    with (SHARED / "data/cases/room/urgency.csv").open(encoding="utf-8") as file:
+        rows = list(csv.DictReader(file))
+    signals = [receive(crew, row["message"], Origin.FILE) for row in rows]
+    assert [signal.urgency == Urgency.HIGH for signal in signals] == [row["expected"] == "at once" for row in rows]
+    assert not [each for each in signals if each.urgency == Urgency.HIGH and each.reading in ("offer", "noise")]
+
+
+@pytest.mark.parametrize("origin", [Origin.PHONE, Origin.RESIDENT, Origin.WATCHED, Origin.FILE])
+@pytest.mark.parametrize("changes", [{"urgency": "0"}, {"reading": "noise"}])
+def test_a_second_message_reopens_a_sorted_signal_with_its_new_words(crew, agent, origin, changes):
+    first = receive(crew, CELLAR, origin)
+    sorting.sort_signal(signal=first, user=crew.phone, changes=changes)
+    second = receive(crew, TRAPPED, origin)
+    assert (second.is_open, second.urgency, list_queue(crew)[0]) == (True, Urgency.HIGH, second)
+    assert "mon mari est coincé" in agent.get(f"/room/{crew.room.pk}/signals/").text
+
+
+def test_a_denied_rumour_that_comes_true_is_on_top_and_on_the_wall(crew, agent):
+    rumour = receive(crew, "Il paraît que la digue du Bief a cédé à Fraipont")
+    deny(crew, rumour)
+    for number in range(8):
+        receive(crew, f"Arbre couché route {number * 13}")
+    seen = receive(crew, "La digue du Bief a cédé à Fraipont, je le vois, évacuez", Origin.FIELD, is_urgent=True)
+    assert (seen, seen.rung, list_queue(crew)[0]) == (rumour, Rung.REPORTED, rumour)
+    assert "je le vois, évacuez" in agent.get(f"/room/{crew.room.pk}/").text
+    assert "nouvelle information" in crew.room.entries.first().text
+
+
+def test_a_plain_repost_does_not_reopen_a_denial(crew):
+    text = "Le pont de la rue Neuve est sous l'eau, on ne passe plus"
+    deny(crew, receive(crew, text, Origin.WATCHED))
+    assert receive(crew, f"RT @bron: {text}", Origin.WATCHED).rung == Rung.DENIED
+
+
+def test_a_calm_message_never_lowers_urgency(crew):
+    urgent = receive(crew, CELLAR, is_urgent=True)
+    assert (receive(crew, CELLAR), Signal.objects.get().urgency) == (urgent, Urgency.HIGH)
+
+
+@pytest.mark.parametrize(
+    ("path", "data"),
+    [
+        ("sort/", {"urgency": "0"}),
+        ("sort/", {"reading": "noise"}),
+        ("sort/", {}),
+        ("do/", {"do": "end"}),
+        ("deny/", {"note": "Patrouille", "seen": 0}),
+    ],
+)
+def test_a_stale_page_cannot_dismiss_a_message_that_it_did_not_show(crew, agent, path, data):
+    signal = receive(crew, CELLAR)
+    url = f"/room/{crew.room.pk}/signals/{signal.pk}/"
+    shown = agent.get(url).context["last_message"]
+    receive(crew, TRAPPED)
+    assert agent.post(url + path, {**data, "last_message": shown}).status_code in (302, 409, 422)
+    signal.refresh_from_db()
+    assert (signal.is_open, signal.urgency) == (True, Urgency.HIGH)
+    assert signal.messages.get(text=TRAPPED).is_unread
+
+
+def test_lowering_an_emergency_is_logged_with_who_did_it(crew):
+    sorting.sort_signal(signal=receive(crew, TRAPPED), user=crew.phone, changes={"urgency": "0"})
+    assert (crew.room.entries.get().written_by, Signal.objects.get().unread_since) == (crew.phone, None)
+
+
+def test_merging_an_emergency_into_a_denied_signal_reopens_it(crew):
+    denied = receive(crew, "Le pont est coupé")
+    deny(crew, denied)
+    kept = belonging.join_signals(signal=receive(crew, TRAPPED), other=denied, user=crew.checker)
+    kept.refresh_from_db()
+    assert (kept.is_open, kept.urgency, kept.unread_since is not None) == (True, Urgency.HIGH, True)
+
+
+def test_the_optional_model_raises_unread_messages_once(crew, monkeypatch):
+    batches = []
+    monkeypatch.setattr(screening, "_screened", set())
+    monkeypatch.setattr(detector, "has_model", lambda: True)
+    monkeypatch.setattr(detector, "detect_with_model", lambda texts: batches.append(texts) or [True] * len(texts))
+    unread, read = receive(crew, "La déchetterie ouvre-t-elle ?"), receive(crew, "Un lampadaire est éteint")
+    sorting.mark_signal_read(signal=read, user=crew.phone)
+    assert [screening.screen_recent_texts() for _round in range(2)] == [1, 0]
+    assert (list(Signal.objects.filter(urgency=Urgency.HIGH)), len(batches)) == ([unread], 1)

@@ -1,0 +1,151 @@
+"""One list of open items on every staff page, and emails until somebody attends to them."""
+
+from datetime import timedelta
+
+import pytest
+from django.core import mail
+from django.test import Client, override_settings
+
+from boucle.during.exchange import actions as exchange_actions
+from boucle.during.watch.enums import Origin
+from boucle.during.watch.log.handover.queries import read_handover
+from boucle.during.watch.models import Escalation
+from boucle.during.watch.open_items import escalation
+from boucle.during.watch.open_items.queries import list_open_items
+from boucle.during.watch.signals import arriving, sorting
+from boucle.during.watch.signals.arriving import MessageDraft
+from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core import clock
+from boucle.foundation.messages import jobs as post
+from boucle.foundation.messages.models import Letter
+from tests import scenes
+from tests.factories import accounts, contributions, exchange, watch
+
+DROWNING = "Mme Brindavoine se noie au 3 rue des Essais"
+
+
+@scenes.scene
+def crew() -> watch.Crew:
+    contributions.theme()
+    return watch.crew()
+
+
+def receive(room, text, **options):
+    return arriving.receive_messages(room=room, drafts=[MessageDraft(text, Origin.PHONE, **options)])[0].signal
+
+
+def get(user, path):
+    client = Client()
+    client.force_login(user)
+    response = client.get(path)
+    assert response.status_code == 200
+    return " ".join(response.text.split())
+
+
+def escalate_after(minutes):
+    """The members who are emailed that much later."""
+    last = Letter.objects.order_by("-pk").values_list("pk", flat=True).first() or 0
+    with clock.at(clock.now() + timedelta(minutes=minutes)):
+        escalation.escalate_items()
+    return {email.user for email in Letter.objects.filter(pk__gt=last)}
+
+
+def test_wall_handover_and_staff_home_list_the_same_items(crew):
+    signal = receive(crew.room, DROWNING)
+    sorting.give_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
+    exchange.need(crew.room.situation.territory, "Monter mes courses")
+    for path in (f"/room/{crew.room.pk}/", f"/room/{crew.room.pk}/handover/", "/moderation/", "/open-items/"):
+        page = get(crew.mayor, path)
+        assert [text in page for text in (DROWNING, "Y aller en barque", "Monter mes courses")] == [True] * 3, path
+    assert read_handover(crew.room).count == 3
+
+
+def test_the_staff_home_shows_a_running_situation_even_with_nothing_open(crew):
+    assert f'href="/room/{crew.room.pk}/"' in get(crew.mayor, "/moderation/")
+
+
+def test_items_are_hidden_from_members_of_other_places_and_from_strangers(crew):
+    receive(crew.room, DROWNING)
+    themed = accounts.referent(crew.room.situation.territory, theme=contributions.theme())
+    assert list_open_items(user=themed) == list_open_items(user=crew.outsider) == []
+    client = Client()
+    client.force_login(themed)
+    assert client.get("/open-items/").status_code == 403
+    assert DROWNING not in client.get("/moderation/").text
+
+
+def test_every_item_of_a_long_list_is_on_one_of_its_pages(crew):
+    drafts = [MessageDraft(f"Arbre {number} couché route {number * 13}", Origin.PHONE) for number in range(100, 161)]
+    arriving.receive_messages(room=crew.room, drafts=drafts)
+    [group] = list_open_items(situation=crew.room.situation)
+    pages = get(crew.mayor, group.url) + get(crew.mayor, f"{group.url}&page=9")
+    assert (group.count, [draft.text for draft in drafts if draft.text not in pages]) == (61, [])
+
+
+def test_an_emergency_is_emailed_at_once_without_its_words(crew):
+    signal = receive(crew.room, DROWNING)
+    assert "Personne n’a encore été prévenu" in get(crew.mayor, "/open-items/")
+    assert [escalation.escalate_emergencies() for _round in range(2)] == [1, 0]
+    post.send_all_due()
+    [email] = [each for each in mail.outbox if each.to == [crew.mayor.email]]
+    assert email.subject.startswith("URGENT") and f"/signals/{signal.pk}/" in email.body
+    assert "Brindavoine" not in email.body + str(list(Letter.objects.values()))
+    assert "Courriel envoyé à 4 membres" in get(crew.mayor, "/open-items/")
+
+
+def test_reminders_widen_and_stop_when_the_signal_ends(crew):
+    above = accounts.coordinator(crew.room.situation.territory.parent)
+    signal = receive(crew.room, DROWNING)
+    assert escalate_after(0) == {crew.mayor, crew.phone, crew.checker, crew.press}
+    assert escalate_after(9) == set()
+    assert above in escalate_after(11)
+    sorting.end_signal(signal=signal, user=crew.phone, outcome="Secourue")
+    assert escalate_after(600) == set()
+
+
+def test_an_unread_calm_message_escalates_too(crew):
+    receive(crew.room, "La déchetterie ouvre-t-elle dimanche ?")
+    assert (escalate_after(14), crew.mayor in escalate_after(16)) == (set(), True)
+
+
+def test_reading_an_emergency_or_giving_a_task_only_delays_the_reminder(crew):
+    signal = receive(crew.room, DROWNING)
+    sorting.mark_signal_read(signal=signal, user=crew.phone)
+    assert (escalate_after(29), crew.mayor in escalate_after(31)) == (set(), True)
+    sorting.give_task(signal=signal, user=crew.mayor, title="Y aller", to="Pompiers")
+    assert crew.mayor in escalate_after(40)
+    assert Escalation.objects.filter(key__startswith="task:", is_urgent=True).exists()
+
+
+def test_with_mail_down_the_pages_give_the_number_to_call(crew, mail_down):
+    User.objects.filter(pk=crew.mayor.pk).update(phone="06 39 98 00 01")
+    receive(crew.room, DROWNING)
+    escalation.escalate_items()
+    with override_settings(**mail_down):
+        post.send_all_due()
+    page = get(crew.phone, f"/room/{crew.room.pk}/")
+    assert "non envoyé" in page and 'href="tel:0639980001"' in page and "Courriel envoyé" not in page
+
+
+def test_absent_members_are_notified_when_nobody_else_is_there(crew):
+    Scope.objects.update(absent_until=clock.today() + timedelta(days=3))
+    receive(crew.room, DROWNING)
+    assert crew.mayor in escalate_after(0)
+
+
+def test_an_emergency_in_mutual_aid_reaches_the_log_and_the_wall(crew):
+    need, _secret = exchange.need(crew.room.situation.territory)
+    exchange_actions.flag_need(need=need, text=DROWNING)
+    entry = crew.room.entries.get()
+    assert entry.priority == 1 and "Brindavoine" not in entry.text
+    assert [(group.kind, group.urgent_count) for group in list_open_items(situation=crew.room.situation)] == [
+        ("need", 1)
+    ]
+
+
+@pytest.mark.django_db
+def test_an_exercise_notifies_nobody_and_stays_off_the_staff_home():
+    players = watch.crew(is_exercise=True)
+    receive(players.room, DROWNING)
+    assert (escalate_after(60), list_open_items(user=players.mayor)) == (set(), [])
+    assert list_open_items(situation=players.room.situation)[0].urgent_count == 1
