@@ -11,6 +11,7 @@ from django.urls import reverse
 from boucle.before.plans.activation import open_items as activations
 from boucle.during.exchange import queries as exchange
 from boucle.during.initiatives.queries import open_items as initiatives
+from boucle.during.watch.alerts import open_items as approvals
 from boucle.during.watch.models import Escalation
 from boucle.during.watch.open_items import sources
 from boucle.foundation.accounts import queries as accounts
@@ -52,6 +53,7 @@ def list_sources() -> list[ItemSource]:
         signals,
         *exchange.list_item_sources(),
         *initiatives.list_report_sources(),
+        *approvals.list_item_sources(),
         *activations.list_item_sources(),
         *rest,
     ]

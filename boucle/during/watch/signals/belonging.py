@@ -33,6 +33,7 @@ def join_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     if gone.rung in checking.DECIDED and gone.rung != kept.rung:
         raise NotPossible(_("One is confirmed and the other denied: take one of these decisions back first."))
     checking.check_free(gone, user)
+    _carry_attention(kept, gone)
     gone.messages.update(signal=kept)
     Notice.objects.filter(signal=gone).update(signal=kept)
     gone.merged.update(merged_into=kept)
@@ -44,7 +45,6 @@ def join_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     kept.first_at, kept.last_at = min(kept.first_at, gone.first_at), max(kept.last_at, gone.last_at)
     if gone.ended_at is None:
         kept.ended_at = None
-    _carry_attention(kept, gone)
     kept.tasks.add(*gone.tasks.all())
     kept.place = kept.place or gone.place
     if kept.lat is None:

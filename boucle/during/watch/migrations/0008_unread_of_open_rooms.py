@@ -14,5 +14,5 @@ def fill(apps, schema_editor):
 
 
 class Migration(migrations.Migration):
-    dependencies = [("watch", "0006_unread_and_escalation")]
+    dependencies = [("watch", "0007_unread_and_escalation")]
     operations = [migrations.RunPython(fill, migrations.RunPython.noop)]

@@ -10,7 +10,7 @@ class Migration(migrations.Migration):
         ('lifecycle', '0008_contact_street'),
         ('outgoing', '0015_free_template'),
         ('territories', '0005_addresses'),
-        ('watch', '0005_places_and_tasks'),
+        ('watch', '0006_approval_override'),
     ]
 
     operations = [
