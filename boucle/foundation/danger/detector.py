@@ -1,26 +1,19 @@
-"""Words that may mean that a life is in danger: whoever writes them is first told whom to call."""
+"""Flags messages that may mean that a life is in danger. Tuned for recall: a person checks each flag."""
 
 import logging
-import re
 from collections.abc import Sequence
 from pathlib import Path
 
 from django.conf import settings
 
-from boucle.foundation.core import text
-from boucle.foundation.danger.engine import semantic
+from boucle.foundation.danger.engine import builtin, semantic
 
 logger = logging.getLogger(__name__)
 
-DANGER = re.compile(
-    r"\b(incendie|feu|brule|fumee|gaz|monoxyde|respire (?:plus|pas|mal)|etouffe|inconscient\w*|evanoui\w*|saigne"
-    r"|hemorragie|suicid\w*|en finir|mourir|meurt|noie|noyade|coince\w*|frapp\w+|bat(?:tu|tue)?|menac\w+|viol\w*"
-    r"|infarctus|avc|convulsion\w*|fire|burning|smoke|breath\w*|unconscious|bleeding|suicide|drowning|trapped|beaten)\b"
-)
-
 
 def may_be_in_danger(typed: str) -> bool:
-    return bool(DANGER.search(text.fold(typed)))
+    """The built-in detector: no network, about a millisecond."""
+    return builtin.score_text(typed) > 0
 
 
 def detect_danger(texts: Sequence[str]) -> list[bool]:

@@ -3,11 +3,12 @@
 import re
 
 MAX_WORDS = 28
+MIN_WORDS = 4  # a shorter sentence means little without its neighbours
 _SENTENCE_END = re.compile(r"(?<=[.!?…])\s+|\n")
 
 
 def split_passages(text: str) -> list[str]:
-    """A short text whole; of a long one, each sentence with as many of the next ones as fit."""
+    """A short text whole; of a long one, each sentence alone, and with as many of the next ones as fit."""
     sentences = [words for sentence in _SENTENCE_END.split(text) if (words := sentence.split())]
     step = MAX_WORDS // 2
     pieces = [
@@ -23,4 +24,6 @@ def split_passages(text: str) -> list[str]:
         if end > previous_end:
             passages.append(" ".join(window))
         del window[: len(piece)]
+    if len(passages) > 1:
+        passages += [" ".join(piece) for piece in pieces if len(piece) >= MIN_WORDS]
     return list(dict.fromkeys(passages))

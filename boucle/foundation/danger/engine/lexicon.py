@@ -1,0 +1,60 @@
+"""Finds the concepts of `data/concepts.txt` in a text, so that one example teaches its synonyms in four languages."""
+
+import re
+from functools import cache
+from pathlib import Path
+
+from boucle.foundation.core import text as texts
+
+SOURCE = Path(__file__).parents[1] / "data" / "concepts.txt"
+SURE = "sure"
+_MASKS = ("negated", "figurative")
+# Punctuation is kept as a full stop: in "je ne sais pas, blessé grave", nothing is negated.
+_TOKEN = re.compile(r"[a-z]{1,30}|[0-9]{1,10}|[.,;:!?]+")
+_REPEATED_LETTER = re.compile(r"([a-z])\1+")
+_FRENCH_NE = re.compile(r"(?<! nouveau) ne?(?= )")  # often left out, and "pas" or "plus" carries the meaning
+_SMS_SPELLINGS = {
+    "pa": "pas", "pu": "plus", "plu": "plus", "ds": "dans", "dan": "dans", "ya": "y a", "jai": "j ai",
+    "g": "j ai", "chui": "je suis", "chuis": "je suis", "jsuis": "je suis", "jsui": "je suis", "sui": "suis",
+    "jpeux": "je peux", "jpe": "je peux", "jpeu": "je peux", "pe": "peut", "jveux": "je veux", "jve": "je veux",
+    "jvais": "je vais", "jarive": "j arive", "leau": "l eau", "lo": "l eau", "bb": "bebe",
+    "qqn": "quelqu un", "kelkun": "quelqu un", "quelquun": "quelqu un", "bcp": "beaucoup",
+    "tt": "tout", "tjs": "toujours", "tjrs": "toujours", "dps": "depuis", "dep": "depuis", "depui": "depuis",
+    "pr": "pour", "ns": "nous", "vs": "vous", "ki": "qui", "ke": "que", "ac": "avec", "rep": "repond",
+    "repon": "repond", "nvles": "nouveles", "elec": "electricite", "medocs": "medicaments", "secour": "secours",
+    "oscour": "au secours", "oskour": "au secours", "sest": "s est", "cest": "c est", "pers": "persones",
+}  # fmt: skip
+
+
+def normalize(text: str) -> str:
+    """Folded words between single spaces, with the usual misspellings and abbreviations evened out."""
+    tokens = [token if token.isalnum() else "." for token in _TOKEN.findall(texts.fold(text))]
+    words = (_REPEATED_LETTER.sub(r"\1", _SMS_SPELLINGS.get(token, token)) for token in tokens)
+    return _FRENCH_NE.sub("", f" {' '.join(_SMS_SPELLINGS.get(word, word) for word in words)} ")
+
+
+def find_concepts(normalized: str) -> list[str]:
+    """Sorted, with their families."""
+    found: set[str] = set()
+    for heading, pattern in _load_patterns().items():
+        if pattern.search(normalized):
+            found.update(heading.split())
+            if heading in _MASKS:
+                normalized = pattern.sub(" .", normalized)
+    return sorted(found)
+
+
+@cache
+def _load_patterns() -> dict[str, re.Pattern[str]]:
+    """In the order of the file, which begins with the masks."""
+    sections: dict[str, list[str]] = {}
+    for line in SOURCE.read_text(encoding="utf-8").splitlines():
+        if line.startswith("["):
+            patterns = sections[line.strip("[]")] = []
+        elif line and not line.startswith("#"):
+            patterns += map(_expand, line.split(", "))
+    return {name: re.compile(f" (?:{'|'.join(patterns)})(?= )") for name, patterns in sections.items()}
+
+
+def _expand(pattern: str) -> str:
+    return _REPEATED_LETTER.sub(r"\1", pattern).replace("*", "[a-z]*").replace(" ~ ", r"(?: \S+){0,4} ")

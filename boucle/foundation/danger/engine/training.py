@@ -1,0 +1,120 @@
+"""Trains both classifiers on `data/training`, and sets their thresholds on files that each fold never saw."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+import numpy as np
+from scipy import sparse
+from sklearn.linear_model import LogisticRegression
+
+from boucle.foundation.danger.engine import builtin, evaluation, lexicon, passages
+
+FOLDER = Path(__file__).parents[1] / "data" / "training"
+# Shares of held-out calm messages. They leave room under the target of 20 % for other people's writing.
+BUILTIN_FALSE_ALARMS = 0.13
+UNION_FALSE_ALARMS = 0.16
+_BUILTIN_C = 4.0
+_SEMANTIC_C = 8.0
+# The lexicon knows the training messages better than it will know new ones. Copies of them without their concepts
+# make the n-grams learn to decide alone.
+_NGRAMS_ALONE_WEIGHT = 0.5
+
+
+@dataclass(frozen=True)
+class Corpus:
+    is_grave: np.ndarray  # by message
+    files: np.ndarray  # by message
+    passages: list[str]
+    owners: np.ndarray  # by passage, the index of its message
+
+
+@dataclass(frozen=True)
+class Classifier:
+    weights: np.ndarray
+    bias: float  # includes the threshold
+    held_out_scores: np.ndarray  # by message, from the fold that left its file out
+
+    def save(self, path: Path) -> None:
+        np.savez_compressed(path, weights=self.weights.astype(np.float16), bias=self.bias)
+
+
+_Fit = Callable[[np.ndarray], tuple[np.ndarray, float]]  # from the indices of passages to weights and bias
+
+
+def load_corpus(folder: Path = FOLDER) -> Corpus:
+    rows = [(path.stem, sample) for path in sorted(folder.glob("*.csv")) for sample in evaluation.load_samples(path)]
+    split = [passages.split_passages(sample.message) for _, sample in rows]
+    return Corpus(
+        is_grave=np.array([sample.is_grave for _, sample in rows]),
+        files=np.array([name for name, _ in rows]),
+        passages=[passage for message in split for passage in message],
+        owners=np.repeat(np.arange(len(rows)), [len(message) for message in split]),
+    )
+
+
+def train_builtin(corpus: Corpus) -> Classifier:
+    normalized = [lexicon.normalize(passage) for passage in corpus.passages]
+    concepts = [lexicon.find_concepts(passage) for passage in normalized]
+    features = _stack([builtin.extract_features(*pair) for pair in zip(normalized, concepts, strict=True)])
+    ngrams = _stack([builtin.extract_features(passage, []) for passage in normalized])
+    labels = corpus.is_grave[corpus.owners]
+
+    def fit(rows: np.ndarray) -> tuple[np.ndarray, float]:
+        importance = np.repeat([1.0, _NGRAMS_ALONE_WEIGHT], len(rows))
+        both = sparse.vstack([features[rows], ngrams[rows]])
+        return _fit_regression(both, np.tile(labels[rows], 2), _BUILTIN_C, importance)
+
+    floors = np.array([builtin.SURE_SCORE if lexicon.SURE in found else -np.inf for found in concepts])
+    scores = _cross_validate(corpus, features, fit, floors)
+    threshold = float(np.quantile(scores[~corpus.is_grave], 1 - BUILTIN_FALSE_ALARMS))
+    weights, bias = _fit_messages(corpus, features, fit, np.arange(len(labels)))
+    return Classifier(weights, bias - threshold, scores - threshold)
+
+
+def train_semantic(corpus: Corpus, embeddings: np.ndarray, builtin_scores: np.ndarray) -> Classifier:
+    """Its threshold spends the false alarms that the built-in classifier leaves to their union."""
+    labels = corpus.is_grave[corpus.owners]
+
+    def fit(rows: np.ndarray) -> tuple[np.ndarray, float]:
+        return _fit_regression(embeddings[rows], labels[rows], _SEMANTIC_C, np.ones(len(rows)))
+
+    scores = _cross_validate(corpus, embeddings, fit, np.full(len(labels), -np.inf))
+    calm = np.where(builtin_scores > 0, scores.max(), scores)[~corpus.is_grave]
+    threshold = float(np.quantile(calm, 1 - UNION_FALSE_ALARMS))
+    weights, bias = _fit_messages(corpus, embeddings, fit, np.arange(len(labels)))
+    return Classifier(weights, bias - threshold, scores - threshold)
+
+
+def _stack(vectors: Sequence[tuple[np.ndarray, np.ndarray]]) -> sparse.csr_matrix:
+    columns, values = zip(*vectors, strict=True)
+    rows = np.repeat(np.arange(len(vectors)), [len(each) for each in columns])
+    shape = len(vectors), builtin.NGRAM_BUCKETS + builtin.CONCEPT_BUCKETS
+    return sparse.csr_matrix((np.concatenate(values), (rows, np.concatenate(columns))), shape=shape)
+
+
+def _cross_validate(corpus: Corpus, features: np.ndarray, fit: _Fit, floors: np.ndarray) -> np.ndarray:
+    scores = np.full(len(corpus.is_grave), -np.inf)
+    for name in np.unique(corpus.files):
+        is_held_out = corpus.files[corpus.owners] == name
+        weights, bias = _fit_messages(corpus, features, fit, np.flatnonzero(~is_held_out))
+        by_passage = np.maximum(features @ weights + bias, floors)
+        np.maximum.at(scores, corpus.owners[is_held_out], by_passage[is_held_out])
+    return scores
+
+
+def _fit_messages(corpus: Corpus, features: np.ndarray, fit: _Fit, rows: np.ndarray) -> tuple[np.ndarray, float]:
+    """Most passages of a long grave message are calm: a first fit without those messages picks the grave one."""
+    is_ambiguous = (corpus.is_grave & (np.bincount(corpus.owners) > 1))[corpus.owners[rows]]
+    certain, ambiguous = rows[~is_ambiguous], rows[is_ambiguous]
+    scores = features @ fit(certain)[0]
+    gravest = {corpus.owners[row]: row for row in ambiguous[np.argsort(scores[ambiguous], kind="stable")]}
+    return fit(np.array([*certain, *gravest.values()]))
+
+
+def _fit_regression(
+    features: np.ndarray, labels: np.ndarray, c: float, importance: np.ndarray
+) -> tuple[np.ndarray, float]:
+    regression = LogisticRegression(C=c, class_weight="balanced", solver="liblinear", random_state=0)
+    regression.fit(features, labels, sample_weight=importance)
+    return regression.coef_[0], float(regression.intercept_[0])

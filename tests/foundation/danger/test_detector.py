@@ -1,0 +1,70 @@
+import csv
+
+import pytest
+
+from boucle.foundation.danger import detector
+from tests.conftest import SHARED
+
+CASES = SHARED / "data" / "cases"
+SMALL_TALK = "Merci pour la réunion de jeudi, le compte rendu est très clair. "
+
+
+@pytest.mark.parametrize(
+    "message",
+    [
+        "Mon voisin se noie, le 112 ne répond pas",
+        "mon mari est coincé",
+        "the dyke has broken, I see it",
+        "Ma grand-mère est par terre et ne réagit pas",
+        "jpe plu respiré",
+        "Plus d'insuline pour ce soir",
+        "Mijn buurman is bewusteloos",
+        "Meine Frau ist im Keller eingeschlossen und das Wasser steigt",
+    ],
+)
+def test_a_grave_message_is_flagged(message: str) -> None:
+    assert detector.may_be_in_danger(message)
+
+
+@pytest.mark.parametrize(
+    "message",
+    [
+        "",
+        " \n ",
+        "?!",
+        "🙂",
+        "Des courses",
+        "RAS",
+        "Route coupée par un arbre",
+        "Cave inondée au 12 rue des Tanneurs",
+        "Un colis à monter, bât. C",
+        "Je donne des leçons de violon",
+        "Ma tante vit seule, code 1234, il lui faudrait du pain",
+        "Qui peut m'emmener chez le médecin jeudi ?",
+    ],
+)
+def test_an_everyday_message_is_not_flagged(message: str) -> None:
+    assert not detector.may_be_in_danger(message)
+
+
+@pytest.mark.shared
+def test_the_sample_reports_are_sorted_as_expected() -> None:
+    rows = list(csv.DictReader((CASES / "room" / "urgency.csv").read_text("utf-8").splitlines()))
+    flags = dict(
+        zip((row["message"] for row in rows), detector.detect_danger([row["message"] for row in rows]), strict=True)
+    )
+    assert flags == {row["message"]: row["expected"] == "at once" for row in rows}
+
+
+@pytest.mark.shared
+def test_the_sample_needs_and_offers_are_sorted_as_expected() -> None:
+    rows = list(csv.DictReader((CASES / "neighbours" / "words.csv").read_text("utf-8").splitlines(), delimiter=";"))
+    flags = {row["words"]: detector.may_be_in_danger(row["words"]) for row in rows}
+    assert flags == {row["words"]: row["expected"] == "emergency numbers first" for row in rows}
+
+
+@pytest.mark.parametrize(("before", "after"), [(0, 300), (150, 150), (300, 0)])
+def test_one_grave_sentence_is_found_anywhere_in_a_long_text(before: int, after: int) -> None:
+    assert not detector.may_be_in_danger(SMALL_TALK * (before + after))
+    grave = "Mon père est tombé et ne bouge plus. "
+    assert detector.may_be_in_danger(SMALL_TALK * before + grave + SMALL_TALK * after)
