@@ -2,6 +2,9 @@
 
 from django.urls import include, path
 
+from boucle.commons.moderation import urls as moderation
+from boucle.during.watch.closing import urls as closing
+
 urlpatterns = [
     path("", include("boucle.foundation.running.urls")),
     path("account/", include("boucle.foundation.accounts.urls")),
@@ -12,7 +15,8 @@ urlpatterns = [
     path("tasks/", include("boucle.foundation.tasks.urls")),
     path("", include("boucle.commons.search.urls")),
     path("", include("boucle.commons.maps.urls")),
-    path("", include("boucle.commons.moderation.urls")),
+    # Closing needs the crisis room, which moderation cannot import; its route was released in this namespace.
+    path("", include(([*moderation.urlpatterns, *closing.urlpatterns], moderation.app_name))),
     path("", include("boucle.commons.opendata.urls")),
     path("", include("boucle.before.plans.urls")),
     path("", include("boucle.before.dominos.urls")),

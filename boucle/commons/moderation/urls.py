@@ -12,7 +12,6 @@ from boucle.commons.moderation.views import (
     merge,
     queue,
     situation,
-    situation_close,
     situation_public,
     still_true,
 )
@@ -30,7 +29,6 @@ coordination: list[URLPattern] = [
     path("t/<slug:slug>/situations/<slug:name>/", situation.manage, name="situation"),
     path("t/<slug:slug>/situations/<slug:name>/phase/", situation.phase, name="situation_phase"),
     path("t/<slug:slug>/situations/<slug:name>/end-review/", situation.end_review, name="situation_end_review"),
-    path("t/<slug:slug>/situations/<slug:name>/close/", situation_close.close_page, name="situation_close"),
     path("t/<slug:slug>/s/<slug:name>/", situation_public.show_situation, name="situation_public"),
     path("t/<slug:slug>/s/<slug:name>/archive.<slug:extension>", situation_public.archive, name="situation_archive"),
 ]

@@ -3,6 +3,9 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+# Requests for help, residents' reports and notices in force. Closing their situation neither archives nor freezes them.
+KINDS_KEPT_AT_CLOSING = ("need", "observation", "notice")
+
 
 class State(models.TextChoices):
     PROPOSED = "proposed", _("Proposed")

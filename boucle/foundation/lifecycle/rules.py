@@ -13,8 +13,9 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import queries, registry, transitions
-from boucle.foundation.lifecycle.enums import Role, State, Verb
+from boucle.foundation.lifecycle.enums import KINDS_KEPT_AT_CLOSING, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 
 Posts = Mapping[Right, Collection[str]]
 
@@ -113,7 +114,7 @@ def check_move(
     if move.about_revision and not contribution.has_waiting_revision:
         raise NotPossible(_("No revision of this fiche is waiting for a decision."))
     if contribution.situation is not None and contribution.situation.is_closed and not by.is_system:
-        check_open(verb)
+        check_open(contribution, verb)
     found = role(contribution, by, move.roles, right(verb), posts)
     if found is None:
         raise NotAllowed(not_theirs(contribution, verb, by))
@@ -127,9 +128,10 @@ def check_move(
     return move, found
 
 
-def check_open(verb: Verb) -> None:
+def check_open(contribution: Contribution, verb: Verb) -> None:
     """A closed situation is frozen; its people may still take out what is theirs."""
-    if verb not in {Verb.WITHDRAW, Verb.ARCHIVE}:
+    is_kept = contribution.kind in KINDS_KEPT_AT_CLOSING and contribution.nature in PUBLIC_NATURES
+    if not is_kept and verb not in {Verb.WITHDRAW, Verb.ARCHIVE}:
         raise NotPossible(closed_sentence())
 
 

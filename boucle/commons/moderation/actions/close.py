@@ -10,6 +10,7 @@ import orjson
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.commons.moderation.actions import reopen
 from boucle.commons.moderation.queries import situation as queries
 from boucle.commons.moderation.queries.situation import HandOver
 from boucle.commons.opendata.exports import columns, pages
@@ -23,7 +24,7 @@ from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.actions import contact, record
 from boucle.foundation.lifecycle.actions.decide import STANDING_REVIEW
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contact, Contribution, Delivery
+from boucle.foundation.lifecycle.models import Contribution, Delivery
 from boucle.foundation.situations import actions as situations
 from boucle.foundation.situations.actions import situation as actions_situation
 from boucle.foundation.situations.models import ArchiveRow, Situation
@@ -48,10 +49,12 @@ def close_situation(*, situation: Situation, by: User, hand_over: HandOver | Non
         "live": queries.remaining(locked),
         "kept_themes": sorted(chosen.theme_ids) if kept is not None else [],
         "kept_fiches": sorted(chosen.contribution_ids) if kept is not None else [],
+        "phase": locked.phase,
+        # Set if it is closed again before an earlier reopening has restored everything.
+        "archived_since": locked.report.get("archived_since"),
     }
     closed = situations.close(situation=locked, by=by, report=report)
-    until = clock.today() + contact.KEPT_AFTER_SITUATION
-    Contact.objects.filter(contribution__situation=closed).update(keep_until=until)
+    contact.update_retention(situation=closed)
     return closed
 
 
@@ -69,10 +72,10 @@ def finish_situation(*, situation: Situation, limit: int = AT_ONCE) -> int:
 
 
 def finish_all() -> int:
-    """What the worker does every few seconds: goes on with the situations that closed on many fiches."""
+    """The worker's job: goes on with the situations that closed or reopened on many fiches."""
     unsettled = Situation.objects.filter(closed_at__isnull=False, settled_at__isnull=True)
     rows = unsettled.select_related("territory").order_by("closed_at", "id")
-    return sum(finish_situation(situation=situation) for situation in rows)
+    return sum(finish_situation(situation=situation) for situation in rows) + reopen.restore_all()
 
 
 def choice(situation: Situation) -> HandOver:
@@ -83,6 +86,8 @@ def choice(situation: Situation) -> HandOver:
 @transaction.atomic
 def leave_situation(situation: Situation, pk: int, *, stays: bool) -> bool:
     """One fiche: kept as it was in the archive, then handed over or archived. False when another worker was first."""
+    if not actions_situation.lock_situation(situation).is_closed:  # reopened meanwhile
+        return False
     contribution = record.lock(Contribution(pk=pk))
     if contribution.situation_id != situation.pk or contribution.state not in queries.LIVE:
         return False
@@ -108,7 +113,7 @@ def hand_over_one(contribution: Contribution) -> None:
     if contribution.state == State.PUBLISHED:
         contribution.review_on = clock.today() + STANDING_REVIEW
     contribution.save(update_fields=["situation", "review_on"])
-    contribution.contacts.update(keep_until=contact.keep_until(contribution))
+    contribution.contacts.exclude(keep_until=contact.HELD).update(keep_until=contact.keep_until(contribution))
     look_again(contribution)
 
 

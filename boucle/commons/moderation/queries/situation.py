@@ -8,7 +8,7 @@ from django.db.models import Count, Q, QuerySet
 
 from boucle.commons.moderation.queries import dashboard, figures
 from boucle.commons.moderation.queries.figures import Scope
-from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.enums import KINDS_KEPT_AT_CLOSING, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -46,8 +46,10 @@ class Preview:
 
 
 def live(situation: Situation) -> QuerySet[Contribution]:
-    """What closing it decides on: everything that is public or waits."""
+    """What closing it decides on: every fiche that is public or waits, but no real request or notice."""
     contributions = Contribution.objects.filter(situation=situation, state__in=LIVE, erased_at__isnull=True)
+    if can_hand_over(situation):
+        contributions = contributions.exclude(kind__in=KINDS_KEPT_AT_CLOSING)
     return contributions.select_related("theme", "territory").order_by("id")
 
 

@@ -15,7 +15,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions, rules
-from boucle.during.watch.alerts import approvers, lists
+from boucle.during.watch.alerts import approvers, beginnings, lists
 from boucle.during.watch.alerts.engine import words
 from boucle.during.watch.enums import (
     CapCertainty,
@@ -30,7 +30,7 @@ from boucle.during.watch.enums import (
 from boucle.during.watch.log import lines
 from boucle.during.watch.models import PublicAlert, Room
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.live import actions as live
 from boucle.foundation.situations.actions import situation as situations
@@ -79,7 +79,7 @@ def write_alert(
     there = PublicAlert.objects.filter(uid=draft.uid, room=locked).first()
     if there is not None:
         return there
-    check_situation(locked)
+    check_situation(locked, follows)
     if follows is not None:
         check_last(follows)
     alert = PublicAlert(uid=draft.uid, room=locked, type=find_type(follows, is_end=is_end), follows=follows)
@@ -114,7 +114,7 @@ def approve_alert(
         return sent
     locked = lock_draft(alert, seen)
     now = clock.now()
-    check_situation(locked.room)
+    check_situation(locked.room, locked.follows)
     if locked.expires_at <= now:
         raise NotPossible(_("This alert would be over already. Change its end first."))
     if locked.follows is not None:
@@ -123,13 +123,31 @@ def approve_alert(
     locked.approved_by, locked.sent_at = user, now
     locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     save_alert(locked)
-    if locked.override_reason:
-        text = _("Published without a second approval: %(what)s") % {"what": locked.texts[0]["headline"]}
-        approvers.log_override(room=locked.room, user=user, role=role, text=text, reason=locked.override_reason)
-    write_sending(locked, user, role)
+    if not locked.room.situation.is_closed:  # a closed log is frozen; the alert itself records who approved and why
+        write_sending(locked, user, role)
     situations.show(locked.room.situation)
     live.tell_channel(locked.room.channel, what="alert", id=locked.pk)
     return locked
+
+
+@transaction.atomic
+def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
+    """Publish the standard end of an alert at once, as a CAP Cancel; `reason` is logged as an override."""
+    draft = AlertDraft(
+        uid=ids.uuid7(),
+        texts=[beginnings.build_end_text(text) for text in alert.texts],
+        begins_at=clock.now(),
+        expires_at=beginnings.round_end(beginnings.END_HOURS),
+        event=words.find_event(alert.event),
+        steps=[words.ALL_CLEAR],
+        communes=list(alert.communes.all()),
+        circle=alert.circle,
+        urgency=CapUrgency.PAST,
+        severity=alert.severity,
+        certainty=alert.certainty,
+    )
+    cancel = PublicAlert(uid=draft.uid, room=alert.room, type=CapMessageType.CANCEL, follows=alert)
+    return approve_alert(alert=keep_alert(cancel, user, draft), user=user, override_reason=reason)
 
 
 def request_approval(alert: PublicAlert) -> PublicAlert:
@@ -145,6 +163,9 @@ def request_approval(alert: PublicAlert) -> PublicAlert:
 
 def write_sending(alert: PublicAlert, user: User, role: str) -> None:
     """What was told to the public is in the log by itself; whoever was asked to renew it has answered."""
+    if alert.override_reason:
+        text = _("Published without a second approval: %(what)s") % {"what": alert.texts[0]["headline"]}
+        approvers.log_override(room=alert.room, user=user, role=role, text=text, reason=alert.override_reason)
     said = {
         CapMessageType.ALERT: _("Alert to the public: %(what)s"),
         CapMessageType.UPDATE: _("New words of the alert: %(what)s"),
@@ -211,9 +232,10 @@ def lock_draft(alert: PublicAlert, seen: datetime | None) -> PublicAlert:
     return locked
 
 
-def check_situation(room: Room) -> None:
-    if room.situation.is_closed:
-        raise NotPossible(_("This situation is closed: nothing more is told about it."))
+def check_situation(room: Room, follows: PublicAlert | None) -> None:
+    """An alert that was kept in force at closing can still be updated or ended."""
+    if room.situation.is_closed and (follows is None or follows.expires_at <= clock.now()):
+        raise NotPossible(_("This situation is closed: reopen it to publish a new alert."))
 
 
 def check_last(followed: PublicAlert) -> None:

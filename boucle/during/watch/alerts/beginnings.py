@@ -109,14 +109,20 @@ def begin_update(alert: PublicAlert) -> dict[str, Any]:
     return {**read_alert(alert), "uid": ids.uuid7(), "seen": "", "begins_at": None, "expires_at": end}
 
 
+def build_end_text(text: dict[str, Any]) -> dict[str, Any]:
+    """The all-clear for one language of an alert."""
+    language = text["language"]
+    headline = words.join_words(words.say_frame("over", language), text["headline"], language)[:LONGEST_HEADLINE]
+    return {**text, "headline": headline, "description": "", "steps": words.say_steps([words.ALL_CLEAR], language)}
+
+
 def begin_end(alert: PublicAlert) -> dict[str, Any]:
     """In each language in which people were told that it began."""
     before = read_alert(alert)
     fields = {name: value for name, value in before.items() if not name.startswith(("headline", "steps", "desc"))}
     for text in alert.texts:
         suffix = "" if text is alert.texts[0] else f"_{text['language']}"
-        over = words.say_frame("over", text["language"])
-        fields[f"headline{suffix}"] = words.join_words(over, text["headline"], text["language"])[:LONGEST_HEADLINE]
+        fields[f"headline{suffix}"] = build_end_text(text)["headline"]
     return fields | {
         "uid": ids.uuid7(),
         "seen": "",

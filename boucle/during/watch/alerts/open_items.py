@@ -1,13 +1,14 @@
-"""Alerts that await approval, and situation reports that await a signature."""
+"""Alerts that await approval, reports that await a signature, and notices that a closed situation left in force."""
 
 from datetime import timedelta
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.during.watch.checking.notices import listing
 from boucle.during.watch.enums import CapMessageType
-from boucle.during.watch.models import PublicAlert, SituationReport
+from boucle.during.watch.models import Notice, PublicAlert, SituationReport
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 
@@ -19,9 +20,9 @@ SIGN_WITHIN = timedelta(minutes=30)
 def list_item_sources() -> list[ItemSource]:
     now = clock.now()
     # After closing, only the update or cancellation of an alert that was kept in force can still be approved.
-    alerts = PublicAlert.objects.filter(
-        Q(room__situation__closed_at=None) | Q(follows__expires_at__gt=now), sent_at=None
-    )
+    is_live = Q(room__situation__closed_at=None) | Q(follows__expires_at__gt=now)
+    is_superseded = Exists(PublicAlert.objects.filter(follows=OuterRef("follows"), sent_at__isnull=False))
+    alerts = PublicAlert.objects.filter(is_live, ~is_superseded, sent_at=None)
     reports = SituationReport.objects.filter(signed_at=None, ready_at__isnull=False, room__situation__closed_at=None)
     return [
         ItemSource(
@@ -42,6 +43,14 @@ def list_item_sources() -> list[ItemSource]:
             territory_field="room__situation__territory",
             situation_field="room__situation",
             unattended=Q(ready_at__lte=now - SIGN_WITHIN),
+        ),
+        ItemSource(
+            kind="notice",
+            label=_("Notices still in force after closing"),
+            rows=listing.select_in_force().filter(contribution__situation__closed_at__isnull=False),
+            build=_build_notice_item,
+            territory_field="contribution__territory",
+            situation_field="contribution__situation",
         ),
     ]
 
@@ -75,4 +84,19 @@ def _build_report_item(report: SituationReport) -> OpenItem:
         since=report.ready_at,
         due_at=due_at,
         unattended_since=due_at,
+    )
+
+
+def _build_notice_item(notice: Notice) -> OpenItem:
+    row, situation = notice.contribution, notice.contribution.situation
+    assert situation is not None
+    return OpenItem(
+        key=f"notice:{notice.pk}",
+        title=row.title,
+        status=_("still shown to the public"),
+        url=reverse("moderation:situation_reopen", args=[situation.territory.slug, situation.slug]) + "#notices",
+        territory_id=row.territory_id,
+        situation_id=situation.pk,
+        since=row.created_at,
+        due_at=notice.until,
     )

@@ -2,7 +2,7 @@
 transaction. Callers say `from boucle.foundation.lifecycle import actions as lifecycle` and `lifecycle.publish(…)`.
 """
 
-from boucle.foundation.lifecycle.actions.archive import archive, merge, restore, withdraw
+from boucle.foundation.lifecycle.actions.archive import archive, merge, restore, undo_archive, withdraw
 from boucle.foundation.lifecycle.actions.contact import (
     ContactDetails,
     keep_contacts,
@@ -42,6 +42,7 @@ __all__ = [
     "revise",
     "route",
     "save_contact",
+    "undo_archive",
     "verify",
     "withdraw",
 ]

@@ -1,12 +1,14 @@
 """Withdraw, archive, restore, merge: out of the public's sight, and back."""
 
+from datetime import datetime
+
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.actions import decide, record, route
 from boucle.foundation.lifecycle.actions.link import link
-from boucle.foundation.lifecycle.enums import LinkType, Reason, State, Verb
+from boucle.foundation.lifecycle.enums import LinkType, Reason, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution
 
 
@@ -57,6 +59,37 @@ def restore(*, contribution: Contribution, by: rules.By, note: str = "", seen: i
         route.route(locked)
     record.record(locked, verb=Verb.RESTORE, target=move.target, role=role, by=by, note=note)
     return locked
+
+
+@transaction.atomic
+def undo_archive(*, contribution: Contribution, since: datetime, note: str) -> bool:
+    """Put back what the closing of its situation archived, in the state it had; return whether it did.
+
+    This reverses a move instead of making one from the table: a proposal must wait again, and a published fiche keeps
+    its review date, because nobody has checked it."""
+    locked = record.lock(contribution)
+    last, *earlier = locked.transitions.order_by("-number")[:2]
+    is_by_closing = last.verb == Verb.ARCHIVE and last.role == Role.SYSTEM and not last.reason and last.at >= since
+    if not is_by_closing or locked.erased_at is not None:
+        return False
+    target = State(last.source)
+    if target == State.PUBLISHED:
+        try:
+            registry.kind(locked.kind).check(locked, Verb.RESTORE)
+        except rules.NotPossible:
+            return False
+        if earlier[0].verb == Verb.REVISE and earlier[0].changed:
+            _restore_waiting_revision(locked)
+    if target == State.PROPOSED or locked.has_waiting_revision:
+        route.route(locked)
+    record.record(locked, verb=Verb.RESTORE, target=target, role=Role.SYSTEM, by=rules.SYSTEM, note=note)
+    return True
+
+
+def _restore_waiting_revision(contribution: Contribution) -> None:
+    latest = contribution.revisions.order_by("-number").values("pk")[:1]
+    newer = contribution.revisions.filter(pk__in=latest, number__gt=contribution.number)
+    contribution.has_waiting_revision = bool(newer.update(is_waiting=True))
 
 
 @transaction.atomic

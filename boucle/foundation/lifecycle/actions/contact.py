@@ -5,15 +5,18 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from django.db import transaction
+from django.utils import timezone
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Purpose, State
 from boucle.foundation.lifecycle.models import Contact, ContactReading, Contribution
+from boucle.foundation.situations.models import Situation
 
 KEPT_AFTER_SITUATION = timedelta(days=90)
 KEPT_WITHOUT_SITUATION = timedelta(days=400)
+HELD = date.max  # the retention date of a contact whose request is still open
 
 
 @dataclass(frozen=True)
@@ -32,9 +35,19 @@ class ContactDetails:
 def keep_until(contribution: Contribution | None) -> date:
     """Three months after the end of the situation; while it lasts, three months after its next review."""
     situation = contribution.situation if contribution else None
-    if situation is None:
-        return clock.today() + KEPT_WITHOUT_SITUATION
-    end = situation.closed_at.date() if situation.closed_at else max(situation.end_review_on, clock.today())
+    return clock.today() + KEPT_WITHOUT_SITUATION if situation is None else _get_retention_date(situation)
+
+
+def update_retention(*, situation: Situation) -> None:
+    """After a situation closes or reopens. Contacts that are held for an open request stay held."""
+    contacts = Contact.objects.filter(contribution__situation=situation).exclude(keep_until=HELD)
+    contacts.update(keep_until=_get_retention_date(situation))
+
+
+def _get_retention_date(situation: Situation) -> date:
+    end = (
+        timezone.localdate(situation.closed_at) if situation.closed_at else max(situation.end_review_on, clock.today())
+    )
     return end + KEPT_AFTER_SITUATION
 
 

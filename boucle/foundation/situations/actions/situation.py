@@ -3,7 +3,7 @@
 Each write moves the revision of the territory and of every territory inside it, whose pages show the situation.
 """
 
-from datetime import date
+from datetime import date, timedelta
 from typing import Any, Unpack
 from uuid import UUID
 
@@ -19,6 +19,7 @@ from boucle.foundation.territories import actions as territories
 from boucle.foundation.territories.models import Territory
 
 SLUG_LENGTH = 60
+REVIEW_AFTER_REOPENING = timedelta(days=7)
 RESERVED = "new"  # the address where a situation is made
 LONG_TEXTS = ("introduction",)
 LINES = ("name", "banner")
@@ -147,7 +148,7 @@ def mark_reminded(*, situation: Situation) -> bool:
 
 @transaction.atomic
 def close(*, situation: Situation, by: AbstractBaseUser, report: dict[str, Any]) -> Situation:
-    """Closes it for good, with the figures of that day. Already closed: nothing changes.
+    """Closes it, with the figures of that day. Already closed: nothing changes.
 
     What its fiches become is decided above, see `commons.moderation.actions.close_situation`.
     """
@@ -158,6 +159,24 @@ def close(*, situation: Situation, by: AbstractBaseUser, report: dict[str, Any])
     locked.save(update_fields=["closed_at", "closed_by", "report", "phase"])
     show(locked)
     return locked
+
+
+@transaction.atomic
+def reopen(*, situation: Situation, phase: Phase, report: dict[str, Any]) -> Situation:
+    """Undo `close`. Its fiches are restored above, see `commons.moderation.actions.reopen`."""
+    locked = lock_situation(situation)
+    locked.closed_at = locked.closed_by = locked.settled_at = None
+    locked.phase, locked.report = phase, report
+    locked.end_review_on = max(locked.end_review_on, clock.today() + REVIEW_AFTER_REOPENING)
+    locked.save(update_fields=["closed_at", "closed_by", "settled_at", "phase", "report", "end_review_on"])
+    locked.archive_rows.all().delete()
+    show(locked)
+    return locked
+
+
+@transaction.atomic
+def save_report(*, situation: Situation, report: dict[str, Any]) -> None:
+    Situation.objects.filter(pk=situation.pk).update(report=report)
 
 
 @transaction.atomic

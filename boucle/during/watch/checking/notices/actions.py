@@ -21,6 +21,7 @@ from boucle.foundation.lifecycle.enums import Origin, Reason, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import SYSTEM, By, NotPossible
 from boucle.foundation.live import actions as live
+from boucle.foundation.situations.models import Situation
 
 DECIMALS = 3  # of a degree: a hundred metres, a street rather than a house
 
@@ -137,6 +138,12 @@ def end_past_notices() -> int:
     for row in rows:
         lifecycle.archive(contribution=row, by=SYSTEM, reason=Reason.OUTDATED)
     return len(rows)
+
+
+def archive_denials(*, situation: Situation) -> None:
+    """When a situation closes. Nobody rechecks "the dam is holding" afterwards, so it must not stay public."""
+    for row in Contribution.objects.filter(situation=situation, state=State.PUBLISHED, notice__is_denial=True):
+        lifecycle.archive(contribution=row, by=SYSTEM, note=_("The situation is closed."))
 
 
 def tell_room(room: Room, signal: Signal, text: str, user: User, role: str) -> None:

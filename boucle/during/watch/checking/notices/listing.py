@@ -4,6 +4,7 @@ import itertools
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
+from django.db.models import QuerySet
 from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -54,6 +55,12 @@ class Change:
     at: datetime
     is_wrong: bool
     is_over: bool  # neither: it only left the lists, and may still be true
+
+
+def select_in_force() -> QuerySet[Notice]:
+    """Published notices of something that lasts until staff end it, such as a closed road; no denials."""
+    notices = Notice.objects.filter(contribution__state=State.PUBLISHED, is_denial=False, signal__isnull=False)
+    return notices.select_related("contribution__situation__territory").order_by("pk")
 
 
 def is_over(notice: Notice) -> bool:
