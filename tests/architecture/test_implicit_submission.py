@@ -20,8 +20,6 @@ DECISION = re.compile(
 )
 # Exceptions may only shrink.
 EXCEPTIONS = {
-    "exchange/board/ending.html",
-    "exchange/interest/grid.html",
     "moderation/situation_new.html",
     "watch/checking/decide.html",
     "watch/checking/panel.html",

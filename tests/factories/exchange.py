@@ -3,10 +3,13 @@
 import itertools
 from typing import Any
 
+from django.test import Client
+
 from boucle.during.exchange import queries
 from boucle.during.exchange.asking import actions as asking
 from boucle.during.exchange.enums import ANY_MOMENT
-from boucle.during.exchange.models import Need, Offer
+from boucle.during.exchange.matching import actions as matching
+from boucle.during.exchange.models import Match, Need, Offer
 from boucle.during.exchange.offering import actions as offering
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -22,7 +25,14 @@ def place() -> Territory:
     return territories.open_territory(territory=contributions.commune())
 
 
-def need(here: Territory, text: str = "Monter mes courses au troisième", **changes: Any) -> tuple[Need, str]:
+def need(
+    here: Territory,
+    text: str = "Monter mes courses au troisième",
+    *,
+    email: str = "odile@exemple.fr",
+    phone: str = "04 00 00 00 07",
+    **changes: Any,
+) -> tuple[Need, str]:
     """And the secret of its private link."""
     content = {
         "title": "Courses, Bron",
@@ -34,12 +44,14 @@ def need(here: Territory, text: str = "Monter mes courses au troisième", **chan
         "moments": ANY_MOMENT,
         **changes,
     }
-    contact = ContactDetails(name="Odile", email="odile@exemple.fr", phone="04 00 00 00 07", street="7 rue des Canaris")
+    contact = ContactDetails(name="Odile", email=email, phone=phone, street="7 rue des Canaris")
     made = asking.take_need(territory=here, content=content, contact=contact, follow=lambda secret: f"/n/{secret}/")
     return made.contribution.need, made.secret
 
 
-def offer(here: Territory, *, lat: float = 45.736, email: str = "", **changes: Any) -> tuple[Offer, str]:
+def offer(
+    here: Territory, *, lat: float = 45.736, email: str = "", phone: str = "", **changes: Any
+) -> tuple[Offer, str]:
     content = {
         "title": "Aide à Bron",
         "text": "",
@@ -53,9 +65,30 @@ def offer(here: Territory, *, lat: float = 45.736, email: str = "", **changes: A
         "people": 1,
         **changes,
     }
-    contact = ContactDetails(name="Sami", email=email or f"sami{next(numbers)}@exemple.fr", phone="04 00 00 00 08")
+    number = next(numbers)  # a shared email or phone would make two volunteers one person
+    contact = ContactDetails(
+        name="Sami", email=email or f"sami{number}@exemple.fr", phone=phone or f"06 39 98 {number:04}"
+    )
     made = offering.take_offer(territory=here, content=content, contact=contact, follow=lambda secret: f"/o/{secret}/")
     return made.contribution.offer, made.secret
+
+
+def agreed(request: Need, helper: Offer) -> Match:
+    match = matching.propose_match(need=request, offer=helper, user=None)
+    for is_helper in (True, False):
+        match = matching.answer_match(match=match, is_helper=is_helper, agrees=True)
+    return match
+
+
+def read(client: Client, path: str, /, **data: Any) -> str:
+    """The page at `path`, or the one that posting `data` to it leads to, with plain spaces."""
+    response = client.post(path, data, follow=True) if data else client.get(path)
+    assert response.status_code == 200, response.status_code
+    return " ".join(response.content.decode().split())
+
+
+def staff_path(request: Need) -> str:
+    return f"/neighbours/{request.contribution.reference}/follow/"
 
 
 def items(kind: str, *, unattended: bool = False) -> list[OpenItem]:

@@ -1,11 +1,14 @@
 """A need, from a telephone without an account to a neighbour who came; in a real browser, with scripts and without."""
 
+from uuid import uuid4
+
 import pytest
 from playwright.sync_api import Page, expect
 
 from boucle.during.exchange.enums import Stage
-from boucle.during.exchange.models import Need
+from boucle.during.exchange.models import Application, InterestCall, Need
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from config import translations
 from tests.factories import accounts
@@ -34,7 +37,7 @@ def send(page: Page, button: str) -> str:
 def offer_help(page: Page, place: Territory) -> str:
     page.goto(f"/t/{place.slug}/neighbours/")
     page.get_by_role("link", name="Proposer mon aide").click()
-    page.locator("[name=themes]").first.check()
+    page.locator("[name=themes][value=manger]").check()
     page.get_by_label("J’ai 18 ans").check()
     return send(page, "Proposer mon aide")
 
@@ -43,18 +46,22 @@ def ask_for_help(page: Page, place: Territory) -> str:
     page.goto(f"/t/{place.slug}/neighbours/")
     page.get_by_role("link", name="Demander un coup de main").click()
     page.get_by_label("De quoi avez-vous besoin ?").fill("Monter mes courses au troisième")
-    page.locator("[name=theme]").select_option(index=1)
+    page.locator("[name=theme]").select_option("manger")
     return send(page, "Demander un coup de main")
 
 
-def follow_need(page: Page, place: Territory, dispatcher: User) -> None:
-    page.goto(f"/account/login/?next=/t/{place.slug}/neighbours/board/")
+def sign_in(page: Page, dispatcher: User, path: str) -> None:
+    page.goto(f"/account/login/?next={path}")
     page.fill("input[name=login]", dispatcher.email)
     page.fill("input[name=password]", accounts.PASSWORD)
     page.locator("main form").first.get_by_role("button").first.click()
+
+
+def follow_need(page: Page, place: Territory, dispatcher: User) -> None:
+    sign_in(page, dispatcher, f"/t/{place.slug}/neighbours/board/")
     page.locator("main ol.rows a").first.click()
-    page.get_by_role("button", name="Le leur proposer à tous les deux").first.click()
-    expect(page.get_by_text("C’est noté.")).to_be_visible()
+    page.get_by_role("button", name="Mettre en relation").first.click()
+    expect(page.get_by_text("C’est enregistré.")).to_be_visible()
 
 
 def meet(page: Page, place: Territory) -> None:
@@ -64,7 +71,7 @@ def meet(page: Page, place: Territory) -> None:
     page.get_by_role("button", name="Oui, je peux").click()
     page.goto(asked)
     page.get_by_role("button", name="Oui, volontiers").click()
-    page.get_by_role("button", name="Ça s’est fait").click()
+    page.get_by_role("button", name="J’ai reçu l’aide").click()
     assert Need.objects.get().stage == Stage.MET
 
 
@@ -76,3 +83,22 @@ def test_a_neighbour_is_helped_with_scripts(page: Page, place: Territory) -> Non
 def test_a_neighbour_is_helped_on_a_telephone_without_scripts(page_without_scripts: Page, place: Territory) -> None:
     page_without_scripts.set_viewport_size({"width": 375, "height": 800})
     meet(page_without_scripts, place)
+
+
+def test_enter_in_a_reason_decides_no_call_for_interest(page: Page, place: Territory) -> None:
+    dispatcher = accounts.coordinator(place)
+    call = InterestCall.objects.create(
+        territory=place, title="Salles", text="…", criteria=["Accès"], closes_on=clock.today(), created_at=clock.now()
+    )
+    Application.objects.create(
+        call=call, organisation="MJC", answers=["Oui"], marks=[0], sent_at=clock.now(), form_key=uuid4()
+    )
+    sign_in(page, dispatcher, f"/interest/{call.pk}/grid/")
+    posts: list[str] = []
+    page.on("request", lambda request: posts.append(request.url) if request.method == "POST" else None)
+    page.get_by_label("Motif").fill("Trop loin")
+    page.get_by_label("Motif").press("Enter")
+    page.get_by_role("button", name="Enregistrer la grille").click()
+    expect(page.get_by_text("C’est enregistré.")).to_be_visible()
+    call.refresh_from_db()
+    assert (len(posts), call.decided_at) == (1, None)

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange import events, queries
 from boucle.during.exchange.enums import OPEN, Outcome, Stage
-from boucle.during.exchange.models import Callee, Campaign, Need
+from boucle.during.exchange.models import Callee, Campaign, CircleNote, Need
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle
@@ -26,6 +26,8 @@ def flag_danger(key: str) -> None:
         flag_need(need=need, text=need.contribution.text)
     elif kind == "note" and (note := queries.select_calm_notes().filter(pk=int(pk)).first()):
         flag_need(need=note.match.need, text=note.text)
+    elif kind == "circle" and (posted := queries.select_calm_circle_notes().filter(pk=int(pk)).first()):
+        flag_circle_note(note=posted)
     elif kind == "call" and (attempt := queries.select_calm_attempts().filter(pk=int(pk)).first()):
         flag_callee(callee=attempt.callee)
 
@@ -45,6 +47,22 @@ def flag_need(*, need: Need, text: str) -> None:
         update_need(need, urgent_since=clock.now())
         summary = _("Possible danger in request for help %(reference)s.") % {"reference": row.reference}
         _send_danger_reported(row.territory, row.situation, summary)
+
+
+@transaction.atomic
+def flag_circle_note(*, note: CircleNote) -> None:
+    """Staff cannot read circles, so an alarming note is copied into an urgent need."""
+    if not queries.select_calm_circle_notes().filter(pk=note.pk).update(is_urgent=True):
+        return
+    note.is_urgent, place = True, note.circle.territory
+    names = {"nickname": note.member.nickname, "circle": note.circle.name}
+    source = _("Written by %(nickname)s in the neighbours’ circle “%(circle)s”.") % names
+    title = _("Message from a neighbours’ circle")
+    content = {"title": title, "text": f"{note.text}\n\n{source}", "lat": place.lat, "lon": place.lon}
+    made = lifecycle.propose(
+        kind="need", territory=place, content=content, by=rules.SYSTEM, situation=situations.current(place)
+    )
+    flag_need(need=made.contribution.need, text=note.text)
 
 
 @transaction.atomic

@@ -6,7 +6,7 @@ if TYPE_CHECKING:
     from boucle.foundation.lifecycle import registry
 
 A_YEAR = 365  # days
-LOOKED_AT_EVERY = 60 * 60  # seconds
+LOOKED_AT_EVERY = 5 * 60  # seconds
 
 
 class ExchangeConfig(AppConfig):
@@ -22,7 +22,7 @@ class ExchangeConfig(AppConfig):
 
         registry.register_kind(need_kind())
         registry.register_kind(offer_kind())
-        ended = frozenset({Verb.WITHDRAW, Verb.ARCHIVE})
+        ended = frozenset({Verb.WITHDRAW})
         registry.register_job(
             registry.Job("neighbours", leaving.follow_transition, ended, frozenset({"need", "offer"}))
         )

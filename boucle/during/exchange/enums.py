@@ -57,6 +57,16 @@ CARE_TRUST = {
 }
 
 
+# By theme slug; a theme inherits from those above it.
+THEME_CARES = {
+    "enfants": (Care.CHILDREN,),
+    "soins": (Care.MEDICINE, Care.HOME),
+    "droits": (Care.MONEY,),
+    "liens": (Care.HOME,),
+    "logement": (Care.HOME,),
+}
+
+
 class Means(models.TextChoices):
     """How somebody gets there, with how far they usually go in kilometres (see REACH)."""
 
@@ -106,6 +116,7 @@ class Event(models.TextChoices):
     CHANGED = "changed", pgettext_lazy("notification", "changed request")
     NOTE = "note", pgettext_lazy("notification", "relayed message")
     CHECK = "check", pgettext_lazy("notification", "follow-up")
+    PAUSED = "paused", pgettext_lazy("notification", "match on hold")
     ENDED = "ended", pgettext_lazy("notification", "cancelled match")
     OVER = "over", pgettext_lazy("notification", "closed request")
 

@@ -10,14 +10,15 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.during.exchange.enums import OPEN, SAFE, TO_RING, Outcome, Stage
-from boucle.during.exchange.models import CallAttempt, Callee, Campaign, Match, Need, Note, Notification
+from boucle.during.exchange.models import CallAttempt, Callee, Campaign, CircleNote, Match, Need, Note, Notification
 from boucle.during.exchange.models.calls import MAX_UNANSWERED
+from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages.models import MAX_PENDING
 
-DEADLINE_WARNING = timedelta(hours=2)
+EARLY_WARNING, DEADLINE_WARNING = timedelta(days=1), timedelta(hours=2)
 # Taking something on silences it for this long only: the owner may be called away.
 URGENT_SNOOZE, SNOOZE = timedelta(hours=1), timedelta(hours=4)
 MAX_CAMPAIGN_IDLE = timedelta(hours=2)
@@ -42,12 +43,10 @@ def select_reports() -> QuerySet[Match]:
 
 
 def select_callbacks() -> QuerySet[Notification]:
-    """Notifications that no email or SMS has delivered, for people who have a phone."""
+    """Notifications that no email, SMS or call has delivered."""
     has_failed = Q(letter__trouble__gt="") | Q(letter__next_at=None) | Q(created_at__lt=clock.now() - MAX_PENDING)
     pending = Notification.objects.filter(has_failed, letter__sent_at=None, called_at=None, is_obsolete=False)
-    return (
-        pending.exclude(contact__phone="").select_related("need__contribution", "need__owner").order_by("due_at", "pk")
-    )
+    return pending.select_related("need__contribution", "need__owner", "contact").order_by("due_at", "pk")
 
 
 def select_callees() -> QuerySet[Callee]:
@@ -65,7 +64,8 @@ def select_callees() -> QuerySet[Callee]:
 def get_unattended_since(need: Need) -> datetime | None:
     """The latest reason to notify staff that nobody has acknowledged."""
     acknowledged = need.acknowledged_at
-    triggers = [need.due_at] if need.stage == Stage.GOING else [need.due_at - DEADLINE_WARNING, need.due_at]
+    warnings = [] if need.stage == Stage.GOING else [need.due_at - EARLY_WARNING, need.due_at - DEADLINE_WARNING]
+    triggers = [at for at in warnings if at > need.contribution.created_at] + [need.due_at]
     if acknowledged:
         triggers = [at for at in triggers if at > acknowledged] or [acknowledged + SNOOZE]
         if need.urgent_since:
@@ -80,6 +80,7 @@ def list_recent_texts(since: datetime) -> list[tuple[str, str]]:
     rows = {
         "need": select_calm_needs().filter(text_changed_at__gte=since).values_list("pk", "contribution__text"),
         "note": select_calm_notes().filter(at__gte=since).values_list("pk", "text"),
+        "circle": select_calm_circle_notes().filter(at__gte=since).values_list("pk", "text"),
         "call": select_calm_attempts().filter(at__gte=since).values_list("pk", "note"),
     }
     return [(f"{kind}:{pk}", text) for kind, texts in rows.items() for pk, text in texts if text]
@@ -93,6 +94,10 @@ def select_calm_needs() -> QuerySet[Need]:
 def select_calm_notes() -> QuerySet[Note]:
     is_unreviewed = Q(match__need__urgency_lowered_at=None) | Q(match__need__urgency_lowered_at__lt=F("at"))
     return Note.objects.filter(is_unreviewed, match__need__urgent_since=None)
+
+
+def select_calm_circle_notes() -> QuerySet[CircleNote]:
+    return CircleNote.objects.filter(is_urgent=False)
 
 
 def select_calm_attempts() -> QuerySet[CallAttempt]:
@@ -117,7 +122,7 @@ def _need_source() -> ItemSource:
         territory_field="contribution__territory",
         situation_field="contribution__situation",
         urgent=is_urgent,
-        unattended=is_urgent | Q(attention_at__isnull=False) | Q(due_at__lte=clock.now() + DEADLINE_WARNING),
+        unattended=is_urgent | Q(attention_at__isnull=False) | Q(due_at__lte=clock.now() + EARLY_WARNING),
     )
 
 
@@ -178,13 +183,15 @@ def _callback_source() -> ItemSource:
         build=lambda callback: _build_need_item(
             callback.need,
             key=f"callback:{callback.pk}",
-            status=_("to be informed by phone"),
+            status=_("no answer: visit needed") if callback.needs_visit else _("to be informed by phone"),
+            is_urgent=callback.needs_visit,
             since=callback.created_at,
             due_at=callback.due_at,
             unattended_since=_if_past(callback.due_at),
         ),
         territory_field="need__contribution__territory",
         situation_field="need__contribution__situation",
+        urgent=Q(is_for_helper=False, unanswered__gte=MAX_UNANSWERED_CALLBACKS),
         unattended=Q(due_at__lte=clock.now()),
     )
 

@@ -10,6 +10,7 @@ from boucle.during.exchange.deciding import views as deciding
 from boucle.during.exchange.interest import views as interest
 from boucle.during.exchange.matching import views as matching
 from boucle.during.exchange.offering import views as offering
+from boucle.during.exchange.volunteers import views as volunteers
 
 app_name = "exchange"
 
@@ -26,12 +27,13 @@ circle = [
     path("circle/<str:code>/", circles.show_circle, name="circle"),
     path("circle/<str:code>/write/", circles.write, name="write_in_circle"),
     path("circle/<str:code>/note/<int:number>/", circles.settle, name="settle"),
+    path("circle/<str:code>/member/<int:number>/", circles.manage_member, name="circle_member"),
     path("circle/<str:code>/leave/", circles.quit_circle, name="leave_circle"),
     path("circle/<str:code>/poster.pdf", circles.print_poster, name="poster"),
 ]
 own = [  # by the private link
     path("neighbours/need/<str:secret>/", asking.PAGES.follow, name="need"),
-    path("neighbours/need/<str:secret>/revise/", asking.PAGES.revise, name="revise_need"),
+    path("neighbours/need/<str:secret>/revise/", asking.revise_need, name="revise_need"),
     path("neighbours/need/<str:secret>/withdraw/", asking.PAGES.withdraw, name="withdraw_need"),
     path("neighbours/need/<str:secret>/restore/", asking.PAGES.restore, name="restore_need"),
     path("neighbours/need/<str:secret>/erase/", asking.PAGES.erase, name="erase_need"),
@@ -47,6 +49,9 @@ own = [  # by the private link
 patterns = [  # of whoever follows the needs
     path("t/<slug:slug>/neighbours/board/", board.show_board, name="board"),
     path("t/<slug:slug>/neighbours/board/new/", board.write_for_caller, name="call"),
+    path("t/<slug:slug>/neighbours/board/callbacks/", board.list_callbacks, name="callbacks"),
+    path("t/<slug:slug>/neighbours/board/volunteers/", volunteers.list_volunteers, name="volunteers"),
+    path("neighbours/<str:reference>/volunteer/", volunteers.show_volunteer, name="volunteer"),
     path("t/<slug:slug>/neighbours/board/rules/", deciding.decide_rules, name="rules"),
     path("t/<slug:slug>/neighbours/interest/", interest.list_calls, name="interest_calls"),
     path("interest/<int:number>/grid/", interest.compare_answers, name="interest_grid"),

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from django.test import Client
 
+from boucle.during.exchange import actions, queries
 from boucle.during.exchange.matching import jobs
 from boucle.during.exchange.models import Circle, CircleNote, Member
 from boucle.foundation.core import clock
@@ -20,10 +21,10 @@ def place() -> Territory:
 
 def fill(device: Client, path: str, /, **typed: str) -> str:
     """Sends the form of a page a minute after it was given out."""
-    page = device.get(path).content.decode()
+    with clock.at(clock.now() - timedelta(minutes=1)):
+        page = device.get(path).content.decode()
     hidden = {name: page.partition(f'name="{name}" value="')[2].partition('"')[0] for name in ("key", "stamp")}
-    with clock.at(clock.now() + timedelta(minutes=1)):
-        return device.post(path, {**hidden, **typed}, follow=True).content.decode().replace("\xa0", " ")
+    return device.post(path, {**hidden, **typed}, follow=True).content.decode().replace("\xa0", " ")
 
 
 def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territory) -> None:
@@ -33,13 +34,13 @@ def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territo
     circle = Circle.objects.get()
     address = f"/circle/{circle.code}/"
     assert odile.get(f"{address}poster.pdf").content.startswith(b"%PDF")
-    odile.post(f"{address}write/", {"text": "Qui a une échelle ?"})
-    assert "échelle" not in Client().get(address).content.decode()
     assert Client().get(f"{address}poster.pdf").status_code == 404
     wrong = sami.post("/circle/", {"code": "ZZZZZZ"})
     assert wrong.status_code == 422 and "Aucun cercle n’a ce code" in wrong.content.decode().replace("\xa0", " ")
     assert sami.post("/circle/", {"code": f" {circle.code.lower()}"}).url == address  # type: ignore[attr-defined]  # a redirection
-    assert "Qui a une échelle ?" in fill(sami, address, nickname="Sami, rez-de-chaussée")
+    fill(sami, address, nickname="Sami, rez-de-chaussée")
+    odile.post(f"{address}write/", {"text": "Qui a une échelle ?"})
+    assert "échelle" in factory.read(sami, address) and "échelle" not in factory.read(Client(), address)
     note = CircleNote.objects.get()
     sami.post(f"{address}write/", {"text": "Moi, dans la cave", "answers": note.pk})
     sami.post(f"{address}note/{note.pk}/")
@@ -58,3 +59,44 @@ def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territo
 def test_a_circle_needs_a_name_and_somebody(place: Territory, typed: dict[str, str]) -> None:
     fill(Client(), f"/t/{place.slug}/neighbours/circle/", **typed)
     assert not Circle.objects.exists()
+
+
+def open_with_sami(place: Territory) -> tuple[Client, Client, str]:
+    """Odile opened the circle and wrote in it before Sami joined."""
+    odile, sami = Client(), Client()
+    fill(odile, f"/t/{place.slug}/neighbours/circle/", name="12 rue du Lavoir", nickname="Odile")
+    address = f"/circle/{Circle.objects.get().code}/"
+    odile.post(f"{address}write/", {"text": "Je pars en vacances en août"})
+    fill(sami, address, nickname="Sami")
+    return odile, sami, address
+
+
+def test_a_newcomer_reads_no_older_note(place: Territory) -> None:
+    odile, sami, address = open_with_sami(place)
+    odile.post(f"{address}write/", {"text": "Bienvenue"})
+    page = factory.read(sami, address)
+    assert "Bienvenue" in page and "vacances" not in page and "vacances" in factory.read(odile, address)
+
+
+def test_a_removed_member_comes_back_only_with_approval(place: Territory) -> None:
+    odile, sami, address = open_with_sami(place)
+    keeper, member = Member.objects.all()
+    assert "Seule la personne responsable" in factory.read(sami, f"{address}member/{keeper.pk}/", do="remove")
+    factory.read(odile, f"{address}member/{member.pk}/", do="remove")
+    assert "doit vous accepter" in fill(sami, address, nickname="Autre")
+    assert sami.post(f"{address}write/", {"text": "Me revoilà"}).status_code == 404
+    factory.read(odile, f"{address}member/{Member.objects.get(is_pending=True).pk}/", do="approve")
+    assert "Me revoilà" in factory.read(sami, f"{address}write/", text="Me revoilà")
+    odile.post(f"{address}leave/")
+    assert Member.objects.get().keeps
+
+
+def test_an_alarming_note_reaches_staff(place: Territory, alarms: list[str]) -> None:
+    odile, _sami, address = open_with_sami(place)
+    assert factory.items("need") == []
+    assert "tel:112" in factory.read(odile, f"{address}write/", text="Mon mari est inconscient, il ne respire plus")
+    [item] = factory.items("need", unattended=True)
+    assert item.is_urgent and "inconscient" in item.title and len(alarms) == 1
+    [(key, _text)] = queries.list_recent_texts(clock.now() - timedelta(days=1))
+    actions.flag_danger(key)
+    assert len(factory.items("need")) == 2

@@ -5,7 +5,6 @@ import io
 import json
 from datetime import timedelta
 from pathlib import Path
-from typing import Any
 
 import pytest
 from django.core import mail
@@ -13,7 +12,7 @@ from django.core.management import call_command
 from django.test import Client
 
 from boucle.during.exchange.enums import Stage, Standing, Trust
-from boucle.during.exchange.matching import actions, jobs, searching
+from boucle.during.exchange.matching import actions, jobs, reports, searching
 from boucle.during.exchange.models import Match, Need, Note, Offer
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs as lifecycle
@@ -24,6 +23,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
 from tests.factories import exchange as factory
+from tests.factories.exchange import read
 
 CANARIES = ("Odile", "odile@exemple.fr", "04 00 00 00 07", "rue des Canaris", "Monter mes courses")
 ASKED = {
@@ -40,12 +40,6 @@ def place() -> Territory:
     return factory.place()
 
 
-def read(client: Client, path: str, /, **typed: Any) -> str:
-    response = client.post(path, typed, follow=True) if typed else client.get(path)
-    assert response.status_code == 200, response.status_code
-    return response.content.decode().replace("\xa0", " ").replace("\u202f", " ")
-
-
 def test_an_agent_types_a_need_and_two_neighbours_meet(place: Territory, client: Client) -> None:
     agent = accounts.coordinator(place)
     client.force_login(agent)
@@ -54,16 +48,16 @@ def test_an_agent_types_a_need_and_two_neighbours_meet(place: Territory, client:
     refused = client.post(f"{board}new/", ASKED)
     assert refused.status_code == 422 and "Demandez à la personne" in refused.content.decode()
     page = read(client, f"{board}new/", **ASKED, has_agreed="on", email="odile@exemple.fr")
-    assert "Voici qui pourrait aider" in page and "jamais sollicité" in page and "rue des Canaris" not in page
+    assert "Bénévoles disponibles" in page and "jamais sollicité" in page and "rue des Canaris" not in page
     need = Need.objects.get()
     follow = f"/neighbours/{need.contribution.reference}/follow/"
     assert "rue des Canaris" in read(client, f"{follow}?who=1")
     assert ContactReading.objects.filter(reader=agent).count() == 1
     read(client, f"{follow}do/", do="propose", offer=helper.pk)
-    assert "Quelqu’un est sollicité" in read(client, board)
+    assert "Bénévole sollicité" in read(client, board)
     own = f"/neighbours/offer/{secret}/"
     asked = read(Client(), own)
-    assert "Monter mes courses" in asked and "Odile" not in asked and "Canaris" not in asked
+    assert "Manger et faire ses courses" in asked and not any(word in asked for word in CANARIES)
     match = Match.objects.get()
     read(Client(), f"{own}match/", match=match.pk, do="yes")
     read(client, f"{follow}do/", do="yes", side="needy")  # she answers the telephone
@@ -80,7 +74,7 @@ def test_an_agent_types_a_need_and_two_neighbours_meet(place: Territory, client:
     letters.send_due()
     assert {each.to[0] for each in mail.outbox} == {"odile@exemple.fr", helper.contribution.contacts.get().email}
     for each in mail.outbox:
-        other = CANARIES[:4] if each.to[0] != "odile@exemple.fr" else ("Sami", "04 00 00 00 08")
+        other = CANARIES[:4] if each.to[0] != "odile@exemple.fr" else ("Sami", "06 39 98")
         assert not any(word in f"{each.subject} {each.body}" for word in other)
 
 
@@ -103,8 +97,8 @@ def test_nothing_of_a_need_is_public(place: Territory, client: Client) -> None:
 @pytest.mark.parametrize(
     ("typed", "sentence"),
     [
-        ({"text": "Il y a le feu dans la cuisine"}, "appelez le 15, le 18 ou le 112"),
-        ({"phone": ""}, "Laissez un numéro de téléphone ou une adresse mail"),
+        ({"phone": "04 65"}, "Ce numéro est incomplet"),
+        ({"phone": ""}, "Laissez un numéro de téléphone ou un courriel"),
         ({"due_on": "2020-01-01"}, "Ce jour est passé"),
         ({"text": ""}, "Dites en quelques mots ce qu’il vous faut"),
     ],
@@ -152,14 +146,15 @@ def test_silence_puts_the_need_back_on_the_board(place: Territory) -> None:
     match = actions.propose_match(need=need, offer=other, user=None)
     for is_helper in (True, False):
         actions.answer_match(match=match, is_helper=is_helper, agrees=True)
-    for days in (3, 6):
+    for days in (3, 7):
         with clock.at(clock.now() + timedelta(days=days, hours=1)):
             jobs.look_after_matches()
+            letters.send_due()
     match.refresh_from_db()
     need.refresh_from_db()
     assert (match.standing, need.stage) == (Standing.ENDED, Stage.WAITING)
     letters.send_due()
-    assert sum("Est-ce que ça s’est fait" in each.subject for each in mail.outbox) == 2
+    assert sum("a-t-elle été apportée" in each.subject for each in mail.outbox) == 2
 
 
 def test_a_report_stops_everything_and_keeps_two_people_apart(place: Territory) -> None:
@@ -169,7 +164,7 @@ def test_a_report_stops_everything_and_keeps_two_people_apart(place: Territory) 
     read(Client(), f"/neighbours/need/{secret}/match/", match=match.pk, do="report")
     with pytest.raises(NotPossible):
         actions.answer_match(match=match, is_helper=True, agrees=True)
-    actions.decide_report(match=match, keeps_apart=True)
+    reports.decide_report(match=match, keeps_apart=True)
     with pytest.raises(NotPossible, match="plus mises en contact"):
         actions.propose_match(need=need, offer=helper, user=None)
 
@@ -203,8 +198,8 @@ def test_two_people_who_are_kept_apart_stay_so_under_other_needs(place: Territor
     need, _ = factory.need(place)
     helper, _ = factory.offer(place, email="sami@exemple.fr")
     match = actions.propose_match(need=need, offer=helper, user=None)
-    actions.report_match(match=match, is_helper=False)
-    actions.decide_report(match=match, keeps_apart=True)
+    reports.report_match(match=match, is_helper=False)
+    reports.decide_report(match=match, keeps_apart=True)
     second, _ = factory.need(place, text="Une autre demande")
     factory.offer(place, email="sami@exemple.fr")
     assert searching.find_candidates(second) == []
@@ -215,9 +210,9 @@ def test_somebody_is_trusted_from_the_page_of_the_need(place: Territory, client:
     need, _ = factory.need(place, cares=["children"])
     helper, _ = factory.offer(place)
     follow = f"/neighbours/{need.contribution.reference}/follow/"
-    assert "Tout près, mais pas assez connus" in read(client, follow)
+    assert "À proximité, mais à vérifier" in read(client, follow)
     page = read(client, f"{follow}do/", do="trust", offer=helper.pk, trust=3)
-    assert "un service a vérifié son identité" in page and "Le leur proposer" in page
+    assert "identité vérifiée par un service" in page and "Mettre en relation" in page
 
 
 def test_help_of_every_week_is_asked_about_again(place: Territory) -> None:
@@ -293,7 +288,7 @@ def test_a_territory_says_how_well_helpers_are_known_and_where_nobody_follows(pl
     assert not searching.find_candidates(careful) and len(searching.find_strangers(careful)) == 2
     typed = {"home": 0, "children": 0, "money": 2, "medicine": 2}
     assert client.post(page, {**typed, "children": 9}).status_code == 422
-    assert "C’est noté" in read(client, page, **typed, themes=["manger"])
+    assert "C’est enregistré" in read(client, page, **typed, themes=["manger"])
     assert len(searching.find_candidates(careful)) == 2
     actions.close_need(careful, Stage.MET)
     need, _secret = factory.need(place, "Un repas pour ce soir")
@@ -311,7 +306,7 @@ def test_where_a_problem_was_reported_nobody_is_asked_without_a_dispatcher(place
     factory.offer(place)
     need, _secret = factory.need(place)
     match = need.matches.get()
-    actions.report_match(match=match, is_helper=False)
+    reports.report_match(match=match, is_helper=False)
     actions.end_match(actions.lock_match(match), "décliné")
     factory.offer(place, lat=45.737)
     jobs.look_after_matches()

@@ -44,10 +44,10 @@ def gateway(monkeypatch: pytest.MonkeyPatch) -> Iterator[type[Gateway]]:
     server.server_close()
 
 
-def ask_somebody_without_mail() -> None:
+def ask_somebody_without_mail(phone: str = "06 39 98 08 99") -> None:
     place = exchange.place()
     need, _ = exchange.need(place)
-    need.contribution.contacts.update(email="", phone="04 65 71 08 99")
+    need.contribution.contacts.update(email="", phone=phone)
     Letter.objects.all().delete()  # the receipt was for an address
     actions.propose_match(need=need, offer=exchange.offer(place)[0], user=None)
     jobs.send_due()
@@ -56,7 +56,7 @@ def ask_somebody_without_mail() -> None:
 def test_a_neighbour_without_an_address_gets_a_text_message(gateway: type[Gateway]) -> None:
     ask_somebody_without_mail()
     [(key, message)] = gateway.taken
-    assert (key, message["to"]) == ("Bearer a key", "+33465710899")
+    assert (key, message["to"]) == ("Bearer a key", "+33639980899")
     assert message["text"].startswith("Un voisin pourrait vous aider http") and "/neighbours/need/" in message["text"]
     assert not Letter.objects.filter(next_at__isnull=False).exists()
 
@@ -69,6 +69,11 @@ def test_a_gateway_that_refuses_is_asked_again_or_not(
     ask_somebody_without_mail()
     letter = Letter.objects.exclude(trouble="").get()
     assert (letter.trouble, letter.next_at is not None) == (Trouble(trouble), is_tried_again)
+
+
+def test_a_landline_gets_no_text_message(gateway: type[Gateway]) -> None:
+    ask_somebody_without_mail("04 65 71 08 99")
+    assert gateway.taken == [] and len(exchange.items("callback")) == 1
 
 
 def test_without_a_gateway_nothing_is_written_to_them() -> None:

@@ -1,20 +1,26 @@
-"""A need comes in: by its author, or by an agent who has them on the telephone."""
+"""A need comes in, by its author or by an agent on the telephone, and is revised."""
 
 from collections.abc import Callable
+from datetime import date, time
 from typing import Any
 from uuid import UUID
 
-from boucle.during.exchange.actions import flag_need
+from django.db import transaction
+
+from boucle.during.exchange import queries
+from boucle.during.exchange.actions import claim_need, flag_need, lock_need, update_need
+from boucle.during.exchange.asking.content import compute_deadline
 from boucle.during.exchange.deciding.queries import is_unfollowed
-from boucle.during.exchange.enums import OPEN
-from boucle.during.exchange.matching.actions import ask_best_neighbour
+from boucle.during.exchange.matching import actions as matching
+from boucle.during.exchange.matching import notifications
 from boucle.during.exchange.models import Need
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import rules
-from boucle.foundation.lifecycle.enums import Origin, State
-from boucle.foundation.messages import actions as messages
+from boucle.foundation.lifecycle.enums import Origin
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.territories.models import Territory
 
@@ -27,14 +33,74 @@ def take_need(
     user: User | None = None,
     is_by_agent: bool = False,
     form_key: UUID | None = None,
-    follow: Callable[[str], str],
+    follow: Callable[[str], str] | None,
+    alarm: str = "",
+    needs_review: bool = False,
 ) -> lifecycle.Proposed:
-    """The same words of the same person, still open, are the same need: it is given back. `follow`: the path of the
-    private page for a secret."""
-    known = find_same_need(content["text"], contact)
-    if known is not None:
-        return lifecycle.Proposed(known.contribution, "", False)
-    made = lifecycle.propose(
+    """A repeated request gives back the first. `follow` builds the private path for the receipt (None: no receipt);
+    `alarm` is what the form found alarming."""
+    alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
+    with transaction.atomic():
+        known = _find_same_need(content, contact)
+        made = lifecycle.Proposed(known.contribution, "", False) if known else None
+        made = made or _create_need(territory, content, contact, user, is_by_agent, form_key)
+        need = made.contribution.need
+        if made.is_new and needs_review:
+            update_need(need, needs_review=True)
+        if alarm:
+            flag_need(need=need, text=alarm)
+        elif known:
+            update_need(need, attention_at=clock.now())
+        if is_by_agent and user and made.is_new and not alarm:
+            claim_need(need=need, user=user)
+        if made.is_new and contact.email and follow:
+            notifications.send_receipt(contribution=made.contribution, path=follow(made.secret))
+    need.refresh_from_db()
+    if made.is_new and not is_by_agent and is_unfollowed(need):
+        matching.ask_best_neighbour(need)
+    return made
+
+
+@transaction.atomic
+def revise_need(*, need: Need, content: dict[str, Any], by: rules.By, seen: int | None = None, alarm: str = "") -> None:
+    """New information reopens a closed need and goes back to staff. A stale form never holds up an alarm."""
+    before = lock_need(need).contribution.text
+    lifecycle.revise(contribution=need.contribution, content=content, by=by, seen=None if alarm else seen)
+    need = lock_need(need)
+    if not need.is_open:
+        need = matching.reopen_need(need=need)
+    update_need(need, attention_at=clock.now())
+    if need.contribution.text != before:
+        update_need(need, text_changed_at=clock.now())
+        alarm = alarm or (need.contribution.text if detector.may_be_in_danger(need.contribution.text) else "")
+    if alarm:
+        flag_need(need=need, text=alarm)
+    matching.follow_change(need=need)
+
+
+@transaction.atomic
+def change_deadline(*, need: Need, day: date, at: time | None) -> None:
+    update_need(lock_need(need), due_on=day, due_time=at, due_at=compute_deadline(day, at))
+    matching.follow_change(need=need)
+
+
+def _create_need(
+    territory: Territory,
+    content: dict[str, Any],
+    contact: lifecycle.ContactDetails,
+    user: User | None,
+    is_by_agent: bool,
+    form_key: UUID | None,
+) -> lifecycle.Proposed:
+    # After the Back button, the same form may carry new information: only a true repeat is dropped.
+    earlier = Contribution.objects.filter(form_key=form_key).first() if form_key else None
+    is_edited = earlier is not None and (
+        earlier.kind != "need"
+        or earlier.text != content["text"]
+        or earlier.erased_at is not None
+        or bool(contact) != earlier.contacts.filter(phone=contact.phone, street=contact.street).exists()
+    )
+    return lifecycle.propose(
         kind="need",
         territory=territory,
         content=content,
@@ -42,24 +108,19 @@ def take_need(
         situation=situations.current(territory),
         contact=contact,
         origin=Origin.STAFF if is_by_agent else Origin.FORM,
-        form_key=form_key,
+        form_key=None if is_edited else form_key,
     )
-    if made.is_new and detector.may_be_in_danger(content["text"]):
-        flag_need(need=made.contribution.need, text=content["text"])
-    if made.is_new and contact.email:
-        messages.send_receipt(contribution=made.contribution, path=follow(made.secret))
-    if made.is_new and not is_by_agent and is_unfollowed(made.contribution.need):
-        ask_best_neighbour(made.contribution.need)
-    return made
 
 
-def find_same_need(text: str, contact: lifecycle.ContactDetails) -> Need | None:
-    needs = Need.objects.filter(
-        stage__in=OPEN, contribution__text=text, contribution__state__in=(State.PROPOSED, State.PUBLISHED)
-    ).select_related("contribution")
-    for name in ("phone", "email"):
-        value = getattr(contact, name)
-        found = needs.filter(**{f"contribution__contacts__{name}": value}).first() if value else None
-        if found is not None:
-            return found
-    return None
+def _find_same_need(content: dict[str, Any], contact: lifecycle.ContactDetails) -> Need | None:
+    """Another address or deadline makes it another request."""
+    if not contact.phone and not contact.email:
+        return None
+    needs = queries.select_open_needs().filter(
+        contribution__text=content["text"],
+        contribution__contacts__phone=contact.phone,
+        contribution__contacts__email=contact.email,
+        contribution__contacts__street=contact.street,
+        due_time=content.get("due_time") or None,
+    )
+    return (needs.filter(due_on=content["due_on"]) if content.get("due_on") else needs).first()

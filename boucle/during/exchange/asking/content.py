@@ -5,8 +5,10 @@ from typing import Any
 
 from django.utils import timezone
 
+from boucle.during.exchange.engine import wording
 from boucle.during.exchange.models import Need
 from boucle.foundation.core import clock
+from boucle.foundation.core import text as texts
 from boucle.foundation.lifecycle.models import Contribution
 
 NEED_FIELDS = ("is_weekly", "moments", "cares")
@@ -36,14 +38,17 @@ def write_need(contribution: Contribution, content: dict[str, Any]) -> None:
     if need._state.adding:
         need.attention_at = need.text_changed_at = clock.now()
     if need._state.adding or requested != (need.due_on, need.due_time):
-        need.due_at = compute_deadline(need.due_on, need.due_time)
+        is_for_today = need.due_time is None and wording.is_for_today(texts.fold(contribution.text))
+        need.due_at = compute_deadline(need.due_on or (clock.today() if is_for_today else None), need.due_time)
     need.save(force_insert=need._state.adding)
 
 
 def compute_deadline(day: date | None, at: time | None) -> datetime:
     """A day without a time ends early enough for staff to act that same day."""
     if day is None:
-        return clock.now() + DEFAULT_DELAY
+        if at is None:
+            return clock.now() + DEFAULT_DELAY
+        day = clock.today() + timedelta(days=at <= timezone.localtime(clock.now()).time())
     deadline = timezone.make_aware(datetime.combine(day, at or DEFAULT_TIME))
     if at is not None:
         return deadline

@@ -1,22 +1,24 @@
 """The form of a need, for whoever needs it and for an agent on the telephone."""
 
+from dataclasses import replace
 from typing import Any
 
 from django import forms
+from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
+from boucle.during.exchange.asking.emergency import EmergencyForm
 from boucle.during.exchange.enums import ANY_MOMENT, Care, Moment
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import LineField, MailField, PhoneField, TextField
-from boucle.foundation.danger import detector
-from boucle.foundation.guard.forms import GuardedForm
+from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.forms import SeenForm
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.territories.forms import AddressChoice, PlaceForm
 from boucle.foundation.territories.models import Territory
 
+MIN_PHONE_DIGITS = 9
 BLUR = 200  # parts of a degree: a home is kept to the nearest half kilometre
 
 
@@ -30,7 +32,11 @@ class HelpForm(PlaceForm):
         required=False,
         widget=forms.TextInput(attrs={"autocomplete": "given-name"}),
     )
-    phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
+    phone = PhoneField(
+        label=gettext_lazy("Your telephone"),
+        help_text=gettext_lazy("Landline or mobile. We need a phone number or an email address."),
+        required=False,
+    )
     email = MailField(
         label=gettext_lazy("Your e-mail address"),
         required=False,
@@ -40,8 +46,10 @@ class HelpForm(PlaceForm):
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
         self.home = self.place = territory
-        self.fields["address"].label = _("Your street")
-        self.fields["address"].help_text = _("Shown to nobody but the one who comes, once you have both said yes.")
+        self.fields["address"].label = _("Your home address")
+        self.fields["address"].help_text = _(
+            "A neighbour sees it only if they come to help you, once you have both agreed."
+        )
         self.fields["commune"].help_text = _("Its name or its postal code.")
 
     def clean(self) -> dict[str, Any]:
@@ -50,6 +58,12 @@ class HelpForm(PlaceForm):
         if not typed.get("phone") and not typed.get("email") and not {"phone", "email"} & set(self.errors):
             self.add_error("phone", _("Leave a telephone number or an e-mail address: we answer you there."))
         return typed
+
+    def clean_phone(self) -> str:
+        phone: str = self.cleaned_data["phone"]
+        if phone and sum(map(str.isdigit, phone)) < MIN_PHONE_DIGITS:
+            raise forms.ValidationError(_("This number is incomplete: check it."))
+        return phone
 
     def read_blurred_point(self) -> dict[str, float | None]:
         """Near enough to find a neighbour, and no home."""
@@ -60,7 +74,9 @@ class HelpForm(PlaceForm):
 
     def contact(self) -> ContactDetails:
         typed = self.cleaned_data
-        return ContactDetails(name=typed["name"], email=typed["email"], phone=typed["phone"], street=typed["address"])
+        details = ContactDetails(typed["name"], typed["email"], typed["phone"], typed["address"])
+        # Details without a name or a number are not stored, and an emergency may give nothing but its address.
+        return details if details or not details.street else replace(details, name="—")
 
 
 def blur(degrees: float | None) -> float | None:
@@ -102,14 +118,21 @@ class NeedWords(Moments):
         error_messages={"required": gettext_lazy("Say in a few words what you need.")},
     )
     theme = forms.ChoiceField(
-        label=gettext_lazy("It is about"),
+        label=gettext_lazy("Type of help"),
         error_messages={"required": gettext_lazy("Choose what is closest.")},
     )
     due_on = forms.DateField(
         label=gettext_lazy("Before which day?"),
+        help_text=gettext_lazy("Without a date: as soon as possible."),
         required=False,
         widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
         error_messages={"invalid": gettext_lazy("Write a day, such as 28/11/2026.")},
+    )
+    due_time = forms.TimeField(
+        label=gettext_lazy("Before what time?"),
+        required=False,
+        input_formats=["%H:%M", "%H:%M:%S", "%Hh%M", "%Hh", "%H h %M", "%H h"],
+        widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M"),
     )
     is_weekly = forms.BooleanField(label=gettext_lazy("Every week"), required=False)
     cares = forms.MultipleChoiceField(
@@ -129,49 +152,41 @@ class NeedWords(Moments):
 
     def clean_due_on(self) -> Any:
         day = self.cleaned_data["due_on"]
-        if day is not None and day < clock.today():
+        if day is not None and day < clock.today() and day != self.initial.get("due_on"):
             raise forms.ValidationError(_("This day is past. Choose one to come, or leave it empty."))
         return day
 
-    def name_theme(self) -> str:
-        return self.themes[self.cleaned_data["theme"]]
+    def format_title(self, place: Territory) -> str:
+        """Never the requester's words: titles appear in emails."""
+        theme = self.themes.get(self.cleaned_data["theme"]) or _("Request for help")
+        return f"{theme}, {place.name}"[:120]
 
     def read_words(self) -> dict[str, Any]:
         typed = self.cleaned_data
         return {
             **{name: typed[name] for name in ("text", "theme", "is_weekly", "cares")},
             "due_on": typed["due_on"].isoformat() if typed["due_on"] else "",
+            "due_time": typed["due_time"].isoformat("minutes") if typed["due_time"] else "",
             "moments": self.read_moments(),
         }
 
 
 class NeedForm(HelpForm, NeedWords):
-    is_safe = forms.BooleanField(
-        label=gettext_lazy("Nobody is in danger: send my request to neighbours"), required=False
-    )
-    may_be_in_danger = False  # the page then shows whom to call, and the box above
-
-    def clean(self) -> dict[str, Any]:
-        typed = super().clean()
-        self.may_be_in_danger = detector.may_be_in_danger(typed.get("text") or "")
-        if self.may_be_in_danger and not typed.get("is_safe"):
-            self.add_error("is_safe", _("If somebody is in danger, call 15, 18 or 112 now. If not, tick this box."))
-        return typed
-
     def content(self) -> dict[str, Any]:
         return {
             **self.read_words(),
-            "title": f"{self.name_theme()}, {self.place.name}"[:120],
+            "title": self.format_title(self.place),
+            "language": (get_language() or "fr")[:2],
             "territory": self.place.code,
             **self.read_blurred_point(),
         }
 
 
-class AskForm(AddressChoice, NeedForm, GuardedForm):
+class AskForm(EmergencyForm, AddressChoice, NeedForm, HelpRequestForm):
     """Sent by whoever needs it."""
 
 
-class CallForm(AddressChoice, NeedForm):
+class CallForm(EmergencyForm, AddressChoice, NeedForm):
     """Typed by an agent while the person is on the telephone."""
 
     has_agreed = forms.BooleanField(
@@ -179,9 +194,23 @@ class CallForm(AddressChoice, NeedForm):
         error_messages={"required": gettext_lazy("Ask the person, then tick this box.")},
     )
 
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        labels = {
+            "text": _("What does the person need?"),
+            "name": _("Person’s first name"),
+            "address": _("Person’s address"),
+            "phone": _("Person’s phone"),
+            "email": _("Person’s email"),
+        }
+        for name, label in labels.items():
+            field = self.fields[name]
+            field.label, field.help_text, field.widget.attrs["autocomplete"] = label, "", "off"
 
-class CorrectNeedForm(SeenForm, NeedWords):
+
+class CorrectNeedForm(EmergencyForm, SeenForm, NeedWords):
     """Where and who stay as they are."""
 
-    def content(self) -> dict[str, Any]:
-        return self.read_words()
+    def content(self, place: Territory) -> dict[str, Any]:
+        self.cleaned_data["theme"] = self.cleaned_data["theme"] or self.initial["theme"]
+        return {**self.read_words(), "title": self.format_title(place)}

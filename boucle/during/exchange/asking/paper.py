@@ -5,6 +5,7 @@ from pathlib import Path
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from boucle.during.exchange.deciding.queries import find_phone
 from boucle.foundation.documents import engine as documents
 from boucle.foundation.documents import exports
 from boucle.foundation.situations import queries as situations
@@ -14,19 +15,21 @@ TEMPLATE = Path(__file__).parents[1] / "templates" / "exchange" / "slip.typ"
 
 
 def write_slip(place: Territory, address: str) -> bytes:
+    phone = find_phone(place)
     content = {
         "language": (get_language() or "fr")[:2],
         "title": _("Do you need a hand?"),
         "place": place.name,
         "address": address.partition("://")[2],
-        "themes": [theme.name for theme in situations.widest_themes()][:8],
+        "themes": [theme.name for theme in situations.widest_themes()][:10],
         "words": {
-            "scan": _("With a telephone:"),
+            "call": _("Call us: %(phone)s") % {"phone": phone} if phone else _("Call your town hall."),
+            "scan": _("Or on the internet:"),
             "danger": _("Somebody is in danger? Call 112."),
             "need": _("What I need"),
-            "when": _("When"),
+            "when": _("By which day, and at what time?"),
             "name": _("My first name"),
-            "street": _("My street"),
+            "street": _("My address"),
             "phone": _("My telephone"),
             "back": _("Give this slip where you found it. Only those who look for help for you read it."),
         },

@@ -11,13 +11,16 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.exchange.asking import actions, paper
 from boucle.during.exchange.asking.forms import AskForm, CorrectNeedForm, list_moments
+from boucle.during.exchange.deciding.queries import find_phone
 from boucle.during.exchange.interest.actions import list_open_calls
 from boucle.during.exchange.matching import pages
+from boucle.during.exchange.matching.people import get_contact
 from boucle.during.exchange.matching.private_pages import HelpPages
 from boucle.during.exchange.models import Need
 from boucle.foundation.accounts.views import who
 from boucle.foundation.guard import rules as guard
-from boucle.foundation.lifecycle import queries
+from boucle.foundation.guard.views import accepts_help_requests
+from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.actions import Proposed
 from boucle.foundation.lifecycle.forms import SeenForm
 from boucle.foundation.lifecycle.views import attempts
@@ -28,19 +31,22 @@ class NeedPages(HelpPages):
     kind = "need"
     templates = {
         "propose": "exchange/asking/ask.html",
+        "receipt": "exchange/asking/receipt.html",
         "follow": "exchange/asking/follow.html",
+        "revise": "exchange/asking/revise.html",
     }
     mine, yours = gettext_lazy("my request"), gettext_lazy("your request")
     arrived = gettext_lazy("Your request has arrived")
-    what_follows = gettext_lazy("We look for a neighbour who can help, and tell you.")
+    what_follows = gettext_lazy("We will write to you or call you when a volunteer is found.")
 
     def describe(self, own: Need) -> dict[str, Any]:
-        return {"need": own, "matches": pages.list_for_need(own)}
+        return {"need": own, "matches": pages.list_for_need(own), "phone": find_phone(own.contribution.territory)}
 
     def make_form(self, request: HttpRequest, own: Need) -> SeenForm:
         row = own.contribution
         known = {
             "due_on": own.due_on,
+            "due_time": own.due_time,
             "is_weekly": own.is_weekly,
             "cares": own.cares,
             "theme": row.theme and row.theme.slug,
@@ -49,20 +55,37 @@ class NeedPages(HelpPages):
         initial = {**known, "text": row.text, "moments": moments, "seen": seen}
         return CorrectNeedForm(attempts.typed(request), initial=initial)
 
+    def save_form(self, own: Need, form: CorrectNeedForm, by: rules.By) -> None:
+        content = form.content(own.contribution.territory)
+        actions.revise_need(need=own, content=content, by=by, seen=form.cleaned_data["seen"], alarm=form.alarm)
+
+    def give_receipt(self, request: HttpRequest, made: Proposed, context: dict[str, Any]) -> HttpResponseBase:
+        row = made.contribution
+        contact = get_contact(row)
+        known = {
+            "need": row.need,
+            "phone": find_phone(row.territory),
+            "is_reachable": contact is not None and bool(contact.phone or contact.email),
+            "has_email": contact is not None and contact.letters.exists(),
+        }
+        return super().give_receipt(request, made, {**context, **known})
+
 
 PAGES = NeedPages()
+revise_need = accepts_help_requests(PAGES.revise)  # the secret in the URL authorises it
 
 
 @require_safe
 def show_start(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Two doors: to ask, and to offer."""
     place = standing.enter_territory(request, slug)
-    context = {"place": place, "calls": list_open_calls(place)}
+    context = {"place": place, "calls": list_open_calls(place), "phone": find_phone(place)}
     return standing.share_page(request, standing.render_page(request, "exchange/start.html", context))
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
+@accepts_help_requests
 def ask_for_help(request: HttpRequest, slug: str) -> HttpResponseBase:
     """One page, no account."""
     place, visitor = standing.enter_territory(request, slug), guard.visitor(request)
@@ -75,11 +98,14 @@ def ask_for_help(request: HttpRequest, slug: str) -> HttpResponseBase:
             contact=form.contact(),
             user=who.reader(request),
             form_key=form.cleaned_data["key"],
-            follow=PAGES.find_path,
+            follow=None if visitor.is_hot else PAGES.find_path,  # a flood of requests sends no flood of emails
+            alarm=form.alarm,
+            needs_review=form.needs_review,
         )
 
     context = {
         "title": _("I need a hand"),
+        "phone": find_phone(place),
         "back": reverse("exchange:start", args=[place.slug]),
         "back_label": _("Between neighbours"),
     }

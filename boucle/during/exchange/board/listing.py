@@ -1,31 +1,21 @@
 """Needs as a dispatcher sees them: what awaits them first, then what is late, then the rest."""
 
-from dataclasses import dataclass
-from datetime import timedelta
-
-from django.db.models import BooleanField, Case, Count, Exists, OuterRef, Q, QuerySet, When
+from django.db.models import Case, Count, Exists, F, OuterRef, Q, QuerySet, When
 from django.urls import reverse
 
-from boucle.during.exchange.enums import OPEN, Stage
-from boucle.during.exchange.models import Match, Need, Offer
+from boucle.during.exchange import queries
+from boucle.during.exchange.enums import OPEN, RUNNING, Stage
+from boucle.during.exchange.models import Match, Need, Notification, Offer
 from boucle.foundation.accounts import queries as accounts
 from boucle.foundation.accounts.enums import Right
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.registry import Shortage
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
-MOST = 300
-SLOW = timedelta(days=2)  # without anybody, a need is late
+PAGE_SIZE = 50
 THERE = (State.PROPOSED, State.PUBLISHED)
-SEEN = (*THERE, State.ARCHIVED)  # a situation that closed archives its needs: how each ended stays
-
-
-@dataclass(frozen=True)
-class ShownNeed:
-    need: Need
-    is_late: bool
-    is_reported: bool
 
 
 def select_needs(place: Territory, user: accounts.Somebody) -> QuerySet[Need]:
@@ -33,24 +23,33 @@ def select_needs(place: Territory, user: accounts.Somebody) -> QuerySet[Need]:
     return Need.objects.filter(
         accounts.covered(user, Right.SEE, territory="contribution__territory", theme="contribution__theme"),
         contribution__territory__outward__outside=place,
-        contribution__state__in=SEEN,
     ).select_related("contribution__territory", "contribution__theme")
 
 
-def list_open(place: Territory, user: accounts.Somebody) -> list[ShownNeed]:
-    """Reported ones first, whether they are over or not, then late ones, then by their day and their age."""
-    needs = select_needs(place, user).annotate(
-        is_reported=Exists(Match.objects.filter(need=OuterRef("pk"), is_reported=True)),
-        waits=Case(When(stage=Stage.WAITING, then=True), default=False, output_field=BooleanField()),
+def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
+    matches = Match.objects.filter(need=OuterRef("pk"))
+    return needs.annotate(
+        is_reported=Exists(matches.filter(is_reported=True)),
+        is_on_hold=Exists(matches.filter(standing__in=RUNNING, offer__suspended_at__isnull=False)),
     )
-    ordered = needs.filter(Q(stage__in=OPEN) | Q(is_reported=True)).order_by(
-        "-is_reported", "due_at", "-waits", "contribution__created_at"
-    )
-    return [ShownNeed(need, need.is_late, need.is_reported) for need in ordered[:MOST]]
 
 
-def count_open(place: Territory, user: accounts.Somebody) -> int:
-    return select_needs(place, user).filter(stage__in=OPEN).count()
+def select_board(place: Territory, user: accounts.Somebody) -> QuerySet[Need]:
+    """Emergencies, then reports (even on closed needs), then by deadline; possible spam comes last."""
+    is_open = Q(stage__in=OPEN) & ~Q(contribution__state=State.WITHDRAWN)
+    needs = annotate_warnings(select_needs(place, user))
+    rank = Case(
+        When(is_open & Q(urgent_since__isnull=False), then=0),
+        When(Q(is_reported=True) | Q(is_on_hold=True), then=1),
+        When(needs_review=True, due_at__gt=clock.now(), then=3),
+        default=2,
+    )
+    listed = needs.filter(is_open | Q(is_reported=True)).select_related("owner")
+    return listed.order_by(rank, F("urgent_since").asc(nulls_last=True), "due_at", "pk")
+
+
+def select_callbacks(place: Territory, user: accounts.Somebody) -> QuerySet[Notification]:
+    return queries.select_callbacks().filter(need__in=select_needs(place, user).values("pk"))
 
 
 def list_over(place: Territory, user: accounts.Somebody) -> QuerySet[Need]:
@@ -61,7 +60,8 @@ def list_shortages(place: Territory, user: accounts.Somebody) -> list[Shortage]:
     """Where the call for volunteers should go, the largest gaps first."""
     wanted = (
         select_needs(place, user)
-        .filter(stage__in=(Stage.WAITING, Stage.UNMET))
+        .filter(stage__in=(Stage.WAITING, Stage.UNMET), contribution__theme__isnull=False)
+        .exclude(contribution__state=State.WITHDRAWN)
         .order_by()
         .values_list("contribution__territory__name", "contribution__theme")
         .annotate(count=Count("pk"))
@@ -69,7 +69,10 @@ def list_shortages(place: Territory, user: accounts.Somebody) -> list[Shortage]:
     if not wanted:
         return []
     helpers = Offer.objects.filter(
-        contribution__territory__outward__outside=place, contribution__state__in=THERE, is_enough=False
+        contribution__territory__outward__outside=place,
+        contribution__state__in=THERE,
+        is_enough=False,
+        suspended_at=None,
     ).order_by()
     offers = {
         (commune, theme): number

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
+from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -14,27 +15,35 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.during.exchange.asking import actions as asking
 from boucle.during.exchange.asking.forms import CallForm
 from boucle.during.exchange.asking.views import PAGES
-from boucle.during.exchange.board import listing
-from boucle.during.exchange.enums import OPEN, RUNNING, Stage, Trust
-from boucle.during.exchange.matching import actions, searching
-from boucle.during.exchange.models import Need, Offer
-from boucle.during.exchange.offering.actions import give_trust
+from boucle.during.exchange.board import commands, listing
+from boucle.during.exchange.board.callbacks import prepare_callbacks
+from boucle.during.exchange.deciding.queries import find_least_trust, find_phone, list_cares
+from boucle.during.exchange.enums import RUNNING, Stage, Trust
+from boucle.during.exchange.matching import searching
+from boucle.during.exchange.models import Need
+from boucle.during.exchange.queries import get_unattended_since
 from boucle.foundation.accounts import rules as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle
-from boucle.foundation.lifecycle import queries
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.views import standing
 from boucle.foundation.territories import queries as territories
 from boucle.foundation.territories.models import Territory
 
+CALLBACKS_ON_BOARD = 5
+
 
 def for_dispatcher(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
     """For somebody who is signed in; kept by no cache."""
     return never_cache(login_required(view))
+
+
+def get_user(request: HttpRequest) -> User:
+    assert isinstance(request.user, User), "behind for_dispatcher"
+    return request.user
 
 
 def enter_board(request: HttpRequest, slug: str) -> Territory:
@@ -53,13 +62,25 @@ def show_board(request: HttpRequest, slug: str) -> HttpResponseBase:
     place = enter_board(request, slug)
     context = {
         "place": place,
-        "needs": listing.list_open(place, request.user),
-        "count": listing.count_open(place, request.user),
+        "page": Paginator(listing.select_board(place, request.user), listing.PAGE_SIZE).get_page(
+            request.GET.get("page")
+        ),
+        "callbacks": Paginator(listing.select_callbacks(place, request.user), CALLBACKS_ON_BOARD).page(1),
+        "phone": find_phone(place),
         "over": listing.list_over(place, request.user),
         "shortages": listing.list_shortages(place, request.user),
         "ask_address": request.build_absolute_uri(reverse("exchange:offer_help", args=[place.slug])),
     }
     return render(request, "exchange/board/board.html", context)
+
+
+@require_safe
+@for_dispatcher
+def list_callbacks(request: HttpRequest, slug: str) -> HttpResponseBase:
+    place, user = enter_board(request, slug), get_user(request)
+    page = Paginator(listing.select_callbacks(place, user), listing.PAGE_SIZE).get_page(request.GET.get("page"))
+    context = {"place": place, "page": page, "callbacks": prepare_callbacks(page, user)}
+    return render(request, "exchange/board/callbacks.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -76,15 +97,16 @@ def write_for_caller(request: HttpRequest, slug: str) -> HttpResponseBase:
                 territory=form.place,
                 content=form.content(),
                 contact=form.contact(),
-                user=request.user if isinstance(request.user, User) else None,
+                user=get_user(request),
                 is_by_agent=True,
                 follow=PAGES.find_path,
+                alarm=form.alarm,
             )
         )
 
     if attempts.attempt(form, write):
         if made[0].is_new:
-            messages.success(request, _("It is noted. Here is who could help."))
+            messages.success(request, _("The request is recorded."))
         else:
             messages.info(request, _("This person had asked for the same thing already: here it is."))
         return redirect("exchange:dispatch", made[0].contribution.reference)
@@ -96,42 +118,46 @@ def find_need(request: HttpRequest, reference: str) -> tuple[Need, User]:
     need = Need.objects.select_related("contribution__territory", "contribution__theme").filter(
         contribution__reference=reference
     )
-    found = need.first()
+    found = listing.annotate_warnings(need).first()
     if found is None:
         raise Http404
     row = found.contribution
     accounts.check(request.user, Right.SEE, territory_id=row.territory_id, theme_id=row.theme_id)
-    assert isinstance(request.user, User)
     standing.dress(request, row.territory)
-    return found, request.user
+    return found, get_user(request)
 
 
 @require_safe
 @for_dispatcher
 def show_need(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Everything about it, but who they are: that is one press more, and noted."""
+    """Contact details take one more press, and are logged; an emergency or a report shows them at once."""
     need, user = find_need(request, reference)
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
     running = next((match for match in matches if match.standing in RUNNING), None)
-    contacts, helper = None, []
-    if "who" in request.GET:
-        contacts = lifecycle.read_contacts(contribution=need.contribution, reader=user)
-        helper = list(running.offer.contribution.contacts.all()) if running else []
-        lifecycle.note_reading(contacts=helper, reader=user)
-    context = {
+    reported = [match for match in matches if match.is_reported]
+    notifications = list(need.notifications.select_related("letter", "contact", "called_by", "match"))
+    context: dict[str, object] = {
         "need": need,
         "row": need.contribution,
-        "matches": matches,
         "running": running,
-        "reported": [match for match in matches if match.is_reported],
-        "candidates": searching.find_candidates(need) if need.stage == Stage.WAITING else [],
-        "is_open": need.stage in OPEN,
-        "trusts": Trust.choices,
-        "contacts": contacts,
-        "helper": helper,
-        "strangers": searching.find_strangers(need) if need.stage == Stage.WAITING else [],
-        "history": queries.list_history(need.contribution),
+        "reported": reported,
+        "past": [match for match in matches if match.ended_at],
+        "notifications": notifications,
+        "callbacks": prepare_callbacks([each for each in notifications if each.is_callback], user),
+        "cares": list_cares(need),
+        "least_trust": find_least_trust(need),
+        "may_claim": need.owner != user or get_unattended_since(need) is not None,
+        "press": f"{reverse('exchange:press', args=[reference])}?seen={len(need.danger_text)}",
     }
+    if "who" in request.GET or need.is_urgent or reported:
+        helpers = [match.offer_id for match in matches if match.is_reported or match == running]
+        helper_contacts = list(Contact.objects.filter(contribution__in=helpers))
+        lifecycle.note_reading(contacts=helper_contacts, reader=user)
+        contacts = lifecycle.read_contacts(contribution=need.contribution, reader=user)
+        context |= {"shows_contacts": True, "contacts": contacts, "helpers": helper_contacts}
+    if need.stage == Stage.WAITING and need.is_open:
+        candidates, strangers = searching.find_candidates(need), searching.find_strangers(need)
+        context |= {"candidates": candidates, "strangers": strangers, "trusts": Trust.choices}
     return render(request, "exchange/board/need.html", context)
 
 
@@ -139,61 +165,11 @@ def show_need(request: HttpRequest, reference: str) -> HttpResponseBase:
 @for_dispatcher
 def press(request: HttpRequest, reference: str) -> HttpResponseBase:
     need, user = find_need(request, reference)
-    row = need.contribution
+    row, name = need.contribution, request.POST.get("do", "")
     accounts.check(user, Right.DECIDE, territory_id=row.territory_id, theme_id=row.theme_id)
-    act = PRESSES.get(request.POST.get("do", ""))
-    if act is None:
+    if name not in commands.COMMANDS:
         raise Http404
-    attempts.act(request, _("It is noted."), lambda: act(request, need, user))
-    return redirect("exchange:dispatch", reference)
-
-
-def find_offer(request: HttpRequest) -> Offer:
-    number = request.POST.get("offer", "")
-    offer = Offer.objects.filter(pk=int(number)).first() if number.isdecimal() and len(number) < 16 else None
-    if offer is None:
-        raise NotPossible(_("This offer was taken back: choose another one."))
-    return offer
-
-
-def read_trust(request: HttpRequest) -> Trust:
-    typed = request.POST.get("trust", "")
-    return Trust(int(typed)) if typed in map(str, Trust.values) else Trust.NEW
-
-
-def answer_by_phone(request: HttpRequest, need: Need, *, agrees: bool) -> None:
-    """What one of the two said on the telephone."""
-    match = need.matches.filter(standing__in=RUNNING).first()
-    if match is None:
-        raise NotPossible(_("Nobody is asked at the moment."))
-    actions.answer_match(match=match, is_helper=request.POST.get("side") == "helper", agrees=agrees)
-
-
-def tell_by_phone(request: HttpRequest, need: Need, *, happened: bool) -> None:
-    match = need.matches.filter(standing__in=RUNNING).first()
-    if match is None:
-        raise NotPossible(_("Nobody is asked at the moment."))
-    actions.say_outcome(match=match, is_helper=request.POST.get("side") == "helper", happened=happened)
-
-
-def look_at_report(need: Need, *, keeps_apart: bool) -> None:
-    for match in need.matches.filter(is_reported=True):
-        actions.decide_report(match=match, keeps_apart=keeps_apart)
-
-
-PRESSES: dict[str, Callable[[HttpRequest, Need, User], object]] = {
-    "propose": lambda request, need, user: actions.propose_match(need=need, offer=find_offer(request), user=user),
-    "yes": lambda request, need, user: answer_by_phone(request, need, agrees=True),
-    "no": lambda request, need, user: answer_by_phone(request, need, agrees=False),
-    "happened": lambda request, need, user: tell_by_phone(request, need, happened=True),
-    "missed": lambda request, need, user: tell_by_phone(request, need, happened=False),
-    "met": lambda request, need, user: actions.close_need(need, Stage.MET),
-    "refer": lambda request, need, user: actions.close_need(
-        need, Stage.REFERRED, service=request.POST.get("service", ""), outcome=request.POST.get("outcome", "")
-    ),
-    "unmet": lambda request, need, user: actions.close_need(need, Stage.UNMET, outcome=request.POST.get("outcome", "")),
-    "reopen": lambda request, need, user: actions.reopen_need(need=need),
-    "apart": lambda request, need, user: look_at_report(need, keeps_apart=True),
-    "fine": lambda request, need, user: look_at_report(need, keeps_apart=False),
-    "trust": lambda request, need, user: give_trust(offer=find_offer(request), user=user, trust=read_trust(request)),
-}
+    seen = request.GET.get("seen", "")
+    attempts.act(request, _("It is saved."), lambda: commands.run_command(name, request.POST, need, user, seen=seen))
+    place = territories.by_slug(request.POST.get("callbacks", ""))
+    return redirect("exchange:callbacks", place.slug) if place else redirect("exchange:dispatch", reference)

@@ -5,9 +5,11 @@ import secrets
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
+from boucle.during.exchange.actions import flag_circle_note
 from boucle.during.exchange.models import Circle, CircleNote, Member
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core import text as texts
+from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.territories.models import Territory
 
@@ -38,18 +40,30 @@ def join_circle(*, circle: Circle, nickname: str, keeps: bool = False) -> str:
     try:
         with transaction.atomic():
             Member.objects.create(
-                circle=circle, nickname=name, secret_hash=ids.digest(secret), keeps=keeps, joined_at=clock.now()
+                circle=circle,
+                nickname=name,
+                secret_hash=ids.digest(secret),
+                keeps=keeps,
+                is_pending=circle.needs_approval,
+                joined_at=clock.now(),
             )
     except IntegrityError as taken:
         raise NotPossible(_("Somebody here has this nickname: choose another one.")) from taken
     return secret
 
 
+@transaction.atomic
 def write_note(*, member: Member, text: str, answers: CircleNote | None = None) -> CircleNote:
     words = texts.clean(text)
-    if not words or len(words) > LONGEST_NOTE:
+    is_alarming = bool(words) and detector.may_be_in_danger(words)
+    if not words or (len(words) > LONGEST_NOTE and not is_alarming):
         raise NotPossible(_("Write up to %(most)d signs.") % {"most": LONGEST_NOTE})
-    return CircleNote.objects.create(circle=member.circle, member=member, text=words, answers=answers, at=clock.now())
+    note = CircleNote.objects.create(
+        circle=member.circle, member=member, text=words[:LONGEST_NOTE], answers=answers, at=clock.now()
+    )
+    if is_alarming:
+        flag_circle_note(note=note)
+    return note
 
 
 def settle_note(*, note: CircleNote, member: Member) -> None:
@@ -63,6 +77,31 @@ def settle_note(*, note: CircleNote, member: Member) -> None:
         raise NotPossible(_("Only whoever wrote it, or opened the circle, can do that."))
 
 
+@transaction.atomic
 def leave_circle(*, member: Member) -> None:
-    """With everything that they wrote."""
+    """With everything that they wrote. The longest-standing member takes over from a keeper."""
+    circle = member.circle
     member.delete()
+    successor = circle.members.order_by("-keeps", "is_pending", "pk").first()
+    if successor is None:
+        Circle.objects.filter(pk=circle.pk).delete()
+    elif not successor.keeps:
+        Member.objects.filter(pk=successor.pk).update(keeps=True, is_pending=False)
+
+
+@transaction.atomic
+def remove_member(*, member: Member, by: Member) -> None:
+    """They still know the code, so newcomers need approval from now on."""
+    _check_keeper(member, by)
+    Circle.objects.filter(pk=member.circle_id).update(needs_approval=True)
+    member.delete()
+
+
+def approve_member(*, member: Member, by: Member) -> None:
+    _check_keeper(member, by)
+    Member.objects.filter(pk=member.pk, is_pending=True).update(is_pending=False, joined_at=clock.now())
+
+
+def _check_keeper(member: Member, by: Member) -> None:
+    if not by.keeps or by.circle_id != member.circle_id or by == member:
+        raise NotPossible(_("Only the person in charge of the circle can do that."))

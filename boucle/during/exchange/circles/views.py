@@ -5,8 +5,10 @@ from typing import Any
 
 from django import forms
 from django.conf import settings
+from django.core.paginator import Paginator
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
@@ -24,6 +26,7 @@ from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations.views import standing
 
+NOTES_PER_PAGE = 50
 KEPT = 365 * 24 * 60 * 60  # seconds, on the device of a member
 POSTER = Path(__file__).parents[1] / "templates" / "exchange" / "poster.typ"
 
@@ -131,20 +134,27 @@ def show_circle(request: HttpRequest, code: str) -> HttpResponseBase:
         context["must_prove"] = form.visitor.is_warm
         page = standing.render_page(request, "exchange/circles/join.html", context, status=attempts.status_of(form))
         return ready.private(page)
-    notes = circle.notes.filter(answers=None).select_related("member").prefetch_related("replies__member")
+    notes = _select_threads(member).select_related("member").prefetch_related("replies__member")
     context = {
         "circle": circle,
         "member": member,
-        "notes": notes.order_by("is_settled", "-pk")[:100],
-        "count": circle.members.count(),
+        "notes": Paginator(notes.order_by("is_settled", "-pk"), NOTES_PER_PAGE).get_page(request.GET.get("page")),
+        "members": circle.members.all(),
+        "count": circle.members.filter(is_pending=False).count(),
         "place": circle.territory,
     }
-    return ready.private(standing.render_page(request, "exchange/circles/circle.html", context))
+    template = "exchange/circles/pending.html" if member.is_pending else "exchange/circles/circle.html"
+    return ready.private(standing.render_page(request, template, context))
+
+
+def _select_threads(member: Member) -> QuerySet[CircleNote]:
+    """Only what was written since they joined: its authors knew who would read it."""
+    return member.circle.notes.filter(answers=None, at__gte=member.joined_at)
 
 
 def find_member_or_404(request: HttpRequest, code: str) -> Member:
     member = find_member(request, find_circle(request, code))
-    if member is None:
+    if member is None or member.is_pending:
         raise Http404
     return member
 
@@ -155,7 +165,9 @@ def write(request: HttpRequest, code: str) -> HttpResponseBase:
     """A note of a member, or an answer to one."""
     member = find_member_or_404(request, code)
     number = request.POST.get("answers", "")
-    answers = member.circle.notes.filter(pk=int(number)).first() if number.isdecimal() and len(number) < 16 else None
+    answers = (
+        _select_threads(member).filter(pk=int(number)).first() if number.isdecimal() and len(number) < 16 else None
+    )
     attempts.act(
         request, "", lambda: actions.write_note(member=member, text=request.POST.get("text", ""), answers=answers)
     )
@@ -168,8 +180,18 @@ def settle(request: HttpRequest, code: str, number: int) -> HttpResponseBase:
     member = find_member_or_404(request, code)
     note = CircleNote.objects.filter(circle=member.circle, pk=number).first()
     if note is not None:
-        attempts.act(request, _("It is noted."), lambda: actions.settle_note(note=note, member=member))
+        attempts.act(request, _("It is saved."), lambda: actions.settle_note(note=note, member=member))
     return redirect("exchange:circle", member.circle.code)
+
+
+@never_cache
+@require_POST
+def manage_member(request: HttpRequest, code: str, number: int) -> HttpResponseBase:
+    keeper = find_member_or_404(request, code)
+    member = get_object_or_404(keeper.circle.members, pk=number)
+    action = actions.approve_member if request.POST.get("do") == "approve" else actions.remove_member
+    attempts.act(request, _("It is saved."), lambda: action(member=member, by=keeper))
+    return redirect("exchange:circle", keeper.circle.code)
 
 
 @never_cache

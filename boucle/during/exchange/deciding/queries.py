@@ -1,31 +1,51 @@
 """The rules that hold for a need: those of its territory, or of the nearest one around it."""
 
-from boucle.during.exchange.enums import CARE_TRUST, Care, Stage, Trust
+from django.db.models import QuerySet
+
+from boucle.during.exchange.engine import wording
+from boucle.during.exchange.enums import CARE_TRUST, THEME_CARES, Care, Stage, Trust
+from boucle.during.exchange.matching import people
 from boucle.during.exchange.models import HelpRules, Need
-from boucle.foundation.lifecycle.enums import State
+from boucle.during.exchange.queries import select_open_needs
+from boucle.foundation.core import text as texts
 from boucle.foundation.territories.models import Territory
 
 AT_ONCE = 200
 
 
 def find_rules(territory: Territory) -> HelpRules | None:
-    around = HelpRules.objects.filter(territory__inward__inside=territory)
-    return around.order_by("territory__inward__distance", "pk").first()
+    return _select_rules(territory).first()
+
+
+def find_phone(territory: Territory) -> str:
+    """The number on which residents reach a dispatcher; empty when nobody has set one."""
+    return _select_rules(territory).exclude(phone="").values_list("phone", flat=True).first() or ""
+
+
+def list_cares(need: Need) -> list[Care]:
+    """What the boxes, the theme or the words call for: leaving a box unticked lowers nothing."""
+    theme = need.contribution.theme
+    cares = {*need.cares, *wording.infer_cares(texts.fold(need.contribution.text))}
+    while theme is not None:
+        cares.update(THEME_CARES.get(theme.slug, ()))
+        theme = theme.parent
+    return [care for care in Care if care in cares]
 
 
 def find_least_trust(need: Need) -> Trust:
     """How well somebody must be known for what the need is about."""
-    rules = find_rules(need.contribution.territory) if need.cares else None
-    levels = {care: Trust(getattr(rules, care)) for care in Care} if rules else CARE_TRUST
-    return max((levels[Care(care)] for care in need.cares), default=Trust.NEW)
+    cares = list_cares(need)
+    rules = find_rules(need.contribution.territory) if cares else None
+    return max((Trust(getattr(rules, care)) if rules else CARE_TRUST[care] for care in cares), default=Trust.NEW)
 
 
 def list_unfollowed() -> list[Need]:
     """Needs that wait, of themes where neighbours settle it themselves. Chance chooses where there are many: those that
     nobody can meet do not hold up the others."""
-    waiting = Need.objects.filter(
+    waiting = select_open_needs().filter(
         stage=Stage.WAITING,
-        contribution__state__in=(State.PROPOSED, State.PUBLISHED),
+        urgent_since=None,
+        needs_review=False,
         contribution__theme__in=HelpRules.themes.through.objects.values("theme"),
     )
     needs = waiting.select_related("contribution__territory").order_by("?")[:AT_ONCE]
@@ -33,8 +53,12 @@ def list_unfollowed() -> list[Need]:
 
 
 def is_unfollowed(need: Need) -> bool:
-    """Unless somebody reported a problem: then a dispatcher looks first."""
+    """A possible emergency, possible spam or a report always waits for a dispatcher."""
     rules, theme = find_rules(need.contribution.territory), need.contribution.theme_id
     if rules is None or theme is None or not rules.themes.filter(pk=theme).exists():
         return False
-    return not need.matches.filter(is_reported=True).exists()
+    return not (need.is_urgent or need.needs_review or people.is_involved_in_report(need))
+
+
+def _select_rules(territory: Territory) -> QuerySet[HelpRules]:
+    return HelpRules.objects.filter(territory__inward__inside=territory).order_by("territory__inward__distance", "pk")

@@ -22,7 +22,7 @@ def decide_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
     accounts.check(request.user, Right.DECIDE, territory_id=place.pk, theme_id=None)
     form = RulesForm(attempts.typed(request), rules=find_rules(place))
     if attempts.attempt(form, lambda: form.save(place)):
-        messages.success(request, _("It is noted."))
+        messages.success(request, _("It is saved."))
         return redirect("exchange:board", place.slug)
     context = {"place": place, "form": form}
     return render(request, "exchange/deciding/rules.html", context, status=attempts.status_of(form))

@@ -1,52 +1,72 @@
 """Two neighbours are asked; they agree or not; each says whether it happened. A need never gets lost between them."""
 
-from typing import Any
+from datetime import timedelta
 
 from django.db import IntegrityError, transaction
 from django.db.models import F
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.enums import OPEN, RUNNING, Stage, Standing
-from boucle.during.exchange.matching import people, searching
+from boucle.during.exchange.actions import flag_need, lock_need, lower_urgency, update_need
+from boucle.during.exchange.deciding.queries import find_least_trust
+from boucle.during.exchange.enums import OPEN, RUNNING, Event, Stage, Standing
+from boucle.during.exchange.matching import notifications, people, searching
 from boucle.during.exchange.models import Match, Need, Note, Offer
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as texts
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.messages import actions as messages
-from boucle.foundation.messages.enums import Template
 
-LONGEST_NOTE = 1000
+MAX_NOTE_LENGTH = 1000
+WEEKLY_CHECK = timedelta(days=28)
+WEEKLY_REPLACEMENT = timedelta(days=2)  # to find somebody else before the next weekly visit
+BOTH_SIDES = (False, True)
 
 
 @transaction.atomic
-def propose_match(*, need: Need, offer: Offer, user: User | None) -> Match:
-    """Asks both. Raises NotPossible when somebody else was asked meanwhile, the need is over, or the helper has enough
-    to do."""
+def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str = "") -> Match:
+    """Ask both sides. Every way of matching passes here, so this is where the safeguards are. Raises NotPossible."""
     locked = lock_need(need)
-    if locked.stage != Stage.WAITING:
-        raise NotPossible(_("Somebody was asked for this need meanwhile: look at it again."))
-    if offer.pk in people.list_apart(locked):
-        raise NotPossible(_("These two are kept apart."))
-    Offer.objects.select_for_update(of=("self",)).get(pk=offer.pk)  # two dispatchers fill one place once
-    if not searching.is_free(offer):
-        raise NotPossible(_("This neighbour has enough to do, or rests: choose somebody else."))
+    offer = Offer.objects.select_for_update(of=("self",)).get(pk=offer.pk)  # two dispatchers fill one place once
+    _check_proposal(locked, offer, user)
     try:
         with transaction.atomic():
-            match = Match.objects.create(need=locked, offer=offer, proposed_at=clock.now(), proposed_by=user)
+            match = Match.objects.create(
+                need=locked,
+                offer=offer,
+                proposed_at=clock.now(),
+                proposed_by=user,
+                summary=texts.clean_line(summary)[:300],
+            )
     except IntegrityError as taken:
         raise NotPossible(_("Somebody was asked for this need meanwhile: look at it again.")) from taken
     Offer.objects.filter(pk=offer.pk).update(times_asked=F("times_asked") + 1, last_asked_at=clock.now())
-    move_need(locked, Stage.PROPOSED)
-    write_to_both(match, "asked")
+    update_need(locked, stage=Stage.PROPOSED)
+    for to_helper in BOTH_SIDES:
+        notifications.notify_match(match, Event.ASKED, to_helper=to_helper)
     return match
 
 
+def _check_proposal(need: Need, offer: Offer, user: User | None) -> None:
+    if need.stage != Stage.WAITING or not need.is_open:
+        raise NotPossible(_("Somebody was asked for this need meanwhile: look at it again."))
+    if user is None and (need.is_urgent or need.needs_review):
+        raise NotPossible(_("A dispatcher must read this request first."))
+    if offer.pk in people.list_apart(need):
+        raise NotPossible(_("These two are kept apart."))
+    if offer.suspended_at:
+        raise NotPossible(_("This volunteer is suspended: choose somebody else."))
+    if offer.trust < find_least_trust(need):
+        raise NotPossible(_("This volunteer’s verification level is too low for this request."))
+    if not searching.is_free(offer, need):
+        raise NotPossible(_("This neighbour has enough to do, or rests: choose somebody else."))
+
+
 def ask_best_neighbour(need: Need) -> Match | None:
-    """Without a dispatcher; nobody about whom a report waits."""
+    """Without a dispatcher."""
+    asked = set(need.matches.values_list("offer", flat=True))
     for candidate in searching.find_candidates(need):
-        if candidate.offer.matches.filter(is_reported=True).exists():
+        if candidate.offer.pk in asked:
             continue
         try:
             return propose_match(need=need, offer=candidate.offer, user=None)
@@ -59,121 +79,141 @@ def ask_best_neighbour(need: Need) -> Match | None:
 def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
     """What one of the two says, by their page or on the telephone. Two yeses, and they can write to one another."""
     locked = lock_match(match)
-    if locked.standing != Standing.ASKED or locked.is_reported:
+    if locked.standing != Standing.ASKED or (agrees and (locked.is_paused or not locked.need.is_open)):
         raise NotPossible(_("This question is closed: thank you all the same."))
+    notifications.dismiss(locked.need, for_helper=is_helper, events=(Event.ASKED, Event.UNANSWERED))
     if is_helper:
         locked.helper_agrees = agrees
     else:
         locked.needy_agrees = agrees
     if not agrees:
-        return end_match(locked, _("declined"))
-    if locked.helper_agrees and locked.needy_agrees:
-        locked.standing, locked.agreed_at = Standing.AGREED, clock.now()
-        move_need(locked.need, Stage.GOING)
-        locked.save()
-        write_to_both(locked, "agreed")
-        return locked
+        return end_match(locked, _("proposal declined"))
     locked.save()
+    if locked.helper_agrees and locked.needy_agrees and not end_if_untrusted(locked):
+        locked.standing, locked.agreed_at = Standing.AGREED, clock.now()
+        locked.save()
+        update_need(locked.need, stage=Stage.GOING)
+        for to_helper in BOTH_SIDES:
+            notifications.notify_match(locked, Event.AGREED, to_helper=to_helper)
     return locked
 
 
 @transaction.atomic
 def say_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
-    """The word of the one who needed help decides; the helper's stands until then."""
+    """Only the requester's word closes a need, and never an urgent one."""
     locked = lock_match(match)
+    need = locked.need
     if locked.standing != Standing.AGREED:
         raise NotPossible(_("This question is closed: thank you all the same."))
+    notifications.dismiss(need, for_helper=is_helper, events=(Event.AGREED, Event.UPCOMING, Event.CHECK))
     if is_helper:
         locked.helper_says = happened
     else:
         locked.needy_says = happened
-    if not happened and locked.needy_says is not True:
+    if not happened:
         return end_match(locked, _("it did not happen"))
-    if locked.needy_says and locked.need.is_weekly:  # it goes on with the same neighbour, and is asked about again
-        locked.confirmed_at = locked.agreed_at = clock.now()
+    if is_helper:
+        locked.save()
+        notifications.notify_match(locked, Event.CHECK, to_helper=False, mark=str(need.due_at.date()))
+        return locked
+    notifications.dismiss(need, for_helper=True)
+    if need.is_weekly:  # it goes on with the same neighbour, and is asked about again
+        locked.confirmed_at = clock.now()
         locked.checked_at = locked.needy_says = locked.helper_says = None
-    elif locked.needy_says:
-        locked.standing, locked.ended_at = Standing.DONE, clock.now()
+        locked.save()
+        update_need(need, due_at=clock.now() + WEEKLY_CHECK)
+        return locked
+    locked.standing, locked.ended_at = Standing.DONE, clock.now()
     locked.save()
-    if locked.standing == Standing.DONE:
-        close_need(locked.need, Stage.MET)
+    if need.is_urgent:
+        update_need(need, stage=Stage.WAITING, attention_at=clock.now())
+    else:
+        close_need(need, Stage.MET)
     return locked
 
 
-@transaction.atomic
 def write_note(*, match: Match, is_helper: bool, text: str) -> Note:
-    """Passed on through the private pages: neither sees the other's address or number."""
-    locked, words = lock_match(match), texts.clean(text)
-    if locked.standing != Standing.AGREED or locked.is_reported:
-        raise NotPossible(_("You can write to one another once you have both said yes."))
-    if not words or len(words) > LONGEST_NOTE:
-        raise NotPossible(_("Write up to %(most)d signs.") % {"most": LONGEST_NOTE})
-    note = Note.objects.create(match=locked, is_of_helper=is_helper, text=words, at=clock.now())
-    reader = locked.need.contribution if is_helper else locked.offer.contribution
-    write_letter(reader, "note", f"{note.pk}", once={"words": words})
+    """Relay a message. A possible emergency reaches staff even if the message is then refused."""
+    words = texts.clean(text)
+    if detector.may_be_in_danger(words):
+        flag_need(need=match.need, text=words)
+    with transaction.atomic():
+        locked = lock_match(match)
+        if locked.standing != Standing.AGREED or locked.is_paused:
+            raise NotPossible(_("Your message was not passed on: this match is not active."))
+        if not words or len(words) > MAX_NOTE_LENGTH:
+            raise NotPossible(_("Write up to %(most)d signs.") % {"most": MAX_NOTE_LENGTH})
+        note = Note.objects.create(match=locked, is_of_helper=is_helper, text=words, at=clock.now())
+        notifications.notify_match(locked, Event.NOTE, to_helper=not is_helper, mark=str(note.pk), text=words)
     return note
 
 
-@transaction.atomic
-def report_match(*, match: Match, is_helper: bool) -> Match:
-    """Something is wrong, or was: nothing goes on between these two until somebody has looked."""
-    locked = lock_match(match)
-    if not locked.is_reported:
-        locked.is_reported, locked.reported_by_helper = True, is_helper
-        locked.save(update_fields=["is_reported", "reported_by_helper"])
-    return locked
-
-
-@transaction.atomic
-def decide_report(*, match: Match, keeps_apart: bool) -> Match:
-    """Whoever follows the need has looked: they go on, or never meet again."""
-    locked = lock_match(match)
-    locked.is_reported = False
-    if keeps_apart:
-        locked.keeps_apart = True
-        if locked.standing in RUNNING:
-            return end_match(locked, _("kept apart"))
-    else:  # their delays begin again
-        locked.proposed_at, locked.checked_at = clock.now(), None
-        locked.agreed_at = clock.now() if locked.agreed_at else None
-    locked.save()
-    return locked
-
-
 def end_match(match: Match, reason: str) -> Match:
-    """Without help: the need waits for somebody again. Whoever had said yes hears of it. The row is locked by the
-    caller."""
+    """Without help: the need waits again, and staff are notified. The caller holds the lock."""
     match.standing, match.ended_at, match.reason = Standing.ENDED, clock.now(), reason
     match.save()
-    for row, agrees in ((match.need.contribution, match.needy_agrees), (match.offer.contribution, match.helper_agrees)):
-        if agrees:
-            write_letter(row, "ended", f"{match.pk}", once={})
-    if match.need.stage in OPEN:
-        move_need(match.need, Stage.WAITING)
+    need = match.need
+    for side in BOTH_SIDES:
+        notifications.dismiss(need, for_helper=side)
+    if match.helper_agrees and match.helper_says is not False:
+        notifications.notify_match(match, Event.ENDED, to_helper=True)
+    if match.needy_agrees and match.needy_says is not False and need.is_open:
+        notifications.notify_match(match, Event.ENDED, to_helper=False)
+    if need.stage in OPEN:
+        due_at = min(need.due_at, clock.now() + WEEKLY_REPLACEMENT) if match.confirmed_at else need.due_at
+        update_need(need, stage=Stage.WAITING, attention_at=clock.now(), due_at=due_at)
     return match
 
 
+def end_if_untrusted(match: Match) -> bool:
+    """The request, the rules or the volunteer's level may have changed since the proposal."""
+    if match.offer.trust >= find_least_trust(match.need):
+        return False
+    end_match(match, _("verification level too low"))
+    return True
+
+
 @transaction.atomic
-def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = "") -> Need:
+def follow_change(*, need: Need) -> None:
+    """After its text, theme or deadline changed: check the running match again, and notify its volunteer."""
+    match = need.matches.filter(standing__in=RUNNING).first()
+    if match is None:
+        return
+    locked = lock_match(match)
+    if end_if_untrusted(locked):
+        return
+    if locked.checked_at and clock.now() < locked.check_at:
+        locked.checked_at = None
+        locked.save(update_fields=["checked_at"])
+        for side in BOTH_SIDES:
+            notifications.dismiss(need, for_helper=side, events=(Event.CHECK,))
+    if locked.helper_agrees and not locked.is_paused:
+        notifications.notify_match(locked, Event.CHANGED, to_helper=True, mark=str(need.notifications.count()))
+
+
+@transaction.atomic
+def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = "", user: User | None = None) -> Need:
     """Met, handed over to a service with what it answered, or unmet with its reason."""
     locked = lock_need(need)
+    service, outcome = texts.clean_line(service)[:120], texts.clean_line(outcome)[:500]
     if locked.stage not in OPEN:
         raise NotPossible(_("This need is over already."))
-    for match in locked.matches.filter(standing__in=RUNNING).select_related("offer__contribution"):
-        match.standing, match.ended_at, match.reason = Standing.ENDED, clock.now(), _("the need is over")
-        match.save()
-        if match.helper_agrees:
-            write_letter(match.offer.contribution, "ended", f"{match.pk}", once={})
-    locked.service, locked.outcome = texts.clean_line(service)[:120], texts.clean_line(outcome)[:500]
-    if stage == Stage.UNMET and not locked.outcome:
-        raise NotPossible(_("Say why nobody could help: it is what changes things next time."))
-    if stage == Stage.REFERRED and not locked.service:
+    if stage == Stage.UNMET and not outcome:
+        raise NotPossible(_("Say why nobody could help."))
+    if stage == Stage.REFERRED and not service:
         raise NotPossible(_("Say to which service it was handed over."))
-    locked.stage, locked.ended_at = stage, clock.now()
-    locked.save()
+    if user and locked.is_urgent:
+        lower_urgency(need=locked, user=user)
+    service = service if stage == Stage.REFERRED else ""
+    update_need(locked, stage=stage, ended_at=clock.now(), service=service, outcome=outcome, attention_at=None)
+    notifications.dismiss(locked, for_helper=False)
+    for match in locked.matches.filter(standing__in=RUNNING):
+        if stage == Stage.MET and match.helper_says:
+            Match.objects.filter(pk=match.pk).update(standing=Standing.DONE, ended_at=clock.now())
+        else:
+            end_match(match, _("the need is over"))
     if stage != Stage.MET:
-        words = " ".join(part for part in (locked.service, locked.outcome) if part)
-        write_letter(locked.contribution, "over", f"{clock.now():%Y%m%d%H%M}", once={"words": words})
+        notifications.notify_closed(locked)
     return locked
 
 
@@ -182,18 +222,9 @@ def reopen_need(*, need: Need) -> Need:
     locked = lock_need(need)
     if locked.stage in OPEN:
         raise NotPossible(_("This need is open already."))
-    locked.stage, locked.ended_at, locked.outcome, locked.service = Stage.WAITING, None, "", ""
-    locked.save()
+    update_need(locked, stage=Stage.WAITING, ended_at=None, outcome="", service="", attention_at=clock.now())
+    notifications.dismiss(locked, for_helper=False)
     return locked
-
-
-def move_need(need: Need, stage: Stage) -> None:
-    need.stage = stage
-    need.save(update_fields=["stage"])
-
-
-def lock_need(need: Need) -> Need:
-    return Need.objects.select_for_update(of=("self",)).select_related("contribution__territory").get(pk=need.pk)
 
 
 def lock_match(match: Match) -> Match:
@@ -202,21 +233,3 @@ def lock_match(match: Match) -> Match:
     locked = Match.objects.select_for_update(of=("self",)).select_related("offer__contribution").get(pk=match.pk)
     locked.need = need
     return locked
-
-
-def write_to_both(match: Match, event: str) -> None:
-    for row in (match.need.contribution, match.offer.contribution):
-        write_letter(
-            row, event, f"{match.pk}", once={"words": match.need.contribution.text} if event == "asked" else {}
-        )
-
-
-def write_letter(row: Contribution, event: str, mark: str, *, once: dict[str, Any]) -> None:
-    """With the private link of whoever reads it; no name, no street, no number stands in it."""
-    messages.tell_of(
-        contribution=row,
-        template=Template.HELP,
-        dedupe=f"help:{event}:{mark}:{row.pk}",
-        context={"event": event, "is_helper": row.kind == "offer"},
-        once=once,
-    )

@@ -1,62 +1,111 @@
-"""What follows by itself: both are asked whether it happened, and silence puts the need back on the board."""
+"""What deadlines drive: reminders, the end of unanswered proposals, follow-ups, and retention."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from boucle.during.exchange import queries
 from boucle.during.exchange.deciding.queries import list_unfollowed
-from boucle.during.exchange.enums import Standing
-from boucle.during.exchange.matching import actions
-from boucle.during.exchange.models import CircleNote, Match, Note
+from boucle.during.exchange.enums import RUNNING, Event, Standing
+from boucle.during.exchange.matching import actions, notifications
+from boucle.during.exchange.models import CircleNote, Match, Note, Notification, SuspendedContact
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.actions.contact import keep_until
+from boucle.foundation.lifecycle.models import Contact
 
-ANSWERED_WITHIN = timedelta(days=2)
-CHECKED_AFTER = timedelta(days=3)
-WEEKLY_CHECKED_AFTER = timedelta(days=28)
-TOLD_WITHIN = timedelta(days=3)
+REMINDER_BEFORE = timedelta(days=1)
+FOLLOW_UP_TIMEOUT = timedelta(days=3)
 NOTES_KEPT, CIRCLE_NOTES_KEPT = timedelta(days=30), timedelta(days=60)
-AT_ONCE = 200
+SUSPENSIONS_KEPT = timedelta(days=3 * 365)
 
 
 def look_after_matches() -> int:
-    """Returns how many moved."""
-    now = clock.now()
-    running = Match.objects.filter(is_reported=False).select_related("need", "offer")
-    unanswered = running.filter(standing=Standing.ASKED, proposed_at__lt=now - ANSWERED_WITHIN)[:AT_ONCE]
-    untold = running.filter(standing=Standing.AGREED, checked_at__lt=now - TOLD_WITHIN, needy_says=None)[:AT_ONCE]
-    moved = sum(end_silent_match(match) for match in [*unanswered, *untold])
-    agreed = running.filter(standing=Standing.AGREED, checked_at=None)
-    due = [
-        *agreed.filter(confirmed_at=None, agreed_at__lt=now - CHECKED_AFTER)[:AT_ONCE],
-        *agreed.filter(confirmed_at__lt=now - WEEKLY_CHECKED_AFTER)[:AT_ONCE],
-    ]
-    for match in due:
-        ask_whether_it_happened(match)
-    deleted, _rows = Note.objects.filter(match__ended_at__lt=now - NOTES_KEPT).delete()
-    deleted += CircleNote.objects.filter(at__lt=now - CIRCLE_NOTES_KEPT).delete()[0]
+    """Returns how many rows changed."""
+    is_due = Q(standing=Standing.ASKED) | Q(standing=Standing.AGREED, need__due_at__lte=clock.now() + REMINDER_BEFORE)
+    matches = Match.objects.filter(is_due, is_reported=False, offer__suspended_at=None).select_related("need")
+    moved = sum(_advance(match) for match in matches)
     asked = sum(actions.ask_best_neighbour(need) is not None for need in list_unfollowed())
-    return moved + len(due) + deleted + asked
+    return moved + asked + _hold_contacts() + _purge()
 
 
 @transaction.atomic
-def end_silent_match(match: Match) -> bool:
-    """Unless somebody answered meanwhile. The helper's yes is believed where the other one says nothing."""
-    locked = actions.lock_match(match)
-    if locked.standing != match.standing:
+def _advance(match: Match) -> bool:
+    if not Match.objects.filter(pk=match.pk).exists():  # erased meanwhile
         return False
-    if locked.helper_says:
-        actions.say_outcome(match=locked, is_helper=False, happened=True)
-    else:
-        actions.end_match(locked, _("no answer"))
-    return True
-
-
-@transaction.atomic
-def ask_whether_it_happened(match: Match) -> None:
     locked = actions.lock_match(match)
-    if locked.standing == Standing.AGREED and locked.checked_at is None:
-        locked.checked_at = clock.now()
-        locked.save(update_fields=["checked_at"])
-        for row in (locked.need.contribution, locked.offer.contribution):
-            actions.write_letter(row, "check", f"{locked.pk}:{clock.today()}", once={})
+    if locked.is_paused or locked.standing not in RUNNING:
+        return False
+    return _chase_answers(locked) if locked.standing == Standing.ASKED else _follow_up(locked)
+
+
+def _chase_answers(match: Match) -> bool:
+    silent = [side for side, answer in ((False, match.needy_agrees), (True, match.helper_agrees)) if answer is None]
+    informed = [side for side in silent if not _awaits_call(match, is_helper=side)]
+    if clock.now() >= match.answer_by:
+        # A requester whom nobody has called yet has not failed to answer, and keeps the volunteer who said yes.
+        if match.helper_agrees and not informed:
+            return False
+        if match.helper_agrees and match.notifications.filter(called_at__gt=clock.now() - match.answer_delay).exists():
+            return False
+        actions.end_match(match, _("no answer"))
+        return True
+    if clock.now() >= match.answer_by - match.answer_delay / 2:
+        for side in informed:
+            notifications.notify_match(match, Event.UNANSWERED, to_helper=side)
+    return False
+
+
+def _follow_up(match: Match) -> bool:
+    now, due_at = clock.now(), match.need.due_at
+    mark = str(due_at.date())
+    if match.checked_at is None and now >= match.check_at:
+        match.checked_at = now
+        match.save(update_fields=["checked_at"])
+        for side in (False,) if match.helper_says else actions.BOTH_SIDES:
+            notifications.dismiss(match.need, for_helper=side, events=(Event.AGREED, Event.UPCOMING))
+            notifications.notify_match(match, Event.CHECK, to_helper=side, mark=mark)
+        return True
+    # The volunteer's word alone closes nothing: the need stays overdue until the requester or staff confirm.
+    if match.helper_says:
+        return False
+    if match.checked_at and now >= match.checked_at + FOLLOW_UP_TIMEOUT and not _awaits_call(match, is_helper=False):
+        actions.end_match(match, _("no answer"))
+        return True
+    was_agreed_long_before = match.agreed_at is not None and match.agreed_at < due_at - 2 * REMINDER_BEFORE
+    if now < due_at and was_agreed_long_before and not match.confirmed_at:
+        notifications.notify_match(match, Event.UPCOMING, to_helper=True, mark=mark)
+    return False
+
+
+def _awaits_call(match: Match, *, is_helper: bool) -> bool:
+    return queries.select_callbacks().filter(match=match, is_for_helper=is_helper).exists()
+
+
+def _hold_contacts() -> int:
+    """Exempt from the purge whoever staff may still have to reach; retention starts again afterwards."""
+    active = Match.objects.filter(Q(standing__in=RUNNING) | Q(is_reported=True))
+    is_needed = (
+        Q(contribution__in=queries.select_open_needs().values("pk"))
+        | Q(contribution__in=active.values("need"))
+        | Q(contribution__in=active.values("offer"))
+    )
+    held = Contact.objects.filter(is_needed).exclude(keep_until=date.max).update(keep_until=date.max)
+    released = Contact.objects.filter(contribution__kind__in=("need", "offer"), keep_until=date.max).exclude(is_needed)
+    for contact in released.select_related("contribution__situation"):
+        contact.keep_until = max(keep_until(contact.contribution), clock.today() + NOTES_KEPT)
+        contact.save(update_fields=["keep_until"])
+    return held
+
+
+def _purge() -> int:
+    now = clock.now()
+    old = Notification.objects.filter(created_at__lt=now - NOTES_KEPT).exclude(text="")
+    expired = (
+        Note.objects.filter(match__ended_at__lt=now - NOTES_KEPT, match__is_reported=False),
+        CircleNote.objects.filter(at__lt=now - CIRCLE_NOTES_KEPT),
+        SuspendedContact.objects.filter(created_at__lt=now - SUSPENSIONS_KEPT),
+    )
+    blanked = old.exclude(pk__in=queries.select_callbacks().values("pk")).update(text="")
+    return blanked + sum(rows.delete()[0] for rows in expired)

@@ -6,34 +6,50 @@ from django.db.models import Q
 
 from boucle.during.exchange.models import Match, Need, Offer
 from boucle.foundation.lifecycle.enums import Purpose
-from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.messages.engine import write_number
 
-NUMBER = re.compile(r"(?:\+|\b)\d(?:[\s./-]?\d){7,}")
-
-
-def mask_numbers(words: str) -> str:
-    """Telephone numbers that somebody typed in their words: the other one learns none before two yeses."""
-    return NUMBER.sub("…", words)
+# A Liège landline also begins with 04, but is one digit shorter than a Belgian mobile.
+MOBILE = re.compile(r"\+(?:33[67]\d{8}|324[5-9]\d{7})")
 
 
-def match_contact(contact: Contact, path: str) -> Q:
-    """Rows whose contact, at this path, has the same address or number."""
-    same = Q(pk__in=())
-    if contact.email:
-        same |= Q(**{f"{path}__email__iexact": contact.email})
-    if contact.phone:
-        same |= Q(**{f"{path}__phone": contact.phone})
-    return same
+def get_contact(contribution: Contribution) -> Contact | None:
+    return contribution.contacts.filter(purpose=Purpose.AUTHOR).first()
+
+
+def is_mobile(phone: str, country: str) -> bool:
+    """False when in doubt: a call reaches any phone, whereas an SMS to a landline is lost without an error."""
+    return bool(MOBILE.fullmatch(write_number(phone, country)))
+
+
+def list_identifiers(contribution: Contribution) -> set[str]:
+    """The author's email and phone, normalised."""
+    contact = get_contact(contribution)
+    return _normalise(contact.email, contact.phone, contribution.territory.country) if contact else set()
+
+
+def find_same_author(contribution: Contribution) -> set[int]:
+    """Ids of this need or offer and of the others of its kind that share an email or a phone with it."""
+    identifiers = list_identifiers(contribution)
+    contacts = Contact.objects.filter(contribution__kind=contribution.kind, purpose=Purpose.AUTHOR)
+    rows = contacts.values_list("contribution", "email", "phone", "contribution__territory__country")
+    return {contribution.pk} | {pk for pk, *details in rows if identifiers & _normalise(*details)}
 
 
 def list_apart(need: Need) -> set[int]:
     """Offers of people who are kept apart from whoever has this need, under any of their needs and offers."""
     matches = Match.objects.filter(keeps_apart=True)
-    mine = Q(need=need)
-    for contact in need.contribution.contacts.filter(purpose=Purpose.AUTHOR):
-        mine |= match_contact(contact, "need__contribution__contacts")
-    apart = set(matches.filter(mine).values_list("offer", flat=True))
-    same = Q(pk__in=apart)
-    for contact in Contact.objects.filter(contribution__in=apart, purpose=Purpose.AUTHOR):
-        same |= match_contact(contact, "contribution__contacts")
-    return set(Offer.objects.filter(same).values_list("pk", flat=True)) if apart else set()
+    if not matches.exists():
+        return set()
+    offers = Offer.objects.filter(matches__in=matches.filter(need__in=find_same_author(need.contribution)))
+    return {pk for offer in offers for pk in find_same_author(offer.contribution)}
+
+
+def is_involved_in_report(need: Need) -> bool:
+    """Whether the requester awaits the review of a report, or was the subject of an upheld one."""
+    matches = Match.objects.filter(Q(is_reported=True) | Q(keeps_apart=True, reported_by_helper=True))
+    return matches.exists() and matches.filter(need__in=find_same_author(need.contribution)).exists()
+
+
+def _normalise(email: str, phone: str, country: str) -> set[str]:
+    return {re.sub(r"\+[^@]*", "", email.lower()), write_number(phone.replace("(0)", ""), country)} - {""}

@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.matching import leaving
+from boucle.during.exchange.models import Match
 from boucle.foundation.lifecycle import actions, queries, rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -34,7 +35,11 @@ class HelpPages(ContributionPages):
         return _("It is corrected.")
 
     def erase_all(self, *, contribution: Contribution, by: rules.By) -> None:
-        """The other one is told first: nothing is left afterwards."""
+        """The other side is notified first. Erasing would destroy a report that nobody has reviewed."""
+        if Match.objects.filter(is_reported=True, **{self.kind: contribution.pk}).exists():
+            raise rules.NotPossible(
+                _("A match is on hold. You can withdraw now, and delete everything once a dispatcher has reviewed it.")
+            )
         leaving.end_matches(contribution)
         super().erase_all(contribution=contribution, by=by)
 

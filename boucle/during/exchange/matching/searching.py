@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 import numpy as np
-from django.db.models import Count, F, Q, QuerySet
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet
 
 from boucle.during.exchange.deciding.queries import find_least_trust
 from boucle.during.exchange.engine import pairing
@@ -12,6 +12,7 @@ from boucle.during.exchange.matching import people
 from boucle.during.exchange.models import Match, Need, Offer
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations import queries as situations
 
 PROPOSED = 5
@@ -26,30 +27,38 @@ class Candidate:
     suits: bool  # a moment of both
 
 
-def select_free() -> QuerySet[Offer]:
+def select_free(need: Need) -> QuerySet[Offer]:
     """Offers that are open today, of people who can still help somebody."""
+    is_open = Q(contribution__state__in=(State.PROPOSED, State.PUBLISHED))
+    if situation := need.contribution.situation_id:  # closing it archives its offers, but leaves its needs open
+        is_open |= Q(contribution__state=State.ARCHIVED, contribution__situation=situation)
     helping = Count("matches", filter=Q(matches__standing__in=RUNNING), distinct=True)
     offers = Offer.objects.filter(
+        Exists(Contact.objects.filter(contribution=OuterRef("pk"))),  # not yet purged
         Q(rests_until=None) | Q(rests_until__lte=clock.today()),
-        contribution__state__in=(State.PROPOSED, State.PUBLISHED),
+        is_open,
         is_enough=False,
+        suspended_at=None,
     )
     return offers.annotate(helping=helping).filter(people__gt=F("helping"))
 
 
-def is_free(offer: Offer) -> bool:
-    return select_free().filter(pk=offer.pk).exists()
+def is_free(offer: Offer, need: Need) -> bool:
+    return select_free(need).filter(pk=offer.pk).exists()
 
 
 def select_fitting(need: Need) -> QuerySet[Offer]:
     """Of the need's theme, by people who can still help somebody and were not asked for it before."""
     row = need.contribution
     themes = situations.theme_and_descendants_ids(row.theme_id) if row.theme_id else []
-    tried = Match.objects.filter(need=need).exclude(standing=Standing.DONE, keeps_apart=False)
+    has_theme = Q(themes__in=themes) | Q(contribution__theme__in=themes) if themes else Q()
+    # A volunteer who said yes may be asked again if the requester could not be reached in time.
+    is_reusable = Q(standing=Standing.DONE) | Q(helper_agrees=True, needy_agrees=None, agreed_at=None)
+    tried = Match.objects.filter(need=need).exclude(is_reusable)
     return (
-        select_free()
+        select_free(need)
         .filter(
-            Q(themes__in=themes) | Q(contribution__theme__in=themes),
+            has_theme,
             contribution__nature=row.nature,
         )
         .exclude(pk__in=tried.values("offer"))

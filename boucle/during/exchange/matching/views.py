@@ -2,14 +2,17 @@
 
 from collections.abc import Callable
 
+from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
-from boucle.during.exchange.matching import actions
+from boucle.during.exchange.matching import actions, reports
 from boucle.during.exchange.models import Match
+from boucle.foundation.danger import detector
+from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries
 from boucle.foundation.lifecycle.views import attempts
 
@@ -22,7 +25,9 @@ PRESSES: dict[str, Press] = {
     "write": lambda request, match, is_helper: actions.write_note(
         match=match, is_helper=is_helper, text=request.POST.get("text", "")
     ),
-    "report": lambda request, match, is_helper: actions.report_match(match=match, is_helper=is_helper),
+    "report": lambda request, match, is_helper: reports.report_match(
+        match=match, is_helper=is_helper, text=request.POST.get("text", "")
+    ),
 }
 
 
@@ -35,18 +40,22 @@ def press_on_match(request: HttpRequest, secret: str, kind: str) -> HttpResponse
     press = PRESSES.get(request.POST.get("do", ""))
     if match is None or press is None:
         raise Http404
-    done = _("It is sent.") if request.POST["do"] == "write" else _("Thank you: it is noted.")
+    if (text := request.POST.get("text")) and detector.may_be_in_danger(text):
+        messages.warning(request, _("If anyone is in danger, call 112 now: your message may not be read in time."))
+    done = _("Thank you: it is noted.")
     attempts.act(request, done, lambda: press(request, match, kind == "offer"))
     return redirect(request.path.removesuffix("match/"))
 
 
 @never_cache
 @require_POST
+@accepts_help_requests  # the secret in the URL authorises it
 def answer_for_need(request: HttpRequest, secret: str) -> HttpResponseBase:
     return press_on_match(request, secret, "need")
 
 
 @never_cache
 @require_POST
+@accepts_help_requests
 def answer_for_offer(request: HttpRequest, secret: str) -> HttpResponseBase:
     return press_on_match(request, secret, "offer")

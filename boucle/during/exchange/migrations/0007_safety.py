@@ -36,7 +36,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('key', models.CharField(max_length=120, unique=True)),
                 ('is_for_helper', models.BooleanField()),
-                ('event', models.CharField(choices=[('asked', 'proposed match'), ('unanswered', 'reminder to answer'), ('agreed', 'confirmed match'), ('upcoming', 'reminder of the deadline'), ('changed', 'changed request'), ('note', 'relayed message'), ('check', 'follow-up'), ('ended', 'cancelled match'), ('over', 'closed request')], max_length=10)),
+                ('event', models.CharField(choices=[('asked', 'proposed match'), ('unanswered', 'reminder to answer'), ('agreed', 'confirmed match'), ('upcoming', 'reminder of the deadline'), ('changed', 'changed request'), ('note', 'relayed message'), ('check', 'follow-up'), ('paused', 'match on hold'), ('ended', 'cancelled match'), ('over', 'closed request')], max_length=10)),
                 ('text', models.TextField(blank=True)),
                 ('created_at', models.DateTimeField()),
                 ('is_obsolete', models.BooleanField(default=False)),

@@ -27,7 +27,18 @@ def fill(apps, schema_editor):
     reported = rows("Match").filter(Q(is_reported=True) | Q(keeps_apart=True))
     reported.update(reported_at=F("proposed_at"))
     suspects = reported.exclude(reported_by_helper=True).values("offer")
-    rows("Offer").filter(pk__in=suspects).update(suspended_at=timezone.now())
+    contacts = rows("Contact", "lifecycle").filter(contribution__in=suspects)
+    same_person = (
+        Q(pk__in=suspects)
+        | Q(contribution__contacts__email__in=contacts.exclude(email="").values("email"))
+        | Q(contribution__contacts__phone__in=contacts.exclude(phone="").values("phone"))
+    )
+    rows("Offer").filter(same_person).update(suspended_at=timezone.now())
+    # Proposals still in the queue quote the request before any consent.
+    letters = apps.get_model("exchange", "Notification")._meta.get_field("letter").related_model.objects
+    for letter in letters.using(schema_editor.connection.alias).filter(template="help", sent_at=None):
+        if letter.context.get("event") == "asked" and letter.once.pop("words", None):
+            letter.save(update_fields=["once"])
     for callee in rows("Callee").select_related("contact"):
         callee.phones = [callee.contact.phone] if callee.contact.phone else []
         callee.unanswered = callee.calls if callee.outcome == "again" else 0

@@ -1,10 +1,11 @@
 """Needs, offers, matches and the rules that apply to them."""
 
-from datetime import datetime, timedelta
+from datetime import datetime, time, timedelta
 
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
+from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.exchange.enums import (
@@ -22,12 +23,16 @@ from boucle.during.exchange.enums import (
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.messages.enums import DeliveryState
 from boucle.foundation.messages.models import Letter
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
 URGENT_DEADLINE = timedelta(minutes=15)
+MIN_ANSWER_DELAY, MAX_ANSWER_DELAY = timedelta(minutes=30), timedelta(days=2)
+FOLLOW_UP_TIME = time(9)
+MAX_UNANSWERED_CALLBACKS = 3
 
 
 class Need(models.Model):
@@ -90,6 +95,10 @@ class Need(models.Model):
     @property
     def is_urgent(self) -> bool:
         return self.urgent_since is not None and self.is_open
+
+    @property
+    def latest_alarm(self) -> str:
+        return self.danger_text.rpartition("\n\n")[2]
 
     @property
     def deadline(self) -> datetime:
@@ -201,6 +210,21 @@ class Match(models.Model):
     def is_paused(self) -> bool:
         return self.is_reported or self.offer.suspended_at is not None
 
+    @property
+    def answer_delay(self) -> timedelta:
+        """Half the time left, so that somebody else can still be asked."""
+        return min(max((self.need.due_at - self.proposed_at) / 2, MIN_ANSWER_DELAY), MAX_ANSWER_DELAY)
+
+    @property
+    def answer_by(self) -> datetime:
+        return self.proposed_at + self.answer_delay
+
+    @property
+    def check_at(self) -> datetime:
+        """When both are asked whether it happened: the morning after the deadline."""
+        day = timezone.localdate(max(self.need.due_at, self.agreed_at or self.proposed_at)) + timedelta(days=1)
+        return timezone.make_aware(datetime.combine(day, FOLLOW_UP_TIME))
+
 
 class Note(models.Model):
     """What one side wrote to the other. Deleted with the match's end, see `matching.jobs`."""
@@ -240,6 +264,20 @@ class Notification(models.Model):
 
     def __str__(self) -> str:
         return self.key
+
+    @property
+    def mark(self) -> str:
+        """What tells it from others of its event and match: for a relayed message, the id of the note."""
+        return self.key.split(":")[-2]
+
+    @property
+    def is_callback(self) -> bool:
+        has_failed = self.letter is None or self.letter.delivery_state == DeliveryState.FAILED
+        return has_failed and self.called_at is None and not self.is_obsolete
+
+    @property
+    def needs_visit(self) -> bool:
+        return not self.is_for_helper and self.unanswered >= MAX_UNANSWERED_CALLBACKS
 
 
 class HelpRules(models.Model):

@@ -5,21 +5,23 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
+from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.enums import Trust
+from boucle.during.exchange.matching import notifications
 from boucle.during.exchange.models import Offer
+from boucle.during.exchange.volunteers.actions import inherit_suspension
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import rules
-from boucle.foundation.messages import actions as messages
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.territories.models import Territory
 
 A_WEEK = timedelta(days=7)
 
 
+@transaction.atomic
 def take_offer(
     *,
     territory: Territory,
@@ -38,8 +40,10 @@ def take_offer(
         contact=contact,
         form_key=form_key,
     )
+    if made.is_new:
+        inherit_suspension(offer=made.contribution.offer)
     if made.is_new and contact.email:
-        messages.send_receipt(contribution=made.contribution, path=follow(made.secret))
+        notifications.send_receipt(contribution=made.contribution, path=follow(made.secret))
     return made
 
 
@@ -60,10 +64,3 @@ def help_again(*, offer: Offer) -> str:
     offer.is_enough, offer.rests_until = False, None
     offer.save(update_fields=["is_enough", "rests_until"])
     return _("Welcome back: neighbours may be proposed to you again.")
-
-
-def give_trust(*, offer: Offer, user: User, trust: Trust) -> Offer:
-    """Somebody says what they know of a helper."""
-    offer.trust, offer.trusted_at, offer.trusted_by = trust, clock.now(), user
-    offer.save(update_fields=["trust", "trusted_at", "trusted_by"])
-    return offer

@@ -1,21 +1,19 @@
 """The form of an offer."""
 
-import re
 from typing import Any
 
 from django import forms
+from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from boucle.during.exchange.asking.forms import HelpForm, Moments, list_themes
+from boucle.during.exchange.engine import wording
 from boucle.during.exchange.enums import REACH, Means
 from boucle.foundation.core import text as texts
 from boucle.foundation.core.fields import LineField, TextField
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle.forms import SeenForm
 from boucle.foundation.territories.forms import AddressChoice
-
-PAID = re.compile(r"\d\s*euros?\b|\b(?:tarifs?|payante?s?|remuner\w*|forfait|devis|factur\w*|paid|price)\b")
 
 
 class OfferWords(Moments):
@@ -49,7 +47,7 @@ class OfferWords(Moments):
 
     def clean_text(self) -> str:
         words: str = self.cleaned_data["text"]
-        if "€" in words or PAID.search(texts.fold(words)):
+        if wording.asks_for_payment(texts.fold(words)):
             raise forms.ValidationError(
                 _("Help between neighbours is free. For a paid service, propose a fiche in the directory instead.")
             )
@@ -73,10 +71,15 @@ class OfferForm(AddressChoice, HelpForm, OfferWords, GuardedForm):
         },
     )
 
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.fields["address"].help_text = _("Only dispatchers see it: it is used to find requests near you.")
+
     def content(self) -> dict[str, Any]:
         return {
             **self.read_words(),
             "title": _("Help in %(place)s") % {"place": self.place.name},
+            "language": (get_language() or "fr")[:2],
             "territory": self.place.code,
             **self.read_blurred_point(),
         }

@@ -12,6 +12,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.exchange.asking.forms import list_moments
+from boucle.during.exchange.deciding.queries import find_phone
 from boucle.during.exchange.matching import pages
 from boucle.during.exchange.matching.private_pages import HelpPages
 from boucle.during.exchange.models import Offer
@@ -43,7 +44,8 @@ class OfferPages(HelpPages):
 
     def describe(self, own: Offer) -> dict[str, Any]:
         rests = own.rests_until is not None and own.rests_until > clock.today()
-        return {"offer": own, "matches": pages.list_for_offer(own), "rests": rests}
+        phone = find_phone(own.contribution.territory)
+        return {"offer": own, "matches": pages.list_for_offer(own), "rests": rests, "phone": phone}
 
     def make_form(self, request: HttpRequest, own: Offer) -> SeenForm:
         row = own.contribution

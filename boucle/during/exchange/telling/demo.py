@@ -11,13 +11,16 @@ from typing import Any
 
 from django.db import transaction
 
+from boucle.during.exchange.actions import claim_need, lower_urgency
 from boucle.during.exchange.asking import actions as asking
 from boucle.during.exchange.calls import actions as calls
 from boucle.during.exchange.calls.lists import ListedPerson
 from boucle.during.exchange.enums import ANY_MOMENT, Outcome, Stage, Trust
 from boucle.during.exchange.matching import actions as matching
+from boucle.during.exchange.matching.notifications import record_call
 from boucle.during.exchange.models import Campaign, Need, Offer
 from boucle.during.exchange.offering import actions as offering
+from boucle.during.exchange.volunteers.actions import give_trust
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -65,7 +68,7 @@ def tell_offer(place: Territory, user: User, row: dict[str, Any]) -> Offer:
     contact = ContactDetails(name=row["name"], email=row["email"], phone=row["phone"])
     with clock.at(clock.now() - timedelta(days=3)):
         made = offering.take_offer(territory=place, content=content, contact=contact, follow=lambda secret: "")
-        return offering.give_trust(offer=made.contribution.offer, user=user, trust=Trust(row["trust"]))
+        return give_trust(offer=made.contribution.offer, user=user, trust=Trust(row["trust"]))
 
 
 def tell_need(place: Territory, user: User, row: dict[str, Any], offers: list[Offer]) -> None:
@@ -83,6 +86,9 @@ def tell_need(place: Territory, user: User, row: dict[str, Any], offers: list[Of
         territory=place, content=content, contact=contact, user=user, is_by_agent=True, follow=lambda secret: ""
     )
     need = made.contribution.need
+    claim_need(need=need, user=user)
+    if need.is_urgent:
+        lower_urgency(need=need, user=user)
     if row["helper"] is not None:
         match = matching.propose_match(need=need, offer=offers[row["helper"]], user=user)
         for is_helper in (True, False)[: row["yeses"]]:
@@ -91,6 +97,8 @@ def tell_need(place: Territory, user: User, row: dict[str, Any], offers: list[Of
             matching.say_outcome(match=match, is_helper=False, happened=True)
     elif row["end"]:
         matching.close_need(need, Stage(row["end"]), service=row.get("service", ""), outcome=row["outcome"])
+    for notification in need.notifications.filter(letter=None, is_obsolete=False):
+        record_call(notification=notification, user=user, is_reached=True)
 
 
 def tell_calls(territory: Territory, user: User, told: dict[str, Any]) -> Campaign:

@@ -14,6 +14,8 @@
     #linebreak()
     #content.place
     #v(1mm)
+    #text(size: 15pt, weight: "bold", words.call)
+    #linebreak()
     #words.scan
     #linebreak()
     #text(size: 9pt, content.address)

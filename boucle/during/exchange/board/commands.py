@@ -1,0 +1,147 @@
+"""What the buttons of a need's staff page do."""
+
+from collections.abc import Callable
+
+from django import forms
+from django.db import transaction
+from django.http import QueryDict
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.actions import claim_need, lock_need, lower_urgency
+from boucle.during.exchange.asking import actions as asking
+from boucle.during.exchange.enums import RUNNING, Stage, Trust
+from boucle.during.exchange.matching import actions, notifications, reports, searching
+from boucle.during.exchange.models import Match, Need, Offer
+from boucle.during.exchange.volunteers.actions import give_trust
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.rules import NotPossible
+
+# These record a fact, and do not mean that the dispatcher has read the request.
+UNACKNOWLEDGED = ("called", "unanswered", "report", "write")
+
+
+class DeadlineForm(forms.Form):
+    due_on = forms.DateField()
+    due_time = forms.TimeField(required=False)
+
+
+def run_command(name: str, data: QueryDict, need: Need, user: User, *, seen: str) -> None:
+    """Acting on a need acknowledges it, and makes the dispatcher its owner if it had none.
+
+    `seen` is the length of the alarm text that the page showed: nobody dismisses an alarm that they have not read."""
+    if name in UNACKNOWLEDGED or "notification" in data:  # the callback list does not show the request
+        COMMANDS[name](data, need, user)
+        if name not in UNACKNOWLEDGED:
+            _record_call(data, need, user, is_reached=True)
+        return
+    with transaction.atomic():
+        need = lock_need(need)
+        if need.is_urgent and seen and seen != str(len(need.danger_text)):
+            raise NotPossible(_("Nothing was saved: new information has arrived. Read it first."))
+        COMMANDS[name](data, need, user)
+        claim_need(need=need, user=need.owner or user)
+
+
+def parse_trust(data: QueryDict) -> Trust:
+    if data.get("trust", "") not in map(str, Trust.values):
+        raise NotPossible(_("Choose a verification level."))
+    return Trust(int(str(data["trust"])))
+
+
+def _parse_id(data: QueryDict, name: str) -> int:
+    value = data.get(name, "")
+    return int(value) if value.isdecimal() and len(value) < 16 else 0
+
+
+def _get_offer(data: QueryDict) -> Offer:
+    offer = Offer.objects.filter(pk=_parse_id(data, "offer")).first()
+    if offer is None:
+        raise NotPossible(_("This offer was taken back: choose another one."))
+    return offer
+
+
+def _get_match(data: QueryDict, need: Need) -> Match:
+    """The match that the page showed, so that a late answer is not applied to the next volunteer."""
+    pk = _parse_id(data, "match")
+    match = (need.matches.filter(pk=pk) if pk else need.matches.filter(standing__in=RUNNING)).first()
+    if match is None:
+        raise NotPossible(_("Nobody is asked at the moment."))
+    return match
+
+
+def _is_helper(data: QueryDict) -> bool:
+    return data.get("side") == "helper"
+
+
+def _answer(data: QueryDict, need: Need, *, agrees: bool) -> None:
+    actions.answer_match(match=_get_match(data, need), is_helper=_is_helper(data), agrees=agrees)
+
+
+def _record_outcome(data: QueryDict, need: Need, *, happened: bool) -> None:
+    actions.say_outcome(match=_get_match(data, need), is_helper=_is_helper(data), happened=happened)
+
+
+def _close(data: QueryDict, need: Need, user: User, stage: Stage) -> None:
+    actions.close_need(need, stage, service=data.get("service", ""), outcome=data.get("outcome", ""), user=user)
+
+
+def _decide_reports(data: QueryDict, need: Need, user: User, *, keeps_apart: bool) -> None:
+    for match in [_get_match(data, need)] if "match" in data else need.matches.filter(is_reported=True):
+        reports.decide_report(match=match, keeps_apart=keeps_apart, user=user)
+
+
+def _cancel(data: QueryDict, need: Need, user: User) -> None:
+    match = actions.lock_match(_get_match(data, need))
+    if match.standing in RUNNING:
+        actions.end_match(match, _("cancelled by a dispatcher"))
+
+
+def _record_call(data: QueryDict, need: Need, user: User, *, is_reached: bool) -> None:
+    notification = need.notifications.filter(pk=_parse_id(data, "notification")).first()
+    if notification is not None:
+        notifications.record_call(notification=notification, user=user, is_reached=is_reached)
+
+
+def _change_deadline(data: QueryDict, need: Need, user: User) -> None:
+    form = DeadlineForm(data)
+    if not form.is_valid():
+        raise NotPossible(_("Write a day, such as 28/11/2026."))
+    asking.change_deadline(need=need, day=form.cleaned_data["due_on"], at=form.cleaned_data["due_time"])
+
+
+def _verify(data: QueryDict, need: Need, user: User) -> None:
+    """Only volunteers whom this need's page lists: they may live outside the dispatcher's territory."""
+    offer = _get_offer(data)
+    if offer not in [each.offer for each in searching.find_strangers(need)]:
+        raise NotPossible(_("This offer was taken back: choose another one."))
+    give_trust(offer=offer, user=user, trust=parse_trust(data))
+
+
+COMMANDS: dict[str, Callable[[QueryDict, Need, User], object]] = {
+    "claim": lambda data, need, user: claim_need(need=need, user=user),
+    "lower": lambda data, need, user: lower_urgency(need=need, user=user),
+    "deadline": _change_deadline,
+    "propose": lambda data, need, user: actions.propose_match(
+        need=need, offer=_get_offer(data), user=user, summary=data.get("summary", "")
+    ),
+    "yes": lambda data, need, user: _answer(data, need, agrees=True),
+    "no": lambda data, need, user: _answer(data, need, agrees=False),
+    "happened": lambda data, need, user: _record_outcome(data, need, happened=True),
+    "missed": lambda data, need, user: _record_outcome(data, need, happened=False),
+    "write": lambda data, need, user: actions.write_note(
+        match=_get_match(data, need), is_helper=_is_helper(data), text=data.get("text", "")
+    ),
+    "report": lambda data, need, user: reports.report_match(
+        match=_get_match(data, need), is_helper=_is_helper(data), text=data.get("text", "")
+    ),
+    "cancel": _cancel,
+    "called": lambda data, need, user: _record_call(data, need, user, is_reached=True),
+    "unanswered": lambda data, need, user: _record_call(data, need, user, is_reached=False),
+    "met": lambda data, need, user: _close(data, need, user, Stage.MET),
+    "refer": lambda data, need, user: _close(data, need, user, Stage.REFERRED),
+    "unmet": lambda data, need, user: _close(data, need, user, Stage.UNMET),
+    "reopen": lambda data, need, user: actions.reopen_need(need=need),
+    "apart": lambda data, need, user: _decide_reports(data, need, user, keeps_apart=True),
+    "fine": lambda data, need, user: _decide_reports(data, need, user, keeps_apart=False),
+    "trust": _verify,
+}

@@ -1,0 +1,141 @@
+"""Notify requesters and volunteers. What no email or SMS delivers becomes a callback for staff."""
+
+from datetime import datetime, timedelta
+
+from django.db import transaction
+from django.utils import formats, timezone, translation
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.actions import lock_need, update_need
+from boucle.during.exchange.deciding.queries import find_phone
+from boucle.during.exchange.enums import Event
+from boucle.during.exchange.matching import people
+from boucle.during.exchange.models import Match, Need, Notification
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.messages import actions as messages
+from boucle.foundation.messages.actions.texting import has_gateway
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import Letter
+
+CALL_AGAIN_AFTER = timedelta(minutes=30)
+# These make pointless whatever was still to be said about the match.
+FINAL_EVENTS = (Event.ENDED, Event.OVER, Event.PAUSED)
+
+
+def send_receipt(*, contribution: Contribution, path: str) -> None:
+    """The shared receipt announces a publication, which never happens to a need or an offer."""
+    is_helper = contribution.kind == "offer"
+    words = (
+        _("Your offer of help is recorded. We will contact you when a request matches it.")
+        if is_helper
+        else _("Your request is recorded, but may not be read at once. If anyone is in danger, call 112.")
+    )
+    _send(contribution, "received", f"receipt:{contribution.uid}", words=words, private_path=path)
+
+
+def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "", text: str = "") -> None:
+    """Once for each event and `mark`. Without `text`, the standard message of the event is sent."""
+    recipient = match.offer.contribution if to_helper else match.need.contribution
+    with translation.override(recipient.language):
+        words = text or (_format_for_helper if to_helper else _format_for_requester)(match, event)
+    _notify(match.need, match, recipient, event, f"{match.pk}:{mark}", words)
+
+
+def notify_closed(need: Need) -> None:
+    with translation.override(need.contribution.language):
+        if need.service:
+            words = _("Your request was passed on to: %(service)s.") % {"service": need.service}
+        else:
+            words = _("We could not find anyone to help you, and we are sorry.")
+    _notify(
+        need, None, need.contribution, Event.OVER, str(need.notifications.count()), f"{words} {need.outcome}".strip()
+    )
+
+
+def dismiss(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
+    """Take what has been answered or overtaken off the callback list. The end of a match is always announced."""
+    overtaken = need.notifications.filter(is_for_helper=for_helper, event__in=events)
+    (overtaken.exclude(event=Event.ENDED) if for_helper else overtaken).update(is_obsolete=True)
+
+
+@transaction.atomic
+def record_call(*, notification: Notification, user: User, is_reached: bool) -> None:
+    need = lock_need(notification.need)
+    notification.refresh_from_db()
+    if is_reached:
+        notification.called_at, notification.called_by = clock.now(), user
+    else:
+        notification.unanswered += 1
+        notification.due_at = clock.now() + CALL_AGAIN_AFTER
+    notification.save()
+    if notification.needs_visit and not is_reached:
+        update_need(need, attention_at=clock.now())
+
+
+def format_datetime(value: datetime) -> str:
+    return formats.date_format(timezone.localtime(value), "l j F, H:i")
+
+
+def _notify(need: Need, match: Match | None, recipient: Contribution, event: Event, mark: str, text: str) -> None:
+    key, contact = f"help:{event}:{mark}:{recipient.pk}", people.get_contact(recipient)
+    if contact is None or not (contact.email or contact.phone) or Notification.objects.filter(key=key).exists():
+        return
+    is_for_helper = recipient.kind == "offer"
+    if event in FINAL_EVENTS:
+        dismiss(need, for_helper=is_for_helper)
+    elif event != Event.NOTE:
+        dismiss(need, for_helper=is_for_helper, events=(Event.ENDED, Event.PAUSED, Event.OVER, event))
+    can_receive = contact.email or (has_gateway() and people.is_mobile(contact.phone, recipient.territory.country))
+    Notification.objects.create(
+        key=key,
+        need=need,
+        match=match,
+        contact=contact,
+        is_for_helper=is_for_helper,
+        event=event,
+        text=text,
+        letter=_send(recipient, event, key, words=text) if can_receive else None,
+        created_at=clock.now(),
+        due_at=clock.now(),
+    )
+
+
+def _send(recipient: Contribution, event: str, key: str, **once: str) -> Letter | None:
+    context = {"event": event, "is_helper": recipient.kind == "offer", "phone": find_phone(recipient.territory)}
+    return messages.tell_of(contribution=recipient, template=Template.HELP, dedupe=key, context=context, once=once)
+
+
+def _format_for_helper(match: Match, event: Event) -> str:
+    """The requester's own words never appear here: only the dispatcher's summary does."""
+    row = match.need.contribution
+    template = {
+        Event.ASKED: _("A neighbour needs help: %(subject)s. Deadline: %(due)s. Can you help? You may decline."),
+        Event.UNANSWERED: _("Can you help with this request: %(subject)s? Please answer by %(answer_by)s."),
+        Event.AGREED: _("You have both agreed. Your help is expected by %(due)s."),
+        Event.UPCOMING: _("Your help is expected by %(due)s. If you can no longer come, please let us know."),
+        Event.CHANGED: _("The request was changed. Deadline: %(due)s."),
+        Event.CHECK: _("Were you able to help your neighbour?"),
+        Event.PAUSED: _("This match is on hold. Do not visit or contact the person."),
+        Event.ENDED: _("This match has ended: you have nothing more to do. Thank you."),
+    }[event]
+    subject = f"{row.theme.name}, {row.territory.name}" if row.theme else row.territory.name
+    return template % {
+        "subject": f"{subject} ({match.summary})" if match.summary else subject,
+        "due": format_datetime(match.need.due_at),
+        "answer_by": format_datetime(match.answer_by),
+    }
+
+
+def _format_for_requester(match: Match, event: Event) -> str:
+    question = _("We have asked a volunteer to help you. Verification: %(trust)s. Do you accept their help?")
+    template = {
+        Event.ASKED: question,
+        Event.UNANSWERED: question,
+        Event.AGREED: _("A volunteer has agreed to help you by %(due)s."),
+        Event.CHECK: _("Did you get the help that you asked for? If not, we will look for somebody else."),
+        Event.PAUSED: _("This match is on hold. Do not expect the volunteer, and do not let them in."),
+        Event.ENDED: _("The volunteer will not come. Your request stays open, and we are looking for somebody else."),
+    }[event]
+    return template % {"trust": match.offer.get_trust_display(), "due": format_datetime(match.need.due_at)}

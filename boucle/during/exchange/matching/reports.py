@@ -1,0 +1,58 @@
+"""A problem reported by one side of a match, and the dispatcher's decision on it."""
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.actions import flag_need
+from boucle.during.exchange.enums import RUNNING, Event, Standing
+from boucle.during.exchange.matching import actions, notifications
+from boucle.during.exchange.models import Match
+from boucle.during.exchange.volunteers import actions as volunteers
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core import text as texts
+from boucle.foundation.danger import detector
+
+MAX_REPORT_LENGTH = 5000
+
+
+@transaction.atomic
+def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
+    """Put the match on hold. A reported volunteer gets no new match until a dispatcher has decided."""
+    locked, words = actions.lock_match(match), texts.clean(text)[:MAX_REPORT_LENGTH]
+    # A report in return never hides the requester's.
+    locked.reported_by_helper = is_helper and not (locked.is_reported and locked.reported_by_helper is False)
+    if words:
+        author = _("Volunteer") if is_helper else _("Requester")
+        locked.report_text = f"{locked.report_text}\n{author} — {words}".strip()
+    was_paused = locked.is_paused
+    locked.is_reported, locked.reported_at = True, clock.now()
+    locked.save()
+    if locked.standing == Standing.AGREED and not was_paused:
+        notifications.dismiss(locked.need, for_helper=is_helper)
+        notifications.notify_match(locked, Event.PAUSED, to_helper=not is_helper, mark=clock.now().isoformat())
+    if not is_helper:
+        volunteers.suspend_pending_review(offer=locked.offer)
+    if words and detector.may_be_in_danger(words):
+        flag_need(need=locked.need, text=words)
+    return locked
+
+
+@transaction.atomic
+def decide_report(*, match: Match, keeps_apart: bool, user: User | None = None) -> Match:
+    """Upheld, the two never meet again and a reported volunteer stays suspended. Dismissed, everything resumes."""
+    locked = actions.lock_match(match)
+    if not locked.is_reported:
+        return locked
+    locked.is_reported, locked.keeps_apart = False, locked.keeps_apart or keeps_apart
+    locked.save()
+    if keeps_apart:
+        if locked.standing in RUNNING:
+            actions.end_match(locked, _("kept apart"))
+        if not locked.reported_by_helper:
+            volunteers.suspend(offer=locked.offer, user=user, reason=_("Report upheld"))
+    elif locked.offer.suspended_at is None:
+        volunteers.resume_match(locked)
+    elif volunteers.can_lift_automatically(locked.offer):
+        volunteers.reinstate(offer=locked.offer)
+    return locked

@@ -1,0 +1,1 @@
+"""Volunteers as dispatchers see them: identity, verification, history and suspension."""
