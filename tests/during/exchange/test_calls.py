@@ -1,4 +1,4 @@
-"""Thirty people are rung by two callers: nobody twice, nobody forgotten, nothing kept."""
+"""Welfare calls: nobody is called twice or forgotten, and an emergency reaches the crisis room."""
 
 import io
 from datetime import timedelta
@@ -6,71 +6,120 @@ from datetime import timedelta
 import pytest
 from django.test import Client
 
-from boucle.during.exchange.calls import actions, lists
+from boucle.during.exchange.calls import actions
 from boucle.during.exchange.enums import Outcome
-from boucle.during.exchange.models import Callee, Campaign
+from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
+from boucle.during.exchange.register.actions import purge_register
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.factories import accounts
-from tests.factories import exchange as factory
+from tests.factories import accounts, exchange, watch
 
-LIST = """Registre des personnes isolées;;;;
-;;;;
-NOM;Prénom;Téléphone;Adresse;Remarques
-Dupont;Odile;474000001;7 rue des Canaris;clé chez la voisine
-DUPONT;Odile;04 74 00 00 01;7 rue des Canaris;
+LIST = """NOM;Prénom;Téléphone;Adresse;Remarques
+Dupont;Odile;465710001;7 rue des Canaris;clé chez la voisine
 Morel;Léon;;2 place du Puits;
-;;;;
-Peeters;Marie;+32 4 00 00 00 02;Rue Haute 3;
+Peeters;Marie;04 65 71 00 02;Rue Haute 3;
 """
 
 
 @scenes.scene
-def place() -> Territory:
-    return factory.place()
+def crew() -> watch.Crew:
+    return watch.crew()
 
 
-def test_a_list_is_read_as_a_town_hall_keeps_it() -> None:
-    people, without = lists.read_list(io.BytesIO(LIST.encode("cp1252")), "registre.csv")
-    assert [person.details.name for person in people] == ["Odile Dupont", "Marie Peeters"]
-    assert people[0].known == "clé chez la voisine" and without == [6]
-    couple, _ = lists.read_list(io.BytesIO("nom;téléphone\nOdile;0465710801\nLéon;04 65 71 08 01\n".encode()), "a.csv")
-    assert [person.details.name for person in couple] == ["Odile et Léon"]
-    with pytest.raises(NotPossible, match="téléphone"):
-        lists.read_list(io.BytesIO(b"nom;rue\nMorel;Haute\n"), "liste.csv")
+@pytest.fixture
+def caller(crew):
+    """Signed in, with a campaign that was submitted twice."""
+    client = Client()
+    client.force_login(crew.mayor)
+    for _submission in range(2):
+        file = io.BytesIO(LIST.encode())
+        file.name = "registre.csv"
+        assert "Léon Morel" in client.post("/t/bron/neighbours/calls/", {"name": "Grand froid", "list": file}).text
+    return client
 
 
-def test_two_callers_ring_everybody_once_and_nothing_is_kept(place: Territory, client: Client) -> None:
-    first, second = accounts.coordinator(place), accounts.coordinator(place)
-    client.force_login(first)
-    file = io.BytesIO(LIST.encode())
-    file.name = "registre.csv"
-    page = client.post(f"/t/{place.slug}/neighbours/calls/", {"name": "Grand froid", "list": file}, follow=True)
-    assert "Sans numéro" in page.content.decode() or "6" in page.content.decode()
+def find(name):
+    return Callee.objects.get(contact__name__contains=name)
+
+
+def record(client, name, outcome, **data):
+    return client.post(f"/neighbours/call/{find(name).pk}/", {"outcome": outcome, **data}, follow=True).text
+
+
+def test_two_callers_never_get_the_same_person(crew, caller):
     campaign = Campaign.objects.get()
-    other = Client()
-    other.force_login(second)
-    shown = [each.post(f"/neighbours/calls/{campaign.pk}/next/", follow=True) for each in (client, other, client)]
-    odile, marie, again = (response.redirect_chain[-1][0] for response in shown)
-    assert odile == again != marie
-    assert "7 rue des Canaris" in shown[0].content.decode()
-    client.post(odile, {"outcome": "fine"})
-    other.post(marie, {"outcome": "again"})
-    assert actions.take_next(campaign=campaign, user=first) is None
-    with clock.at(clock.now() + timedelta(hours=1, minutes=1)):
-        callee = actions.take_next(campaign=campaign, user=first)
-        assert callee is not None and callee.contact.name == "Marie Peeters"
-        actions.note_call(callee=callee, outcome=Outcome.VISIT, heard="Plus de chauffage")
-    assert "Plus de chauffage" in client.get(f"/neighbours/calls/{campaign.pk}/").content.decode()
+    taken = [actions.take_next(campaign=campaign, user=user) for user in (crew.mayor, crew.phone, crew.mayor, crew.press)]
+    assert taken == [find("Odile"), find("Marie"), find("Odile"), None]
+    record(caller, "Marie", "again")
+    assert actions.take_next(campaign=campaign, user=crew.press) is None
+    with clock.at(clock.now() + timedelta(minutes=61)):
+        record(caller, "Odile", "fine")
+        assert actions.take_next(campaign=campaign, user=crew.press) == find("Marie")
+
+
+def test_somebody_without_a_phone_is_to_be_visited_and_escalates(caller):
+    assert (find("Léon").outcome, exchange.items("welfare_call", unattended=True)) == (Outcome.VISIT, [])
+    with clock.at(clock.now() + timedelta(hours=3)):
+        assert [item.key for item in exchange.items("welfare_call", unattended=True)] == [f"welfare_call:{find('Léon').pk}"]
+
+
+def test_three_unanswered_calls_become_urgent_with_their_times(crew, caller):
+    for _call in range(3):
+        page = record(caller, "Marie", "again")
+    assert page.count("pas de réponse,") == 3 and page.index("Marie Peeters") < page.index("Odile Dupont")
+    assert [item.is_urgent for item in exchange.items("welfare_call", unattended=True)] == [True]
+    assert "Peeters" not in crew.room.entries.get().text
+
+
+@pytest.mark.parametrize(("outcome", "heard"), [("emergency", ""), ("fine", "Son mari est inconscient par terre")])
+def test_an_emergency_reaches_the_log_and_the_wall_without_a_name(crew, caller, outcome, heard):
+    assert 'href="tel:112"' in record(caller, "Odile", outcome, heard=heard)
+    wall = caller.get(f"/room/{crew.room.pk}/").text
+    assert f"/neighbours/call/{find('Odile').pk}/" in wall and "Dupont" not in wall
+    assert crew.room.entries.get().priority == 1
+
+
+def test_only_somebody_who_saw_the_emergency_ends_it(caller):
+    record(caller, "Odile", "emergency")
+    for outcome in ("again", "visit", "fine"):
+        record(caller, "Odile", outcome)
+        assert find("Odile").outcome == Outcome.EMERGENCY
+    record(caller, "Odile", "referred", heard="Inconsciente, emmenée par les pompiers", knows_emergency="1")
+    assert find("Odile").is_safe
+
+
+def test_a_campaign_ends_only_when_everybody_is_accounted_for(caller):
+    campaign = Campaign.objects.get()
     with pytest.raises(NotPossible, match="visite"):
+        actions.end_campaign(campaign=campaign, handed_to="CCAS")
+    record(caller, "Léon", "fine")
+    with pytest.raises(NotPossible, match="relais"):
         actions.end_campaign(campaign=campaign)
-    actions.note_call(callee=callee, outcome=Outcome.FINE)
-    client.post(f"/neighbours/calls/{campaign.pk}/end/")
-    campaign.refresh_from_db()
-    assert campaign.counts["fine"] == 2 and not Callee.objects.exists() and not Contact.objects.exists()
+    assert "CCAS" in caller.post(f"/neighbours/calls/{campaign.pk}/end/", {"handed_to": "CCAS"}, follow=True).text
+    assert exchange.items("welfare_call") == []
+    record(caller, "Marie", "visit")  # from a page that was still open
+    assert len(exchange.items("welfare_call")) == 2
+
+
+def test_the_next_campaign_needs_no_file_and_old_calls_are_purged(caller):
+    record(caller, "Léon", "fine")
+    actions.end_campaign(campaign=Campaign.objects.get(), handed_to="CCAS")
+    with clock.at(clock.now() + timedelta(days=31)):
+        purge_register()
+    assert (Callee.objects.count(), RegisteredPerson.objects.count()) == (0, 3)
+    assert "Odile Dupont" in caller.post("/t/bron/neighbours/calls/", {"name": "Canicule"}, follow=True).text
+
+
+def test_somebody_registered_later_can_join_a_running_campaign(caller):
+    caller.post("/t/bron/neighbours/register/new/", {"name": "Rose Blanc", "phones": "04 65 71 00 09"})
+    url = f"/neighbours/calls/{Campaign.objects.get().pk}/"
+    assert "1 personne du registre" in caller.get(url).text
+    assert "Rose Blanc" in caller.post(url, follow=True).text
+
+
+def test_strangers_see_no_campaign(caller):
     stranger = Client()
     stranger.force_login(accounts.user())
-    assert stranger.get(f"/neighbours/calls/{campaign.pk}/").status_code == 403
+    paths = [f"/neighbours/calls/{Campaign.objects.get().pk}/", f"/neighbours/call/{find('Odile').pk}/"]
+    assert [stranger.get(path).status_code for path in paths] == [403, 403]

@@ -11,9 +11,19 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.during.exchange.board.views import enter_board, for_dispatcher
-from boucle.during.exchange.calls import actions, lists
-from boucle.during.exchange.enums import Outcome
-from boucle.during.exchange.models import Callee, Campaign
+from boucle.during.exchange.calls import actions
+from boucle.during.exchange import queries
+from boucle.during.exchange.actions import claim_callee
+from boucle.during.exchange.register import actions as register
+from boucle.during.exchange.register.forms import RegisterFileField
+from boucle.during.exchange.register.parsing import PHONE
+from boucle.during.exchange.register.views import import_file, render_import_report
+from boucle.foundation.accounts.views import who
+from boucle.foundation.territories.models import Territory
+from django.core.paginator import Paginator
+from django.db.models import QuerySet
+from boucle.during.exchange.enums import Access, Outcome
+from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
 from boucle.foundation.accounts import rules as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -22,7 +32,8 @@ from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations.views import standing
 
-HEAVIEST = 5 * 1024 * 1024  # bytes
+PAGE_SIZE = 100
+DELAYS = {"again_later": 3, "again_tomorrow": 20}  # hours
 
 
 class CampaignForm(forms.Form):
@@ -31,10 +42,10 @@ class CampaignForm(forms.Form):
         max_length=120,
         error_messages={"required": gettext_lazy("Give it a name: “Heat wave of July”.")},
     )
-    list = forms.FileField(
-        label=gettext_lazy("The list of people"),
-        help_text=gettext_lazy("A spreadsheet with names and telephone numbers. It is deleted when the campaign ends."),
-        error_messages={"required": gettext_lazy("Choose the file with the list.")},
+    list = RegisterFileField(
+        label=gettext_lazy("File to import"),
+        help_text=gettext_lazy("Its people are added to the register and called. Without a file, the whole register is."),
+        required=False,
     )
     script = TextField(
         label=gettext_lazy("What to say and to ask"),
@@ -54,31 +65,30 @@ def show_campaigns(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Those of a territory, and a new one from a list."""
     place = enter_board(request, slug)
     form = CampaignForm(attempts.typed(request), request.FILES or None)
-    made: list[Campaign] = []
-    if attempts.attempt(form, lambda: made.append(begin_campaign(request, place, form))):
-        return redirect("exchange:campaign", made[0].pk)
+    responses: list[HttpResponseBase] = []
+    if attempts.attempt(form, lambda: responses.append(_begin_campaign(request, place, form.cleaned_data))):
+        return responses[0]
     campaigns = [
         (campaign, actions.count_outcomes(campaign)) for campaign in Campaign.objects.filter(territory=place)[:50]
     ]
-    context = {"place": place, "form": form, "campaigns": campaigns}
+    context = {"place": place, "form": form, "campaigns": campaigns, "registered": _select_register(place).count()}
     return render(request, "exchange/calls/campaigns.html", context, status=attempts.status_of(form))
 
 
-def begin_campaign(request: HttpRequest, place: Any, form: CampaignForm) -> Campaign:
-    file = form.cleaned_data["list"]
-    people, without = lists.read_list(file, file.name)
-    assert isinstance(request.user, User)
+def _begin_campaign(request: HttpRequest, place: Territory, data: dict[str, Any]) -> HttpResponseBase:
+    report = import_file(request, place, data["list"]) if data["list"] else None
     campaign = actions.begin_campaign(
         territory=place,
-        user=request.user,
-        name=form.cleaned_data["name"],
-        script=form.cleaned_data["script"],
-        people=people,
+        user=who.member(request),
+        name=data["name"],
+        script=data["script"],
+        people=report["people"] if report else _select_register(place),
     )
-    if without:
-        sentence = _("Lines without a telephone number are left out: %(lines)s. Visit these people, or add a number.")
-        messages.warning(request, sentence % {"lines": ", ".join(map(str, without[:20]))})
-    return campaign
+    return render_import_report(request, place, report, campaign) if report else redirect("exchange:campaign", campaign.pk)
+
+
+def _select_register(place: Territory) -> QuerySet[RegisteredPerson]:
+    return RegisteredPerson.objects.filter(territory=place)
 
 
 def find_campaign(request: HttpRequest, number: int) -> tuple[Campaign, User]:
@@ -91,17 +101,25 @@ def find_campaign(request: HttpRequest, number: int) -> tuple[Campaign, User]:
     return campaign, request.user
 
 
-@require_safe
+@require_http_methods(["GET", "HEAD", "POST"])
 @for_dispatcher
 def show_campaign(request: HttpRequest, number: int) -> HttpResponseBase:
-    """How far it is, and who must be seen to first."""
-    campaign, _user = find_campaign(request, number)
+    """Everybody by name, the most worrying first."""
+    campaign, user = find_campaign(request, number)
+    missing = _select_register(campaign.territory).exclude(contact__in=campaign.callees.values("contact"))
+    if request.method == "POST":
+        attempts.act(request, _("It is noted."), lambda: actions.add_people(campaign=campaign, people=missing))
+        return redirect("exchange:campaign", campaign.pk)
     counts = campaign.counts or actions.count_outcomes(campaign)
-    urgent = campaign.callees.filter(outcome__in=(Outcome.EMERGENCY, Outcome.VISIT)).select_related("contact")
+    callees = queries.select_callees().filter(campaign=campaign).select_related("contact").prefetch_related("attempts")
+    page = Paginator(callees, PAGE_SIZE).get_page(request.GET.get("page"))
+    contacts = [callee.contact for callee in page]
+    register.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=contacts)
     context = {
         "campaign": campaign,
-        "counts": [(outcome.label, counts.get(outcome, 0)) for outcome in Outcome],
-        "urgent": sorted(urgent, key=lambda callee: callee.outcome != Outcome.EMERGENCY),
+        "counts": [(outcome.label, counts[outcome]) for outcome in Outcome if counts.get(outcome)],
+        "page": page,
+        "missing": missing.count(),
         "all": sum(counts.values()),
         "done": counts.get(Outcome.FINE, 0),
         "left": counts.get(Outcome.WAITING, 0) + counts.get(Outcome.AGAIN, 0),
@@ -115,7 +133,7 @@ def take_next_call(request: HttpRequest, number: int) -> HttpResponseBase:
     campaign, user = find_campaign(request, number)
     callee = actions.take_next(campaign=campaign, user=user)
     if callee is None:
-        messages.success(request, _("Nobody is to be rung right now. Those who did not answer come back in an hour."))
+        messages.success(request, _("No call is due right now. Check the list below for visits and later calls."))
         return redirect("exchange:campaign", campaign.pk)
     return redirect("exchange:one_call", callee.pk)
 
@@ -128,19 +146,40 @@ def show_call(request: HttpRequest, number: int) -> HttpResponseBase:
     if callee is None:
         raise Http404
     campaign, user = find_campaign(request, callee.campaign_id)
-    outcome = request.POST.get("outcome", "")
-    if outcome in Outcome.values:
-        hours = {"again_later": 3, "again_tomorrow": 20}.get(request.POST.get("when", ""), 0)
-        heard = request.POST.get("heard", "")
-        if attempts.act(
-            request,
-            _("It is noted."),
-            lambda: actions.note_call(callee=callee, outcome=Outcome(outcome), heard=heard, hours=hours),
-        ):
-            return redirect("exchange:campaign", campaign.pk)
-    lifecycle.note_reading(contacts=[callee.contact], reader=user)
-    context = {"callee": callee, "campaign": campaign, "contact": callee.contact}
+    if "claim" in request.POST:
+        claim_callee(callee=callee, user=user)
+        return redirect("exchange:one_call", callee.pk)
+    if request.POST.get("outcome") in (*Outcome.values, "later") and request.POST["outcome"] != Outcome.WAITING:
+        return _record_call(request, callee, user)
+    register.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=[callee.contact])
+    context = {
+        "callee": callee,
+        "campaign": campaign,
+        "contact": callee.contact,
+        "attempts": list(callee.attempts.select_related("user")),
+        "remark_phones": PHONE.findall(callee.known),
+        "person": RegisteredPerson.objects.filter(contact=callee.contact).first(),
+    }
     return render(request, "exchange/calls/call.html", context)
+
+
+def _record_call(request: HttpRequest, callee: Callee, user: User) -> HttpResponseBase:
+    choice = request.POST["outcome"]
+    saved = actions.note_call(
+        callee=callee,
+        outcome=Outcome.AGAIN if choice == "later" else Outcome(choice),
+        heard=request.POST.get("heard", ""),
+        hours=DELAYS.get(request.POST.get("when", ""), 0),
+        user=user,
+        has_answered=choice == "later",
+        knows_emergency="knows_emergency" in request.POST,
+    )
+    if saved.outcome != Outcome.EMERGENCY:
+        messages.success(request, _("It is noted."))
+        return redirect("exchange:campaign", callee.campaign_id)
+    warning = _("Recorded as a possible emergency. Call 112 if needed; if the person is safe, say so below.")
+    messages.warning(request, warning)
+    return redirect("exchange:one_call", callee.pk)
 
 
 @require_POST
@@ -148,8 +187,6 @@ def show_call(request: HttpRequest, number: int) -> HttpResponseBase:
 def end_campaign(request: HttpRequest, number: int) -> HttpResponseBase:
     campaign, user = find_campaign(request, number)
     accounts.check(user, Right.DECIDE, territory_id=campaign.territory_id, theme_id=None)
-    typed = request.POST.get("left", "")
-    left = int(typed) if typed.isdecimal() and len(typed) < 6 else 0
-    done = _("It is over. Everybody’s details are deleted; only the counts stay.")
-    attempts.act(request, done, lambda: actions.end_campaign(campaign=campaign, left=left))
+    done, handed_to = _("The campaign has ended. The register is kept."), request.POST.get("handed_to", "")
+    attempts.act(request, done, lambda: actions.end_campaign(campaign=campaign, handed_to=handed_to))
     return redirect("exchange:campaign", campaign.pk)

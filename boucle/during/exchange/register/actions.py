@@ -1,0 +1,126 @@
+"""Writes to the register. Each one, and each reading, leaves a line in the access log."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.enums import SAFE, Access
+from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPerson
+from boucle.during.exchange.models.calls import REGISTER_RETENTION
+from boucle.during.exchange.register.parsing import ListedPerson, normalize_phone
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.territories.models import Territory
+
+CALLS_RETENTION = timedelta(days=30)  # after the end of a campaign
+ACCESS_LOG_RETENTION = timedelta(days=3 * 365)
+
+
+@dataclass(frozen=True)
+class ImportedRow:
+    listed: ListedPerson
+    person: RegisteredPerson
+    result: str
+
+
+@transaction.atomic
+def import_people(*, territory: Territory, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
+    """Add new people and complete known ones; nobody is removed. Returns one row for each row of the file."""
+    Territory.objects.select_for_update(no_key=True).get(pk=territory.pk)  # a form sent twice adds nobody twice
+    entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
+    known = {to_listed(person).identity: person for person in entries}
+    names = {ListedPerson(person.contact.name).identity for person in entries}
+    sources: dict[int, str] = {}
+    rows = []
+    for listed in people:
+        person, name = known.get(listed.identity), ListedPerson(listed.name).identity
+        if person is None:
+            person = known[listed.identity] = RegisteredPerson(territory=territory)
+            result = _("added; another entry has the same name") if name in names else _("added")
+            _save(person, listed)
+        else:
+            is_repeated = person.pk in sources
+            result = _("same person as %(source)s") % {"source": sources[person.pk]} if is_repeated else _("updated")
+            stored = to_listed(person)
+            _save(person, _merge(stored, listed) if is_repeated else _merge(listed, stored))
+        names.add(name)
+        sources.setdefault(person.pk, listed.source)
+        rows.append(ImportedRow(listed, person, result))
+    log_access(territory=territory, user=user, action=Access.IMPORT, contacts=[row.person.contact for row in rows])
+    return rows
+
+
+@transaction.atomic
+def save_person(*, person: RegisteredPerson, listed: ListedPerson, user: User) -> None:
+    _save(person, listed)
+    log_access(territory=person.territory, user=user, action=Access.EDIT, contacts=[person.contact])
+
+
+@transaction.atomic
+def remove_person(*, person: RegisteredPerson, user: User) -> None:
+    """Raises NotPossible while a campaign has still to reach them."""
+    if _select_running_calls().filter(contact=person.contact).exclude(outcome__in=SAFE).exists():
+        raise NotPossible(_("A campaign has still to reach this person: record the outcome there first."))
+    log_access(territory=person.territory, user=user, action=Access.REMOVE, contacts=[person.contact])
+    person.contact.delete()
+
+
+def log_access(*, territory: Territory, user: User | None, action: Access, contacts: Iterable[Contact]) -> None:
+    ids = {contact.pk for contact in contacts}
+    if ids:
+        only = next(iter(ids)) if len(ids) == 1 else None
+        RegisterAccess.objects.create(
+            territory=territory, user=user, action=action, contact_id=only, count=len(ids), at=clock.now()
+        )
+
+
+@transaction.atomic
+def purge_register() -> int:
+    """Delete what has passed its retention period; returns how many people left the register."""
+    old_calls = Callee.objects.filter(campaign__ended_at__lt=clock.now() - CALLS_RETENTION)
+    # Campaigns older than the register own their contacts.
+    Contact.objects.filter(pk__in=old_calls.values("contact"), registration=None).delete()
+    old_calls.delete()
+    expired = RegisteredPerson.objects.filter(confirmed_on__lt=clock.today() - REGISTER_RETENTION)
+    people = list(expired.exclude(contact__in=_select_running_calls().values("contact")).select_related("contact"))
+    for person in people:
+        log_access(territory=person.territory, user=None, action=Access.EXPIRE, contacts=[person.contact])
+        person.contact.delete()
+    RegisterAccess.objects.filter(at__lt=clock.now() - ACCESS_LOG_RETENTION).delete()
+    return len(people)
+
+
+def to_listed(person: RegisteredPerson) -> ListedPerson:
+    return ListedPerson(person.contact.name, person.contact.street, tuple(person.phones), person.remarks)
+
+
+def _select_running_calls() -> QuerySet[Callee]:
+    return Callee.objects.filter(campaign__ended_at=None)
+
+
+def _merge(first: ListedPerson, second: ListedPerson) -> ListedPerson:
+    phones: dict[str, str] = {}
+    for phone in first.phones + second.phones:
+        phones.setdefault(normalize_phone(phone), phone)
+    remarks = dict.fromkeys(first.remarks.splitlines() + second.remarks.splitlines())
+    return replace(first, phones=tuple(phones.values()), remarks="\n".join(remarks))
+
+
+def _save(person: RegisteredPerson, listed: ListedPerson) -> None:
+    is_new = person.pk is None
+    # `purge_register` deletes it: the general purge of contacts knows nothing of running campaigns.
+    contact = Contact(purpose=Purpose.DIRECTORY, consent_at=clock.now(), keep_until=date.max) if is_new else person.contact
+    contact.name, contact.street, contact.phone = listed.name, listed.address, "".join(listed.phones[:1])[:30]
+    contact.save()
+    person.contact, person.phones, person.remarks = contact, list(listed.phones), listed.remarks
+    person.confirmed_on = clock.today()
+    person.save()
+    if not is_new:
+        _select_running_calls().filter(contact=contact).update(phones=person.phones, known=person.remarks)

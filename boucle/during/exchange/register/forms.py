@@ -1,0 +1,53 @@
+"""One entry of the register, and a file of entries."""
+
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.during.exchange.register import parsing
+from boucle.foundation.core.fields import LineField, TextField
+
+MAX_FILE_SIZE = 5 * 1024 * 1024  # bytes
+
+
+class RegisterFileField(forms.FileField):
+    def validate(self, value: Any) -> None:
+        super().validate(value)
+        if value and value.size > MAX_FILE_SIZE:
+            raise forms.ValidationError(_("This file is larger than 5 MB: split it by district."))
+
+
+class ImportForm(forms.Form):
+    list = RegisterFileField(
+        label=gettext_lazy("File to import"),
+        help_text=gettext_lazy("Your own spreadsheet, one person per row. Every sheet is read, and nobody is removed."),
+        error_messages={"required": gettext_lazy("Choose the file with the list.")},
+    )
+
+
+class PersonForm(forms.Form):
+    name = LineField(label=gettext_lazy("First name and surname"), max_length=80)
+    address = LineField(label=gettext_lazy("Address"), max_length=200, required=False)
+    phones = LineField(
+        label=gettext_lazy("Phone numbers"),
+        help_text=gettext_lazy("Separate them with commas. Somebody without a phone is visited."),
+        max_length=300,
+        required=False,
+    )
+    remarks = TextField(
+        label=gettext_lazy("Remarks, person to contact"), required=False, widget=forms.Textarea(attrs={"rows": 4})
+    )
+
+    def __init__(self, *args: Any, country: str, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.country = country
+
+    def clean_phones(self) -> tuple[str, ...]:
+        phones = []
+        for part in filter(str.strip, self.cleaned_data["phones"].split(",")):
+            if not (found := parsing.parse_phones(part, self.country)):
+                raise forms.ValidationError(_("“%(part)s” is not a complete phone number.") % {"part": part.strip()})
+            phones += found
+        return tuple(phones)

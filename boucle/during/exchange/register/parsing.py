@@ -1,0 +1,167 @@
+"""Parses a social service's own spreadsheet. Every row is a person, and what is not understood stays in the remarks."""
+
+import re
+from dataclasses import dataclass, field
+from typing import BinaryIO
+
+from django.utils.translation import gettext as _
+
+from boucle.foundation import files
+from boucle.foundation.core import text as texts
+from boucle.foundation.files.cells import marks
+from boucle.foundation.lifecycle.rules import NotPossible
+
+MAX_PEOPLE = 5000
+MAX_SHEETS = 50
+_GAP = r"[ ./()\-\u00a0\u202f]{0,2}"
+PHONE = re.compile(
+    rf"(?<![\d+])(?:(?:(?:\+|00)3[23]{_GAP}(?:\(?0\)?{_GAP})?|0)[1-9](?:{_GAP}\d){{7,8}}|(?:\+|00)\d(?:{_GAP}\d){{7,13}})(?!\d)"
+)
+HOUSE_NUMBER = re.compile(r"\d{1,4} ?(bis|ter|[a-z]|/\w+)?", re.IGNORECASE)
+FORMER_SHEET = re.compile(r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|radiations?|sortie?s)\b")
+# The first pattern that matches a folded header gives the role of its column.
+ROLES = {
+    "other": r"prevenir|urgence|referent|medecin|tut(eur|rice|elle)|voisin|aidant|proche|infirmi|confiance|\bfille\b"
+    r"|\bfils\b|enfant|conjoint|(?<!nom de )famille|(nom|tel|telephone|prenom|adresse) (du )?contact|contact (name|phone)"
+    r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme",
+    "phone": r"\b(tel\d?|telephones?|telephonique|phone|portable|port|mobile|gsm|fixe|telefoon|telefon)\b",
+    "number": r"^(n|no|num|numero|nr)( de| dans la)?( maison| rue| voie| voirie)?$",
+    "street": r"adres|address|\b(rue|voie|domicile|lieu dit|hameau|street|straat|strasse)\b",
+    "full_name": r"\bnoms?\b.*\bprenoms?\b|\bprenoms?\b.*\bnoms?\b|nom complet|full name",
+    "first_name": r"\b(prenoms?|first name|voornaam|vorname)\b",
+    "town": r"\b(commune|ville|localite|village|cp|code postal|town|city|gemeente)\b",
+    "last_name": r"\b(noms?|name|surname|naam|achternaam|nachname|patronyme)\b"
+    r"|^(personne|beneficiaire|identite|usager|administre|habitant|resident|inscrit)s?( concernee?s?)?$",
+    "remarks": r"^(remarque|note|observation|commentaire|a savoir|remark|comment)s?$",
+    "unlabelled": r"^(\d*|contact|coordonnees)$",
+}
+
+
+class _KnownHeaders:
+    def __contains__(self, header: object) -> bool:
+        return _classify_header(str(header)) in ("phone", "full_name", "first_name", "last_name") or header in (
+            "adresse",
+            "rue",
+            "observations",
+        )
+
+
+@dataclass(frozen=True)
+class ListedPerson:
+    name: str
+    address: str = ""
+    phones: tuple[str, ...] = ()
+    remarks: str = ""
+    source: str = ""  # where it stands in the file
+
+    @property
+    def identity(self) -> tuple[str, ...]:
+        """A shared telephone does not make two people one, nor does a shared name."""
+        place = texts.words(self.address) or [normalize_phone(phone) for phone in self.phones[:1]]
+        return (*sorted(texts.words(self.name)), "@", *sorted(place))
+
+
+@dataclass
+class ParsedRegister:
+    people: list[ListedPerson] = field(default_factory=list)
+    skipped: list[ListedPerson] = field(default_factory=list)  # on a sheet of former entries
+    warnings: list[str] = field(default_factory=list)
+
+
+def parse_register(file: BinaryIO, name: str, country: str = "FR") -> ParsedRegister:
+    """Reads every sheet. Raises NotPossible for a file that lists nobody, or too many people."""
+    parsed = ParsedRegister()
+    try:
+        first = files.read_table(file, name=name, known=_KnownHeaders())
+    except files.Unreadable as error:
+        raise NotPossible(_(error.sentence) % error.values) from error
+    if len(first.sheets) > MAX_SHEETS:
+        raise NotPossible(_("This workbook has more than %(most)d sheets: split it.") % {"most": MAX_SHEETS})
+    if len(first.sheets) < 2:
+        _parse_table(first, "", country, parsed)
+    for sheet in first.sheets if len(first.sheets) > 1 else ():
+        try:
+            _parse_table(files.read_table(file, name=name, sheet=sheet, known=_KnownHeaders()), sheet, country, parsed)
+        except files.Unreadable:
+            parsed.warnings.append(_format_unread_sheet(sheet))
+    if not parsed.people:
+        raise NotPossible(_("No person was found. The first row should name the columns: Name, Address, Telephone."))
+    return parsed
+
+
+def parse_phones(cell: str, country: str) -> list[str]:
+    """The numbers that can be dialled, with the zero that a spreadsheet dropped."""
+    rest = " / ".join(marks.read_phones(PHONE.sub("/", cell), country))
+    return PHONE.findall(cell) + PHONE.findall(rest)
+
+
+def normalize_phone(phone: str) -> str:
+    """One spelling for `+33 4…`, `+33 (0)4…` and `04…`."""
+    return re.sub(r"^(?:\+|00)3[23]0?", "0", re.sub(r"[^\d+]", "", phone))
+
+
+def _classify_header(header: str) -> str:
+    folded = " ".join(texts.words(header))
+    return next((role for role, pattern in ROLES.items() if re.search(pattern, folded)), "other")
+
+
+def _format_unread_sheet(sheet: str) -> str:
+    return _("The sheet “%(sheet)s” has no names or phone numbers, and was not imported.") % {"sheet": sheet}
+
+
+def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedRegister) -> None:
+    roles = {column: _classify_header(column) for column in table.columns}
+    people = []
+    for row in table.rows:
+        source = _("line %(line)d") % {"line": row.line}
+        source = f"{sheet}, {source}" if sheet else source
+        if row.problem in ("quote", "cells", "json"):
+            parsed.warnings.append(_("Check %(source)s in your file: part of it could not be read.") % {"source": source})
+        if row.cells:
+            people.append(_parse_row(row.cells, roles, source, country))
+        if len(parsed.people) + len(parsed.skipped) + len(people) > MAX_PEOPLE:
+            raise NotPossible(_("The list has more than %(most)d people: cut it by district.") % {"most": MAX_PEOPLE})
+    if not {"full_name", "last_name", "first_name"} & set(roles.values()) and not any(each.phones for each in people):
+        parsed.warnings.append(_format_unread_sheet(sheet))
+        return
+    (parsed.skipped if FORMER_SHEET.search(texts.fold(sheet)) else parsed.people).extend(people)
+    notes = [_(note.sentence) % note.values for note in table.notes if note.code not in ("sheet", "unnamed")]
+    parsed.warnings += [f"{sheet} · {note}" if sheet else note for note in notes]
+
+
+def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, country: str) -> ListedPerson:
+    parts: dict[str, list[str]] = {role: [] for role in ROLES}
+    for column, raw in cells.items():
+        role, cell = roles.get(column, "other"), texts.clean_line(raw)
+        phones = parse_phones(cell, country) if role in ("phone", "number", "unlabelled") else []
+        parts["phone"] += phones
+        if phones and not re.search(r"[^\W\d_]{3}", cell) and len(re.findall(r"\d", cell)) <= 12 * len(phones):
+            continue
+        if role == "number" and HOUSE_NUMBER.fullmatch(cell) and _precedes_or_follows_street(column, roles):
+            parts["number"].append(cell)
+        elif role in ("other", "phone", "number", "unlabelled"):
+            value = marks.restore_zero(cell, country) if re.search(ROLES["phone"], texts.fold(column)) else cell
+            parts["other"].append(value if column.startswith("#") else _("%(who)s: %(words)s") % {"who": column, "words": value})
+        else:
+            parts[role].append(cell)
+    name = " ".join(parts["first_name"] + parts["last_name"] + parts["full_name"])
+    if not name and not {"full_name", "last_name"} & set(roles.values()):
+        name = " ".join([cell for cell in cells.values() if not re.search(r"\d", cell)][:2])
+    street = ", ".join(parts["street"])
+    if re.match(r"\d", street):  # the other number counts the rows
+        parts["number"] = []
+    address = ", ".join(filter(None, [" ".join([*parts["number"], street]).strip(), " ".join(parts["town"])]))
+    overflow = [value for value, limit in ((name, 80), (address, 200)) if len(value) > limit]
+    return ListedPerson(
+        name=name[:80] or _("No name (%(source)s)") % {"source": source},
+        address=address[:200],
+        phones=tuple({normalize_phone(phone): phone for phone in parts["phone"]}.values()),
+        remarks="\n".join(parts["remarks"] + parts["other"] + overflow),
+        source=source,
+    )
+
+
+def _precedes_or_follows_street(column: str, roles: dict[str, str]) -> bool:
+    """Elsewhere, a column of numbers counts the rows."""
+    position = list(roles).index(column)
+    return "street" in list(roles.values())[max(0, position - 1) : position + 2]

@@ -1,0 +1,139 @@
+"""The register of vulnerable people: every row is accounted for, every access logged."""
+
+import io
+from datetime import timedelta
+
+import pytest
+from django.test import Client
+from odfdo import Document, Table
+
+from boucle.during.exchange.enums import Access
+from boucle.during.exchange.models import RegisterAccess, RegisteredPerson
+from boucle.during.exchange.register import actions, parsing
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.rules import NotPossible
+from tests import scenes
+from tests.conftest import SHARED
+from tests.factories import accounts, exchange
+
+URL = "/t/bron/neighbours/register/"
+
+
+@scenes.scene
+def coordinator() -> User:
+    return accounts.coordinator(exchange.place())
+
+
+@pytest.fixture
+def staff(coordinator):
+    client = Client()
+    client.force_login(coordinator)
+    return client
+
+
+def upload(client, content, name="registre.csv"):
+    file = io.BytesIO(content.encode() if isinstance(content, str) else content)
+    file.name = name
+    response = client.post(URL, {"list": file})
+    assert response.status_code == 200
+    return response.text
+
+
+def parse(text, country="FR"):
+    return parsing.parse_register(io.BytesIO(text.encode()), "a.csv", country).people
+
+
+@pytest.mark.parametrize(
+    ("cell", "country", "phones"),
+    [
+        ("465712001", "FR", ["04 65 71 20 01"]),
+        ("04 65 71 20 02 06 39 98 20 02", "FR", ["04 65 71 20 02", "06 39 98 20 02"]),
+        ("04.65.71.20.02 - fille : 0639982002", "FR", ["04.65.71.20.02", "0639982002"]),
+        ("04/234.56.78 ou 0470/12.34.56", "BE", ["04/234.56.78", "0470/12.34.56"]),
+        ("+32 (0)470 12 34 56", "BE", ["+32 (0)470 12 34 56"]),
+        ("pas de téléphone depuis le 01/02/2024", "FR", []),
+    ],
+)
+def test_each_number_of_a_cell_can_be_dialled(cell, country, phones):
+    assert parsing.parse_phones(cell, country) == phones
+
+
+def test_columns_are_recognised_by_their_words_and_no_cell_is_lost():
+    [person] = parse(
+        "N°;Nom de famille;Prénom(s);N° de rue;Rue;Commune;Tél. domicile;Nom du référent;Tél. référent;Santé\n"
+        "17;Roux;Ida;4;rue Basse;Bron;465712001;Paul Roux;639982011;sous oxygène\n"
+    )
+    assert (person.name, person.address, person.phones) == ("Ida Roux", "4 rue Basse, Bron", ("04 65 71 20 01",))
+    assert [value in person.remarks for value in ("Paul Roux", "06 39 98 20 11", "sous oxygène")] == [True] * 3
+
+
+def test_a_list_without_headers_or_phones_loses_nobody():
+    headless = parse("Roux;Ida;4 rue Basse;04 65 71 20 01\nBlanc;Léo;5 rue Basse;\n")
+    assert [(person.name, len(person.phones)) for person in headless] == [("Roux Ida", 1), ("Blanc Léo", 0)]
+    assert [person.name for person in parse("nom;rue\nMorel;Haute\n")] == ["Morel"]
+    with pytest.raises(NotPossible, match="Aucune personne"):
+        parse("article;prix\npain;1\n")
+
+
+def test_every_sheet_is_imported_or_reported(staff):
+    workbook, saved = Document("spreadsheet"), io.BytesIO()
+    workbook.body.clear()
+    for sheet, name in (("Centre", "Ida Roux"), ("Hameaux", "Léo Blanc"), ("Décédés", "Max Gris")):
+        table = Table(sheet)
+        table.set_values([["Nom", "Adresse"], [name, "1 rue Basse"]])
+        workbook.body.append(table)
+    workbook.save(saved)
+    report = upload(staff, saved.getvalue(), "registre.ods")
+    assert sorted(Contact.objects.values_list("name", flat=True)) == ["Ida Roux", "Léo Blanc"]
+    assert "Max Gris (Décédés, ligne 2)" in report
+
+
+@pytest.mark.shared
+@pytest.mark.parametrize(
+    ("name", "count", "expected"),
+    [
+        ("neighbours/register-usual-headers.csv", 2, ["Odette BRINDAVOINE", "tel:0639982002"]),
+        ("neighbours/register-street-number.csv", 2, ["8 rue des Essais", "tel:0465712002", "tel:0639982002"]),
+        ("neighbours/register-two-sheets.xlsx", 5, ["Paul HURLEVENTE"]),
+        ("neighbours/register-messy.csv", 5, ["tel:0465712001", "sous oxygène", "06 39 98 20 11", "Simone", "Henri"]),
+        ("room/register.csv", 3, ["Clara Test", "sourde"]),
+    ],
+)
+def test_the_sample_registers_are_imported_whole(staff, name, count, expected):
+    upload(staff, (SHARED / "data/cases" / name).read_bytes(), name)
+    page = staff.get(URL).text
+    assert (RegisteredPerson.objects.count(), [value for value in expected if value not in page]) == (count, [])
+
+
+def test_importing_again_completes_entries_and_keeps_namesakes_apart(staff):
+    upload(staff, "Nom;Adresse;Tél;Remarques\nIda Roux;4 rue Basse;04 65 71 20 01;sourde\n")
+    report = upload(staff, "Nom;Adresse;Tél\nROUX Ida;Rue Basse, 4;06 39 98 20 01\nIda Roux;9 rue Haute;\n")
+    first, second = RegisteredPerson.objects.all()
+    assert (first.phones, first.remarks, second.phones) == (["06 39 98 20 01", "04 65 71 20 01"], "sourde", [])
+    assert "même nom" in report
+
+
+def test_each_access_is_logged_and_strangers_are_refused(staff, coordinator):
+    staff.post(f"{URL}new/", {"name": "Ida Roux", "phones": "04 65 71 20 01"})
+    url = f"{URL}{RegisteredPerson.objects.get().pk}/"
+    assert staff.post(url, {"name": "Ida Roux", "phones": "chez la gardienne"}).status_code == 422
+    staff.post(url, {"name": "Ida Roux", "phones": ""})
+    stranger = Client()
+    stranger.force_login(accounts.user())
+    assert [stranger.get(path).status_code for path in (URL, url, f"{URL}log/")] == [403] * 3
+    assert "Ida Roux" in staff.get(f"{URL}log/").text
+    staff.post(url, {"remove": "1"})
+    logged = list(RegisterAccess.objects.order_by("pk").values_list("action", "user"))
+    assert logged == [(action, coordinator.pk) for action in ("import", "view", "edit", "remove")]
+    assert not Contact.objects.exists()
+
+
+def test_an_entry_is_announced_as_expiring_then_deleted(staff):
+    upload(staff, "Nom;Adresse\nIda Roux;4 rue Basse\n")
+    with clock.at(clock.now() + timedelta(days=700)):
+        assert (actions.purge_register(), staff.get(URL).context["expiring"]) == (0, 1)
+    with clock.at(clock.now() + timedelta(days=732)):
+        assert (actions.purge_register(), Contact.objects.count()) == (1, 0)
+    assert RegisterAccess.objects.first().action == Access.EXPIRE
