@@ -16,6 +16,7 @@ MORE: dict[str, int] = {
     "tests/after/library/test_whole_report.py::test_a_whole_report_ends_as_linked_sheets_and_comes_once": 18500,
     "tests/journeys/test_links.py::test_no_link_and_no_button_is_dead": 6500,
     "tests/site/test_demo.py::test_the_winter_is_told_whole_or_not_at_all": 3800,
+    "tests/during/watch/test_nothing_is_lost.py::test_every_request_stays_visible_and_every_emergency_notifies": 16000,
     "tests/site/test_planted_secrets.py::test_no_route_of_the_site_lets_a_private_word_out": 9000,
     f"{LETTERS}::test_a_consent_process_writes_at_each_step_and_counts_no_silence": 2400,
     f"{LETTERS}::test_a_delphi_of_three_rounds_is_walked_by_its_letters": 2900,
