@@ -16,6 +16,7 @@ class ExchangeConfig(AppConfig):
     def ready(self) -> None:
         from boucle.during.exchange.board import facts, listing
         from boucle.during.exchange.matching import jobs, leaving
+        from boucle.during.exchange.register.actions import purge_register
         from boucle.foundation.core import recomputing
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.lifecycle.enums import Verb
@@ -29,6 +30,7 @@ class ExchangeConfig(AppConfig):
         registry.register_facts("exchange", facts.list_facts)
         registry.register_shortages("exchange", listing.list_shortages)
         registry.register_periodic(registry.Periodic("neighbours", LOOKED_AT_EVERY, jobs.look_after_matches))
+        registry.register_periodic(registry.Periodic("register", 24 * 60 * 60, purge_register, is_final=True))
         recomputing.register("matching", "boucle.during.exchange.management.recompute.matching")
 
 

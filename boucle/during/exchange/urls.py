@@ -10,6 +10,7 @@ from boucle.during.exchange.deciding import views as deciding
 from boucle.during.exchange.interest import views as interest
 from boucle.during.exchange.matching import views as matching
 from boucle.during.exchange.offering import views as offering
+from boucle.during.exchange.register import views as register
 from boucle.during.exchange.volunteers import views as volunteers
 
 app_name = "exchange"
@@ -56,6 +57,10 @@ patterns = [  # of whoever follows the needs
     path("t/<slug:slug>/neighbours/interest/", interest.list_calls, name="interest_calls"),
     path("interest/<int:number>/grid/", interest.compare_answers, name="interest_grid"),
     path("t/<slug:slug>/neighbours/calls/", calls.show_campaigns, name="campaigns"),
+    path("t/<slug:slug>/neighbours/register/", register.show_register, name="register"),
+    path("t/<slug:slug>/neighbours/register/new/", register.edit_person, name="add_registered_person"),
+    path("t/<slug:slug>/neighbours/register/<int:number>/", register.edit_person, name="registered_person"),
+    path("t/<slug:slug>/neighbours/register/log/", register.show_access_log, name="register_log"),
     path("neighbours/calls/<int:number>/", calls.show_campaign, name="campaign"),
     path("neighbours/calls/<int:number>/next/", calls.take_next_call, name="next_call"),
     path("neighbours/calls/<int:number>/end/", calls.end_campaign, name="end_campaign"),

@@ -49,7 +49,9 @@ def record(client, name, outcome, **data):
 
 def test_two_callers_never_get_the_same_person(crew, caller):
     campaign = Campaign.objects.get()
-    taken = [actions.take_next(campaign=campaign, user=user) for user in (crew.mayor, crew.phone, crew.mayor, crew.press)]
+    taken = [
+        actions.take_next(campaign=campaign, user=user) for user in (crew.mayor, crew.phone, crew.mayor, crew.press)
+    ]
     assert taken == [find("Odile"), find("Marie"), find("Odile"), None]
     record(caller, "Marie", "again")
     assert actions.take_next(campaign=campaign, user=crew.press) is None
@@ -61,7 +63,9 @@ def test_two_callers_never_get_the_same_person(crew, caller):
 def test_somebody_without_a_phone_is_to_be_visited_and_escalates(caller):
     assert (find("Léon").outcome, exchange.items("welfare_call", unattended=True)) == (Outcome.VISIT, [])
     with clock.at(clock.now() + timedelta(hours=3)):
-        assert [item.key for item in exchange.items("welfare_call", unattended=True)] == [f"welfare_call:{find('Léon').pk}"]
+        assert [item.key for item in exchange.items("welfare_call", unattended=True)] == [
+            f"welfare_call:{find('Léon').pk}"
+        ]
 
 
 def test_three_unanswered_calls_become_urgent_with_their_times(crew, caller):

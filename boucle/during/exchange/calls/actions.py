@@ -34,7 +34,9 @@ def begin_campaign(
     name, people = texts.clean_line(name)[:120], list(people)
     if not people:
         raise NotPossible(_("The register is empty: choose a file, or add people to the register first."))
-    campaign = Campaign.objects.filter(territory=territory, name=name, ended_at=None).first() or Campaign.objects.create(
+    campaign = Campaign.objects.filter(
+        territory=territory, name=name, ended_at=None
+    ).first() or Campaign.objects.create(
         territory=territory,
         situation=situations.current(territory),
         name=name,
@@ -101,7 +103,9 @@ def note_call(
     is_unanswered = outcome == Outcome.AGAIN and not has_answered
     was_emergency = locked.outcome == Outcome.EMERGENCY
     ends_emergency = was_emergency and knows_emergency and outcome in SAFE
-    CallAttempt.objects.create(callee=locked, user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=now)
+    CallAttempt.objects.create(
+        callee=locked, user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=now
+    )
     if ends_emergency:
         locked.attempts.update(is_reviewed=True)
     elif outcome == Outcome.EMERGENCY or (note and detector.may_be_in_danger(note)):

@@ -4,33 +4,32 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
+from django.core.paginator import Paginator
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.exchange.board.views import enter_board, for_dispatcher
-from boucle.during.exchange.calls import actions
 from boucle.during.exchange import queries
 from boucle.during.exchange.actions import claim_callee
+from boucle.during.exchange.board.views import enter_board, for_dispatcher
+from boucle.during.exchange.calls import actions
+from boucle.during.exchange.enums import Access, Outcome
+from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
 from boucle.during.exchange.register import actions as register
 from boucle.during.exchange.register.forms import RegisterFileField
 from boucle.during.exchange.register.parsing import PHONE
 from boucle.during.exchange.register.views import import_file, render_import_report
-from boucle.foundation.accounts.views import who
-from boucle.foundation.territories.models import Territory
-from django.core.paginator import Paginator
-from django.db.models import QuerySet
-from boucle.during.exchange.enums import Access, Outcome
-from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
 from boucle.foundation.accounts import rules as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import who
 from boucle.foundation.core.fields import LineField, TextField
-from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations.views import standing
+from boucle.foundation.territories.models import Territory
 
 PAGE_SIZE = 100
 DELAYS = {"again_later": 3, "again_tomorrow": 20}  # hours
@@ -44,7 +43,9 @@ class CampaignForm(forms.Form):
     )
     list = RegisterFileField(
         label=gettext_lazy("File to import"),
-        help_text=gettext_lazy("Its people are added to the register and called. Without a file, the whole register is."),
+        help_text=gettext_lazy(
+            "Its people are added to the register and called. Without a file, the whole register is."
+        ),
         required=False,
     )
     script = TextField(
@@ -84,7 +85,9 @@ def _begin_campaign(request: HttpRequest, place: Territory, data: dict[str, Any]
         script=data["script"],
         people=report["people"] if report else _select_register(place),
     )
-    return render_import_report(request, place, report, campaign) if report else redirect("exchange:campaign", campaign.pk)
+    return (
+        render_import_report(request, place, report, campaign) if report else redirect("exchange:campaign", campaign.pk)
+    )
 
 
 def _select_register(place: Territory) -> QuerySet[RegisteredPerson]:

@@ -7,6 +7,7 @@ from datetime import date, timedelta
 from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from boucle.during.exchange.enums import SAFE, Access
 from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPerson
@@ -43,11 +44,15 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
         person, name = known.get(listed.identity), ListedPerson(listed.name).identity
         if person is None:
             person = known[listed.identity] = RegisteredPerson(territory=territory)
-            result = _("added; another entry has the same name") if name in names else _("added")
+            result = _("added; another entry has the same name") if name in names else pgettext("register", "added")
             _save(person, listed)
         else:
             is_repeated = person.pk in sources
-            result = _("same person as %(source)s") % {"source": sources[person.pk]} if is_repeated else _("updated")
+            result = (
+                _("same person as %(source)s") % {"source": sources[person.pk]}
+                if is_repeated
+                else pgettext("register", "updated")
+            )
             stored = to_listed(person)
             _save(person, _merge(stored, listed) if is_repeated else _merge(listed, stored))
         names.add(name)
@@ -116,7 +121,9 @@ def _merge(first: ListedPerson, second: ListedPerson) -> ListedPerson:
 def _save(person: RegisteredPerson, listed: ListedPerson) -> None:
     is_new = person.pk is None
     # `purge_register` deletes it: the general purge of contacts knows nothing of running campaigns.
-    contact = Contact(purpose=Purpose.DIRECTORY, consent_at=clock.now(), keep_until=date.max) if is_new else person.contact
+    contact = (
+        Contact(purpose=Purpose.DIRECTORY, consent_at=clock.now(), keep_until=date.max) if is_new else person.contact
+    )
     contact.name, contact.street, contact.phone = listed.name, listed.address, "".join(listed.phones[:1])[:30]
     contact.save()
     person.contact, person.phones, person.remarks = contact, list(listed.phones), listed.remarks

@@ -15,7 +15,8 @@ MAX_PEOPLE = 5000
 MAX_SHEETS = 50
 _GAP = r"[ ./()\-\u00a0\u202f]{0,2}"
 PHONE = re.compile(
-    rf"(?<![\d+])(?:(?:(?:\+|00)3[23]{_GAP}(?:\(?0\)?{_GAP})?|0)[1-9](?:{_GAP}\d){{7,8}}|(?:\+|00)\d(?:{_GAP}\d){{7,13}})(?!\d)"
+    rf"(?<![\d+])(?:(?:(?:\+|00)3[23]{_GAP}(?:\(?0\)?{_GAP})?|0)[1-9](?:{_GAP}\d){{7,8}}"
+    rf"|(?:\+|00)\d(?:{_GAP}\d){{7,13}})(?!\d)"
 )
 HOUSE_NUMBER = re.compile(r"\d{1,4} ?(bis|ter|[a-z]|/\w+)?", re.IGNORECASE)
 FORMER_SHEET = re.compile(r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|radiations?|sortie?s)\b")
@@ -116,7 +117,9 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
         source = _("line %(line)d") % {"line": row.line}
         source = f"{sheet}, {source}" if sheet else source
         if row.problem in ("quote", "cells", "json"):
-            parsed.warnings.append(_("Check %(source)s in your file: part of it could not be read.") % {"source": source})
+            parsed.warnings.append(
+                _("Check %(source)s in your file: part of it could not be read.") % {"source": source}
+            )
         if row.cells:
             people.append(_parse_row(row.cells, roles, source, country))
         if len(parsed.people) + len(parsed.skipped) + len(people) > MAX_PEOPLE:
@@ -141,7 +144,9 @@ def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, countr
             parts["number"].append(cell)
         elif role in ("other", "phone", "number", "unlabelled"):
             value = marks.restore_zero(cell, country) if re.search(ROLES["phone"], texts.fold(column)) else cell
-            parts["other"].append(value if column.startswith("#") else _("%(who)s: %(words)s") % {"who": column, "words": value})
+            parts["other"].append(
+                value if column.startswith("#") else _("%(who)s: %(words)s") % {"who": column, "words": value}
+            )
         else:
             parts[role].append(cell)
     name = " ".join(parts["first_name"] + parts["last_name"] + parts["full_name"])

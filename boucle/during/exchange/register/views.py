@@ -37,7 +37,9 @@ def show_register(request: HttpRequest, slug: str) -> HttpResponseBase:
     if attempts.attempt(form, lambda: report.update(import_file(request, place, form.cleaned_data["list"]))):
         return render_import_report(request, place, report)
     people = RegisteredPerson.objects.filter(territory=place).select_related("contact")
-    page = Paginator(people.order_by("confirmed_on", "contact__name", "pk"), PAGE_SIZE).get_page(request.GET.get("page"))
+    page = Paginator(people.order_by("confirmed_on", "contact__name", "pk"), PAGE_SIZE).get_page(
+        request.GET.get("page")
+    )
     contacts = [person.contact for person in page]
     actions.log_access(territory=place, user=who.member(request), action=Access.VIEW, contacts=contacts)
     context = {

@@ -14,12 +14,13 @@ from django.db import transaction
 from boucle.during.exchange.actions import claim_need, lower_urgency
 from boucle.during.exchange.asking import actions as asking
 from boucle.during.exchange.calls import actions as calls
-from boucle.during.exchange.calls.lists import ListedPerson
 from boucle.during.exchange.enums import ANY_MOMENT, Outcome, Stage, Trust
 from boucle.during.exchange.matching import actions as matching
 from boucle.during.exchange.matching.notifications import record_call
 from boucle.during.exchange.models import Campaign, Need, Offer
 from boucle.during.exchange.offering import actions as offering
+from boucle.during.exchange.register.actions import import_people
+from boucle.during.exchange.register.parsing import ListedPerson
 from boucle.during.exchange.volunteers.actions import give_trust
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -104,16 +105,21 @@ def tell_need(place: Territory, user: User, row: dict[str, Any], offers: list[Of
 def tell_calls(territory: Territory, user: User, told: dict[str, Any]) -> Campaign:
     """Half done: whoever opens the demo can take it over."""
     people = [
-        ListedPerson(ContactDetails(name=name, phone=f"04 65 71 09 {number:02}", street=street), known)
+        ListedPerson(name, street, (f"04 65 71 09 {number:02}",), known)
         for number, (name, street, known) in enumerate(told["people"])
     ]
     with clock.at(clock.now() - timedelta(hours=2)):
+        rows = import_people(territory=territory, user=user, people=people)
         campaign = calls.begin_campaign(
-            territory=territory, user=user, name=told["name"], script=told["script"], people=people
+            territory=territory,
+            user=user,
+            name=told["name"],
+            script=told["script"],
+            people=[row.person for row in rows],
         )
         for number in range(RUNG):
             callee = calls.take_next(campaign=campaign, user=user)
             assert callee is not None, "thirty people wait"
             outcome, heard = told["heard"].get(str(number), [Outcome.FINE, ""])
-            calls.note_call(callee=callee, outcome=Outcome(outcome), heard=heard)
+            calls.note_call(callee=callee, outcome=Outcome(outcome), heard=heard, user=user)
     return campaign

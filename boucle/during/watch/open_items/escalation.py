@@ -84,7 +84,7 @@ def _notify_staff(due: list[Due]) -> None:
             key=item.key,
             defaults={
                 "territory_id": item.territory_id,
-                "unattended_since": item.unattended_since,
+                "unattended_since": item.unattended_since or clock.now(),
                 "is_urgent": item.is_urgent,
                 "rounds": round_,
                 "notified_at": clock.now(),

@@ -20,4 +20,8 @@ def link_phones(said: str, css: str = "") -> SafeString:
 
 @register.filter
 def dialled(phone: str) -> str:
-    return "".join(sign for sign in phone.replace("(0)", "" if phone.startswith(("+", "00")) else "0") if sign.isdigit() or sign == "+")
+    return "".join(
+        sign
+        for sign in phone.replace("(0)", "" if phone.startswith(("+", "00")) else "0")
+        if sign.isdigit() or sign == "+"
+    )
