@@ -51,7 +51,7 @@ def test_the_wall_shows_what_nobody_does_and_what_happened_last(client: Client, 
     for _twice in range(2):
         sorting.give_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
     part = read_board(client, crew, "?part=1")
-    assert "tâche confiée" in part and "non commencée" in part, "a task that nobody took is not a rescue"
+    assert "action confiée" in part and "non commencée" in part, "a task that nobody took is not a rescue"
     assert 'class="spot-road"' in part and "<html" not in part
     assert part.count('class="spot-task"') == 1
     with pytest.raises(NotAllowed):

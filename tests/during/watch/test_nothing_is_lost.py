@@ -161,7 +161,7 @@ class Night:
     def list_violations(self):
         with clock.at(self.now):
             page = html.fromstring(self.client.get("/open-items/").text)
-        shown = {row.xpath("a/@href")[0]: row.text_content() for row in page.xpath("//*[@class='open-items']//li")}
+        shown = {row.xpath("a/@href")[0]: row.text_content() for row in page.xpath("//*[@class='open-items']//ol/li")}
         expected = [
             (f"/room/{message.room_id}/signals/{message.signal_id}/", self.messages[message.pk])
             for message in Message.objects.filter(pk__in=self.messages)

@@ -23,7 +23,8 @@ FORMER_SHEET = re.compile(r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|r
 # The first pattern that matches a folded header gives the role of its column.
 ROLES = {
     "other": r"prevenir|urgence|referent|medecin|tut(eur|rice|elle)|voisin|aidant|proche|infirmi|confiance|\bfille\b"
-    r"|\bfils\b|enfant|conjoint|(?<!nom de )famille|(nom|tel|telephone|prenom|adresse) (du )?contact|contact (name|phone)"
+    r"|\bfils\b|enfant|conjoint|(?<!nom de )famille|(nom|tel|telephone|prenom|adresse) (du )?contact"
+    r"|contact (name|phone)"
     r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme",
     "phone": r"\b(tel\d?|telephones?|telephonique|phone|portable|port|mobile|gsm|fixe|telefoon|telefon)\b",
     "number": r"^(n|no|num|numero|nr)( de| dans la)?( maison| rue| voie| voirie)?$",

@@ -37,9 +37,16 @@ class ItemGroup:
     escalations: dict[str, Escalation]  # by item key
 
     @property
-    def rows(self) -> list[tuple[OpenItem, Escalation | None]]:
+    def urgent_rows(self) -> list[tuple[OpenItem, Escalation | None]]:
+        return self._list_rows(is_urgent=True)
+
+    @property
+    def other_rows(self) -> list[tuple[OpenItem, Escalation | None]]:
+        return self._list_rows(is_urgent=False)
+
+    def _list_rows(self, *, is_urgent: bool) -> list[tuple[OpenItem, Escalation | None]]:
         """Each item with its current escalation: one that predates the latest alarm proves nothing about it."""
-        pairs = [(item, self.escalations.get(item.key)) for item in self.items]
+        pairs = [(item, self.escalations.get(item.key)) for item in self.items if item.is_urgent == is_urgent]
         return [(item, found if found and found.covers(item) else None) for item, found in pairs]
 
     @property
