@@ -45,7 +45,7 @@ def test_a_field_ties_its_label_its_hint_and_its_error() -> None:
 
 
 def test_a_field_that_may_stay_empty_says_so() -> None:
-    assert "(si vous voulez)" in rendered("{% field form.phone %}", form=Soup())
+    assert "(facultatif)" in rendered("{% field form.phone %}", form=Soup())
 
 
 def test_a_choice_is_a_group_with_its_question() -> None:

@@ -9,7 +9,7 @@ from tests.factories import accounts
 from tests.site import planted
 from tests.site.planted import Answer
 
-MOST_QUESTIONS = 600
+MOST_QUESTIONS = 700
 MARKED = re.compile(f"{planted.SECRET}|{planted.PHONE}|{planted.POINT}", re.IGNORECASE)
 BEFORE, AFTER = 60, 30  # signs around a marked word that say where it stands
 
