@@ -14,6 +14,7 @@ from boucle.during.watch.alerts import actions, lists, open_items
 from boucle.during.watch.checking.notices import actions as notices
 from boucle.during.watch.enums import EntryKind
 from boucle.during.watch.models import SituationReport
+from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import letters, readers, writing
 from boucle.foundation.accounts import actions as members
 from boucle.foundation.core.open_items import OpenItem
@@ -57,6 +58,7 @@ def test_a_mayor_alone_publishes_an_alert_with_a_logged_reason(client: Client) -
     assert lists.list_going_on(place) == [alert]
     decision = room.entries.get(kind=EntryKind.DECISION)
     assert (decision.reason, decision.written_by) == (REASON, mayor)
+    assert list_open_items(situation=room.situation) == []
 
 
 def test_the_override_gives_no_right_to_publish(crew: Crew, client: Client) -> None:

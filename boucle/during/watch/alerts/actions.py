@@ -163,9 +163,12 @@ def request_approval(alert: PublicAlert) -> PublicAlert:
 
 def write_sending(alert: PublicAlert, user: User, role: str) -> None:
     """What was told to the public is in the log by itself; whoever was asked to renew it has answered."""
+    settled = lists.find_reminder(alert.follows) if alert.follows else None
     if alert.override_reason:
         text = _("Published without a second approval: %(what)s") % {"what": alert.texts[0]["headline"]}
-        approvers.log_override(room=alert.room, user=user, role=role, text=text, reason=alert.override_reason)
+        settled = approvers.log_override(
+            room=alert.room, user=user, role=role, text=text, reason=alert.override_reason, settles=settled
+        )
     said = {
         CapMessageType.ALERT: _("Alert to the public: %(what)s"),
         CapMessageType.UPDATE: _("New words of the alert: %(what)s"),
@@ -177,7 +180,7 @@ def write_sending(alert: PublicAlert, user: User, role: str) -> None:
         channel=Channel.WEB,
         recipient=_("the public"),
         priority=Priority.URGENT,
-        settles=lists.find_reminder(alert.follows) if alert.follows else None,
+        settles=settled,
     )
     lines.write_line(room=alert.room, draft=draft, user=user, role=role)
 

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.during.watch import queries
 from boucle.during.watch.enums import EntryKind
 from boucle.during.watch.log import lines
-from boucle.during.watch.models import Room
+from boucle.during.watch.models import LogEntry, Room
 from boucle.foundation.accounts import queries as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
@@ -49,9 +49,12 @@ def clean_reason(reason: str) -> str:
     return texts.clean_line(reason)[:MAX_REASON_LENGTH]
 
 
-def log_override(*, room: Room, user: User, role: str, text: str, reason: str) -> None:
-    draft = lines.LineDraft(text, kind=EntryKind.DECISION, sender=str(user), reason=reason)
-    lines.write_line(room=room, draft=draft, user=user, role=role)
+def log_override(
+    *, room: Room, user: User, role: str, text: str, reason: str, settles: LogEntry | None = None
+) -> LogEntry:
+    """The caller settles this decision with the entry that follows, or it would stay among the open items."""
+    draft = lines.LineDraft(text, kind=EntryKind.DECISION, sender=str(user), reason=reason, settles=settles)
+    return lines.write_line(room=room, draft=draft, user=user, role=role)
 
 
 def _select_users(room: Room, writer_id: int) -> QuerySet[User]:

@@ -79,7 +79,7 @@ def _end_chosen_items(room: Room, user: User, choices: Choices) -> None:
 
 
 def _describe_closing(inventory: queries.Inventory) -> str:
-    counts = [(group.label, group.count) for group in (*inventory.staying, *inventory.task_groups, *inventory.frozen)]
+    counts = [(group.label, group.count) for group in inventory.groups]
     counts.append((_("Alerts in force"), len(inventory.alerts)))
     counts.append((_("Closed roads and other notices in force"), len(inventory.notices)))
     left = ", ".join(f"{label} ({count})" for label, count in counts if count)

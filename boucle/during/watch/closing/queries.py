@@ -28,6 +28,14 @@ class Inventory:
     notices: list[Notice]
     activation: Activation | None  # still running
 
+    @property
+    def groups(self) -> list[ItemGroup]:
+        return [*self.staying, *self.task_groups, *self.frozen]
+
+    @property
+    def urgent_count(self) -> int:
+        return sum(group.urgent_count for group in self.groups)
+
 
 def get_inventory(room: Room) -> Inventory:
     situation = room.situation

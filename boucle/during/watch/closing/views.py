@@ -72,9 +72,8 @@ def reopen_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse
     if request.method == "POST" or not situation.is_closed:
         return redirect("watch:board", situation.pk)
     inventory = queries.get_inventory(inside.room)
-    groups = [*inventory.staying, *inventory.task_groups, *inventory.frozen]
     context = {
-        "groups": [group for group in groups if group.kind != "notice"],  # listed below, with their buttons
+        "groups": [group for group in inventory.groups if group.kind != "notice"],  # listed below, with their buttons
         "alerts": inventory.alerts,
         "notices": inventory.notices,
         "can_reopen": members.can_coordinate(inside.user, situation.territory_id),

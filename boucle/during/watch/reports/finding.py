@@ -59,7 +59,8 @@ def find_awaited(report: SituationReport) -> Awaited:
     room, writer = report.room, report.written_by
     here = room.situation.territory_id
     able = Scope.objects.filter(accounts.covering(here, None), accounts.having(Right.DECIDE)).exclude(user=writer)
-    people = dict(able.filter(user__is_active=True).order_by("user__name").values_list("user", "user__name"))
+    rows = able.filter(user__is_active=True).order_by("user__name").values_list("user", "user__name", "user__email")
+    people = {pk: name or email for pk, name, email in rows}
     seats = [seat for seat in queries.list_seats(room) if seat.user_id in people]
     if seats:
         return Awaited(True, [f"{seat.user.name} ({seat.role})" for seat in seats])

@@ -42,11 +42,12 @@ def sign_report(
     locked.number = room.last_report
     locked.signed_by, locked.signed_at = user, clock.now()
     writing.save_draft(locked)
+    override = None
     if locked.override_reason:
         text = _("Situation report %(number)d is signed by its own writer.") % {"number": locked.number}
-        approvers.log_override(room=room, user=user, role=role, text=text, reason=locked.override_reason)
+        override = approvers.log_override(room=room, user=user, role=role, text=text, reason=locked.override_reason)
     words = _("Situation report %(number)d is signed.") % {"number": locked.number}
-    lines.write_line(room=room, draft=LineDraft(words), user=user, role=role)
+    lines.write_line(room=room, draft=LineDraft(words, settles=override), user=user, role=role)
     return locked
 
 
