@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from boucle.commons.moderation.actions import close, reopen
 from boucle.during.exchange.matching import actions as matching
+from boucle.during.exchange.matching.jobs import look_after_matches
 from boucle.during.exchange.models import Match
 from boucle.during.watch.alerts import actions as alerts
 from boucle.during.watch.alerts import lists
@@ -92,9 +93,12 @@ def test_requests_are_listed_then_stay_open_with_their_contacts(crew: Crew, mayo
             contribution=row, content={"text": "Elle est blessée"}, by=rules.By(author_of=row.uid)
         )
         assert revised.state == State.PROPOSED
+    look_after_matches()
+    retention.update_holds()
     with clock.at(clock.now() + timedelta(days=120)):
         lifecycle.purge_contacts()
     assert made.contribution.contacts.exists()
+    assert need.contribution.contacts.exists()
 
 
 def test_the_contact_of_a_report_is_released_once_it_is_resolved(crew: Crew) -> None:

@@ -1,8 +1,10 @@
 """The closing form: every box is unticked at first, and an unticked box ends nothing."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
+from django.db.models import Model
 
 from boucle.commons.moderation.forms.situation_close import CloseForm, KnownNumbers
 from boucle.during.watch.closing.actions import Choices
@@ -14,9 +16,13 @@ class ClosingForm(CloseForm):
 
     def __init__(self, *args: Any, inventory: Inventory, **options: Any) -> None:
         super().__init__(*args, **options)
-        offered = {"end_alerts": inventory.alerts, "end_notices": inventory.notices, "cancel_tasks": inventory.tasks}
+        offered: dict[str, Sequence[Model]] = {
+            "end_alerts": inventory.alerts,
+            "end_notices": inventory.notices,
+            "cancel_tasks": inventory.tasks,
+        }
         for name, rows in offered.items():
-            self.fields[name] = KnownNumbers(required=False, choices=[(row.pk, "") for row in rows])  # type: ignore[attr-defined]
+            self.fields[name] = KnownNumbers(required=False, choices=[(row.pk, "") for row in rows])
 
     def get_choices(self) -> Choices:
         if not self.is_valid():

@@ -55,7 +55,8 @@ def _close(request: HttpRequest, situation: Situation, user: User, choices: acti
     def close_and_archive() -> None:
         close.finish_situation(situation=actions.close_situation(situation=situation, user=user, choices=choices))
 
-    is_closed = attempts.act(request, _("“%(name)s” is closed.") % {"name": situation.name}, close_and_archive)
+    done = _("“%(name)s” is closed. To follow up what is still open, or to reopen it, go to Situations.")
+    is_closed = attempts.act(request, done % {"name": situation.name}, close_and_archive)
     route = "moderation:situation_public" if is_closed else "moderation:situation_close"
     return redirect(route, situation.territory.slug, situation.slug)
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from django.db.models import Count, Q
+from django.db.models import Count, Q, QuerySet
 from django.utils import translation
 
 from boucle.during.watch.enums import CapSeverity, CapStatus, SourceVariety
@@ -75,8 +75,17 @@ def list_warnings(territory: Territory) -> list[OutsideAlert]:
     """Official warnings in force, the worst first, each once, from the sources of every territory in or around this.
 
     An alert that was received for a wider territory is shown where its own area touches."""
+    found = select_warnings(territory)
+    alerts = {(each.sender, each.identifier): each for each in found.order_by("is_inside", "pk")}.values()
+    home = None if all(each.is_inside for each in alerts) else homes.find_home(territory)
+    near = [each for each in alerts if each.is_inside or (home is not None and areas.is_shape_near(each.shape, home))]
+    near.sort(key=lambda each: (RANKS.get(each.severity, len(RANKS)), -each.sent_at.timestamp(), each.pk))
+    return list(near[:MOST_SHOWN])
+
+
+def select_warnings(territory: Territory) -> QuerySet[Any]:
     inside = territories.lies_in([territory.pk], "source__territory")
-    found = OutsideAlert.objects.annotate(is_inside=inside).filter(
+    return OutsideAlert.objects.annotate(is_inside=inside).filter(
         inside | territories.lies_around(territory.pk, "source__territory"),
         source__is_on=True,
         is_here=True,
@@ -85,11 +94,6 @@ def list_warnings(territory: Territory) -> list[OutsideAlert]:
         type__in=IN_FORCE,
         expires_at__gt=clock.now(),
     )
-    alerts = {(each.sender, each.identifier): each for each in found.order_by("is_inside", "pk")}.values()
-    home = None if all(each.is_inside for each in alerts) else homes.find_home(territory)
-    near = [each for each in alerts if each.is_inside or (home is not None and areas.is_shape_near(each.shape, home))]
-    near.sort(key=lambda each: (RANKS.get(each.severity, len(RANKS)), -each.sent_at.timestamp(), each.pk))
-    return list(near[:MOST_SHOWN])
 
 
 def find_page(source: Source) -> str:
