@@ -150,6 +150,8 @@ def test_what_is_ticked_is_ended_and_nothing_else(crew: Crew, mayor: Client) -> 
     close_by_page(mayor, situation, end_alerts=[ended.pk], end_notices=[notice.pk], cancel_tasks=[cancelled.pk, "x"])
     cancel, still = lists.list_going_on(situation.territory)
     assert (cancel.type, cancel.follows, still) == (CapMessageType.CANCEL, ended, kept)
+    page = Client().get(reverse("watch:public_alerts", args=["bron"])).text
+    assert "Fin de l’alerte" in page and "reprendre vos activités" not in page  # another alert is still in force
     cap = Client().get(reverse("watch:cap", args=[cancel.uid])).text
     assert "<msgType>Cancel</msgType>" in cap and str(ended.uid) in cap and "AllClear" in cap
     assert Client().get(reverse("watch:notice", args=[notice.contribution.reference])).context["is_over"]
