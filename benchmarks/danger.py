@@ -26,11 +26,12 @@ def main() -> None:
     options = parser.parse_args()
     corpus = training.load_corpus()
     first = training.train_builtin(corpus)
-    second = training.train_semantic(corpus, embed_passages(corpus, options.folder), first.held_out_scores)
+    embeddings = embed_passages(corpus, options.folder)
+    second = training.train_semantic(corpus, embeddings, first.held_out_scores)
     print_quality(corpus, first.held_out_scores, second.held_out_scores)
     if options.write:
-        first.save(builtin.WEIGHTS)
-        second.save(semantic.WEIGHTS)
+        training.save_builtin(first, builtin.WEIGHTS)
+        training.save_semantic(second, embeddings, semantic.WEIGHTS)
     print_speed(corpus)
 
 

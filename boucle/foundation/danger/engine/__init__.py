@@ -1,1 +1,1 @@
-"""The two classifiers and their training. Scores are log-odds less the threshold: above zero is flagged."""
+"""The two classifiers and their training. A score above zero is a flag."""

@@ -10,20 +10,21 @@ import numpy as np
 from boucle.foundation.danger.engine import lexicon, passages
 
 WEIGHTS = Path(__file__).parents[1] / "data" / "builtin.npz"
-NGRAM_BUCKETS = 2**16
+NGRAM_BUCKETS = 2**17
 CONCEPT_BUCKETS = 2**14
 SURE_SCORE = 5.0
 EMPTY_SCORE = -5.0
-_CONCEPT_VALUE = 0.5
-_PAIR_VALUE = 0.2
+_CHARACTERS_NORM = 1.5
+_CONCEPT_VALUE = 0.3
+_PAIR_VALUE = 0.11
 
 
 def score_text(text: str) -> float:
     weights, bias = _load_weights()
-    return max((score_passage(each, weights, bias) for each in passages.split_passages(text)), default=EMPTY_SCORE)
+    return max((_score_passage(each, weights, bias) for each in passages.split_passages(text)), default=EMPTY_SCORE)
 
 
-def score_passage(passage: str, weights: np.ndarray, bias: float) -> float:
+def _score_passage(passage: str, weights: np.ndarray, bias: float) -> float:
     normalized = lexicon.normalize(passage)
     if not normalized.strip(" ."):
         return EMPTY_SCORE
@@ -36,14 +37,14 @@ def score_passage(passage: str, weights: np.ndarray, bias: float) -> float:
 def extract_features(normalized: str, concepts: list[str]) -> tuple[np.ndarray, np.ndarray]:
     """The columns and values of a sparse vector."""
     words = [word for word in normalized.split() if word != "."]
-    padded = [f" {word} " for word in words]
-    characters = {word[at : at + size] for word in padded for size in (3, 4, 5) for at in range(len(word) - size + 1)}
+    line = f" {' '.join(words)} "
+    characters = {line[at : at + size] for size in (3, 4, 5) for at in range(len(line) - size + 1)}
     phrases = {f"={word}" for word in words} | {f"={first[:6]} {second[:6]}" for first, second in pairwise(words)}
     pairs = [f"{first}+{second}" for first, second in combinations(concepts, 2)]
     columns = [_hash(ngram) % NGRAM_BUCKETS for ngram in (*sorted(characters), *sorted(phrases))]
     columns += [NGRAM_BUCKETS + _hash(name) % CONCEPT_BUCKETS for name in (*concepts, *pairs)]
     sizes = [len(characters), len(phrases), len(concepts), len(pairs)]
-    values = [max(sizes[0], 1) ** -0.5, max(sizes[1], 1) ** -0.5, _CONCEPT_VALUE, _PAIR_VALUE]
+    values = [_CHARACTERS_NORM * max(sizes[0], 1) ** -0.5, max(sizes[1], 1) ** -0.5, _CONCEPT_VALUE, _PAIR_VALUE]
     return np.array(columns, dtype=np.intp), np.repeat(values, sizes)
 
 

@@ -11,7 +11,7 @@ SURE = "sure"
 _MASKS = ("negated", "figurative")
 # Punctuation is kept as a full stop: in "je ne sais pas, blessé grave", nothing is negated.
 _TOKEN = re.compile(r"[a-z]{1,30}|[0-9]{1,10}|[.,;:!?]+")
-_REPEATED_LETTER = re.compile(r"([a-z])\1+")
+_REPEATED_LETTER = re.compile(r"([b-np-tv-z])\1+")  # not a, o, u: in Dutch "zoon" is not "zon"
 _FRENCH_NE = re.compile(r"(?<! nouveau) ne?(?= )")  # often left out, and "pas" or "plus" carries the meaning
 _SMS_SPELLINGS = {
     "pa": "pas", "pu": "plus", "plu": "plus", "ds": "dans", "dan": "dans", "ya": "y a", "jai": "j ai",

@@ -1,4 +1,4 @@
-"""The optional classifier: logistic regression on the embeddings of a multilingual sentence model.
+"""The optional classifier: a support vector machine on the embeddings of a multilingual sentence model.
 
 It runs in a child process. All its memory returns to the system afterwards, and a crash spares the worker.
 """
@@ -9,11 +9,13 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
+import numpy as np
+
 from boucle.foundation.danger.engine import passages
 
 REPOSITORY = "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2"
 REVISION = "e8f8c211226b894fcb81acc59f3b34ba3efd5f42"
-# SHA-256. On the embeddings of any other model, the regression would give meaningless scores without an error.
+# SHA-256. On the embeddings of any other model, the classifier would give meaningless scores without an error.
 CHECKSUMS = {
     "config.json": "6300193cb75e01cf80c96decef7187dfb33094d97cc1490b7ead6ff134476e4e",
     "tokenizer.json": "2c3387be76557bd40970cec13153b3bbf80407865484b209e655e5e4729076b8",
@@ -22,10 +24,11 @@ CHECKSUMS = {
 WEIGHTS = Path(__file__).parents[1] / "data" / "semantic.npz"
 LOAD_TIMEOUT = 60.0  # seconds
 PASSAGE_TIMEOUT = 1.0
+_KERNEL_SHARPNESS = 3.0
 
 
 class ModelError(Exception):
-    """The model cannot be installed or run."""
+    """The model cannot be run."""
 
 
 def score_texts(texts: Sequence[str], folder: Path) -> list[float]:
@@ -45,20 +48,26 @@ def score_texts(texts: Sequence[str], folder: Path) -> list[float]:
         raise ModelError(str(error)) from error
 
 
+def compute_similarities(embeddings: np.ndarray, support: np.ndarray) -> np.ndarray:
+    """The Gaussian kernel, for vectors of unit length."""
+    return np.asarray(np.exp(_KERNEL_SHARPNESS * (embeddings @ support.T - 1)))
+
+
 def _score_stdin(folder: Path) -> None:
-    import numpy as np
     from threadpoolctl import threadpool_limits
 
     from boucle.foundation.danger.engine.encoder import Encoder
 
     encoder = Encoder(folder)
     with np.load(WEIGHTS) as stored:
-        weights, bias = stored["weights"], stored["bias"]
+        support, weights, bias = stored["support"].astype(np.float32), stored["weights"], stored["bias"]
+    support /= np.linalg.norm(support, axis=1, keepdims=True)
+
+    def score_passage(passage: str) -> float:
+        return float(compute_similarities(encoder.embed(passage), support) @ weights + bias)
+
     with threadpool_limits(1):  # the other cores serve pages
-        scores = [
-            max((float(encoder.embed(passage) @ weights + bias) for passage in text), default=-1.0)
-            for text in json.load(sys.stdin)
-        ]
+        scores = [max(map(score_passage, text), default=-1.0) for text in json.load(sys.stdin)]
     json.dump(scores, sys.stdout, allow_nan=False)
 
 

@@ -7,15 +7,16 @@ from pathlib import Path
 import numpy as np
 from scipy import sparse
 from sklearn.linear_model import LogisticRegression
+from sklearn.svm import SVC
 
-from boucle.foundation.danger.engine import builtin, evaluation, lexicon, passages
+from boucle.foundation.danger.engine import builtin, evaluation, lexicon, passages, semantic
 
 FOLDER = Path(__file__).parents[1] / "data" / "training"
-# Shares of held-out calm messages. They leave room under the target of 20 % for other people's writing.
-BUILTIN_FALSE_ALARMS = 0.13
-UNION_FALSE_ALARMS = 0.16
-_BUILTIN_C = 4.0
-_SEMANTIC_C = 8.0
+# Shares of held-out calm messages, many of which were written to look grave: ordinary ones are flagged less often.
+BUILTIN_FALSE_ALARMS = 0.16
+UNION_FALSE_ALARMS = 0.19
+_BUILTIN_C = 6.0
+_SEMANTIC_C = 3.0
 # The lexicon knows the training messages better than it will know new ones. Copies of them without their concepts
 # make the n-grams learn to decide alone.
 _NGRAMS_ALONE_WEIGHT = 0.5
@@ -34,9 +35,6 @@ class Classifier:
     weights: np.ndarray
     bias: float  # includes the threshold
     held_out_scores: np.ndarray  # by message, from the fold that left its file out
-
-    def save(self, path: Path) -> None:
-        np.savez_compressed(path, weights=self.weights.astype(np.float16), bias=self.bias)
 
 
 _Fit = Callable[[np.ndarray], tuple[np.ndarray, float]]  # from the indices of passages to weights and bias
@@ -63,7 +61,9 @@ def train_builtin(corpus: Corpus) -> Classifier:
     def fit(rows: np.ndarray) -> tuple[np.ndarray, float]:
         importance = np.repeat([1.0, _NGRAMS_ALONE_WEIGHT], len(rows))
         both = sparse.vstack([features[rows], ngrams[rows]])
-        return _fit_regression(both, np.tile(labels[rows], 2), _BUILTIN_C, importance)
+        regression = LogisticRegression(C=_BUILTIN_C, solver="liblinear", dual=True, max_iter=5000, random_state=0)
+        regression.fit(both, np.tile(labels[rows], 2), sample_weight=importance)
+        return regression.coef_[0], float(regression.intercept_[0])
 
     floors = np.array([builtin.SURE_SCORE if lexicon.SURE in found else -np.inf for found in concepts])
     scores = _cross_validate(corpus, features, fit, floors)
@@ -75,15 +75,32 @@ def train_builtin(corpus: Corpus) -> Classifier:
 def train_semantic(corpus: Corpus, embeddings: np.ndarray, builtin_scores: np.ndarray) -> Classifier:
     """Its threshold spends the false alarms that the built-in classifier leaves to their union."""
     labels = corpus.is_grave[corpus.owners]
+    similarities = semantic.compute_similarities(embeddings, embeddings)
 
     def fit(rows: np.ndarray) -> tuple[np.ndarray, float]:
-        return _fit_regression(embeddings[rows], labels[rows], _SEMANTIC_C, np.ones(len(rows)))
+        machine = SVC(C=_SEMANTIC_C, kernel="precomputed").fit(similarities[np.ix_(rows, rows)], labels[rows])
+        weights = np.zeros(len(labels))
+        weights[rows[machine.support_]] = machine.dual_coef_[0]
+        return weights, float(machine.intercept_[0])
 
-    scores = _cross_validate(corpus, embeddings, fit, np.full(len(labels), -np.inf))
+    scores = _cross_validate(corpus, similarities, fit, np.full(len(labels), -np.inf))
     calm = np.where(builtin_scores > 0, scores.max(), scores)[~corpus.is_grave]
     threshold = float(np.quantile(calm, 1 - UNION_FALSE_ALARMS))
-    weights, bias = _fit_messages(corpus, embeddings, fit, np.arange(len(labels)))
+    weights, bias = _fit_messages(corpus, similarities, fit, np.arange(len(labels)))
     return Classifier(weights, bias - threshold, scores - threshold)
+
+
+def save_builtin(classifier: Classifier, path: Path) -> None:
+    np.savez_compressed(path, weights=classifier.weights.astype(np.float16), bias=classifier.bias)
+
+
+def save_semantic(classifier: Classifier, embeddings: np.ndarray, path: Path) -> None:
+    """Support vectors take a byte a coordinate: only their direction counts."""
+    support = embeddings[classifier.weights != 0]
+    support = np.round(support / np.abs(support).max(axis=1, keepdims=True) * 127).astype(np.int8)
+    np.savez_compressed(
+        path, support=support, weights=classifier.weights[classifier.weights != 0], bias=classifier.bias
+    )
 
 
 def _stack(vectors: Sequence[tuple[np.ndarray, np.ndarray]]) -> sparse.csr_matrix:
@@ -110,11 +127,3 @@ def _fit_messages(corpus: Corpus, features: np.ndarray, fit: _Fit, rows: np.ndar
     scores = features @ fit(certain)[0]
     gravest = {corpus.owners[row]: row for row in ambiguous[np.argsort(scores[ambiguous], kind="stable")]}
     return fit(np.array([*certain, *gravest.values()]))
-
-
-def _fit_regression(
-    features: np.ndarray, labels: np.ndarray, c: float, importance: np.ndarray
-) -> tuple[np.ndarray, float]:
-    regression = LogisticRegression(C=c, class_weight="balanced", solver="liblinear", random_state=0)
-    regression.fit(features, labels, sample_weight=importance)
-    return regression.coef_[0], float(regression.intercept_[0])
