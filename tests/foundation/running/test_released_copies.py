@@ -15,8 +15,10 @@ from django.apps import apps
 from django.db import DatabaseError, connection, transaction
 from pytest_django import Settings
 
-from boucle.during.watch.models import LogEntry, PublicAlert, SituationReport, Strike
+from boucle.during.exchange.models import Match, Need
+from boucle.during.watch.models import LogEntry, Message, PublicAlert, SituationReport, Strike
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.messages.models import Letter
 from boucle.foundation.running.copies import archive, restoring, staging, upgrading
 from boucle.foundation.running.models import Heartbeat
 from boucle.foundation.running.queries import installation
@@ -105,6 +107,24 @@ def test_a_database_of_the_first_release_is_upgraded(tmp_path: Path, settings: S
         assert (done.migrations, installation.missing_migrations()) == (before, [])
         assert (done.copy is not None) == (before > 0)
     assert tables_in(tmp_path / "boucle.sqlite3") == tables_in(databases.kept_file())
+
+
+def test_an_upgrade_brings_what_was_waiting_to_the_attention_of_staff(tmp_path: Path, settings: Settings) -> None:
+    settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies")}
+    archive.take_out(EVENING, tmp_path)
+    with closing(sqlite3.connect(tmp_path / "boucle.sqlite3")) as old, old:
+        old.execute("UPDATE exchange_match SET is_reported = 1, reported_by_helper = 0")
+        old.execute(
+            "UPDATE outgoing_letter SET template = 'help', sent_at = NULL, context = ?, once = ?",
+            [json.dumps({"event": "asked"}), json.dumps({"words": "code 4521B"})],
+        )
+    with staging.asked_at(tmp_path / "boucle.sqlite3"):
+        upgrading.upgrade()
+        assert {match.offer.suspended_at is not None for match in Match.objects.all()} == {True}
+        assert {len(once) for once in Letter.objects.values_list("once", flat=True)} == {0}
+        assert {need.attention_at is not None for need in Need.objects.filter(ended_at=None)} == {True}
+        untouched = Message.objects.filter(signal__is_sorted=False, signal__rung="reported", signal__ended_at=None)
+        assert set(untouched.filter(room__situation__closed_at=None).values_list("is_unread", flat=True)) == {True}
 
 
 def tables_in(path: Path) -> list[str]:
