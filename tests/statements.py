@@ -14,7 +14,7 @@ MORE: dict[str, int] = {
     "tests/journeys/test_import.py::test_without_javascript": 3100,
     # whole stories and reports, and walks through every page
     "tests/after/library/test_whole_report.py::test_a_whole_report_ends_as_linked_sheets_and_comes_once": 18500,
-    "tests/journeys/test_links.py::test_no_link_and_no_button_is_dead": 6500,
+    "tests/journeys/test_links.py::test_no_link_and_no_button_is_dead": 7500,
     "tests/site/test_demo.py::test_the_winter_is_told_whole_or_not_at_all": 3800,
     "tests/during/watch/test_nothing_is_lost.py::test_every_request_stays_visible_and_every_emergency_notifies": 16000,
     "tests/site/test_planted_secrets.py::test_no_route_of_the_site_lets_a_private_word_out": 9000,

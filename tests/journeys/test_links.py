@@ -88,7 +88,7 @@ def crisis_room() -> Reader:
     return user, [reverse("watch:board", args=[Signal.objects.latest("pk").room_id])]
 
 
-ROOM_LETTERS = {Template.SIGNAL_CHECKED, Template.SITUATION_REPORT}
+ROOM_LETTERS = {Template.SIGNAL_CHECKED, Template.SITUATION_REPORT, Template.OPEN_ITEMS}
 ROLES = (visitor, referent, coordinator, keeper, service, staff)
 
 
@@ -137,7 +137,8 @@ def follow(page: Page, letter: str, address: str) -> Iterator[str]:
         return
     if page.locator("[hidden]:visible").count():
         yield f"{letter}: {address} shows what is hidden"
-    button = page.locator("main .button:not(.quiet):visible").or_(page.locator("main button:visible")).first
+    main_buttons = page.locator("main .button:not(.quiet, [href^='tel:']):visible")
+    button = main_buttons.or_(page.locator("main button:visible")).first
     if not button.count():
         return
     words = button.inner_text()

@@ -124,7 +124,7 @@ class Walk:
 
     def press(self, address: str, view: str, form: Any) -> None:
         """Sends a form as it stands, by each of its buttons; nothing stays of it."""
-        for button in form.xpath(".//button[not(@type='button')] | .//input[@type='submit']") or [None]:
+        for button in form.xpath(".//button[not(@type='button')] | .//input[@type='submit'][not(@disabled)]") or [None]:
             action = urljoin(address, (button is not None and button.get("formaction")) or form.get("action") or "")
             asked = urldefrag(action)[0]
             name, value = (button.get("name"), button.get("value", "")) if button is not None else (None, "")

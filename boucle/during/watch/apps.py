@@ -35,6 +35,7 @@ def register_work() -> None:
     from boucle.during.watch.alerts import reminding
     from boucle.during.watch.checking import actions as checking
     from boucle.during.watch.checking.notices import actions as notices
+    from boucle.during.watch.closing import retention
     from boucle.during.watch.signals.reporting import actions as reporting
     from boucle.during.watch.sources import outside_alerts, reading
     from boucle.foundation.lifecycle.enums import Verb
@@ -43,6 +44,7 @@ def register_work() -> None:
     taken_back = frozenset({Verb.WITHDRAW, Verb.RESTORE})
     register_job(Job("reports of residents", reporting.follow_transition, taken_back, frozenset({"observation"})))
     register_periodic(Periodic("photos of reports", A_DAY, reporting.forget_photos, is_final=True))
+    register_periodic(Periodic("contacts of reports", A_DAY, retention.update_holds))
     register_periodic(Periodic("forgotten checks", A_MINUTE, checking.free_forgotten))
     register_periodic(Periodic("past notices", A_MINUTE, notices.end_past_notices, is_final=True))
     register_periodic(Periodic("ends of alerts", A_MINUTE, reminding.watch_alerts))

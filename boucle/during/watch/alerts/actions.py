@@ -123,8 +123,7 @@ def approve_alert(
     locked.approved_by, locked.sent_at = user, now
     locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     save_alert(locked)
-    if not locked.room.situation.is_closed:  # a closed log is frozen; the alert itself records who approved and why
-        write_sending(locked, user, role)
+    write_sending(locked, user, role)
     situations.show(locked.room.situation)
     live.tell_channel(locked.room.channel, what="alert", id=locked.pk)
     return locked
@@ -181,6 +180,7 @@ def write_sending(alert: PublicAlert, user: User, role: str) -> None:
         recipient=_("the public"),
         priority=Priority.URGENT,
         settles=settled,
+        is_follow_up=True,
     )
     lines.write_line(room=alert.room, draft=draft, user=user, role=role)
 

@@ -53,7 +53,9 @@ def log_override(
     *, room: Room, user: User, role: str, text: str, reason: str, settles: LogEntry | None = None
 ) -> LogEntry:
     """The caller settles this decision with the entry that follows, or it would stay among the open items."""
-    draft = lines.LineDraft(text, kind=EntryKind.DECISION, sender=str(user), reason=reason, settles=settles)
+    draft = lines.LineDraft(
+        text, kind=EntryKind.DECISION, sender=str(user), reason=reason, settles=settles, is_follow_up=True
+    )
     return lines.write_line(room=room, draft=draft, user=user, role=role)
 
 

@@ -44,13 +44,15 @@ class LineDraft:
     settles: LogEntry | None = None
     signal: Signal | None = None
     files: Sequence[Attachment] = ()
+    is_follow_up: bool = False  # of something that outlives the situation, such as an alert still in force
 
 
 @transaction.atomic
 def write_line(*, room: Room, draft: LineDraft, user: User | None = None, role: str = "") -> LogEntry:
     """The same uid again gives the line that is there. `user`: None when Boucle writes it by itself.
 
-    Raises NotPossible without a text, for a decision without who and why, and once the situation is closed."""
+    Raises NotPossible without a text, for a decision without who and why, and once the situation is closed,
+    unless it follows up a signal or an alert."""
     if user is not None:
         rules.check_enter(room, user)
     locked = actions.lock_room(room)
@@ -59,7 +61,7 @@ def write_line(*, room: Room, draft: LineDraft, user: User | None = None, role: 
         if there.room_id != room.pk:
             raise NotPossible(_("This line is in the log of another room."))
         return there
-    if locked.situation.is_closed and draft.signal is None:  # signals are followed to their end
+    if locked.situation.is_closed and draft.signal is None and not draft.is_follow_up:
         raise NotPossible(_("This situation is closed: its log stays as it is."))
     entry = make_entry(locked, draft)
     entry.written_by, entry.role = user, role

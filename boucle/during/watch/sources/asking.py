@@ -153,10 +153,10 @@ def fetch_alerts(source: Source, known: Collection[str], is_wanted: Callable[[En
 
 
 def read_alert(address: str) -> list[tuple[str, cap.Alert | None]]:
-    """What stands at an address of a feed; nothing when its server should be asked again later."""
+    """What stands at an address of a feed; nothing when it could not be read, which marks the source as partial."""
     try:
         answer = ask_politely(address)
     except Trouble as trouble:
-        return [(address, None)] if trouble.code in ("403", "404", "410", "address", "inner") else []
+        return [(address, None)] if trouble.code == "410" else []
     found = cap.read_alerts(answer.content, answer.headers.get("content-type", ""))
-    return [(address, each) for each in found] or [(address, None)]
+    return [(address, each) for each in found]

@@ -220,13 +220,14 @@ def test_only_alerts_of_our_zones_are_read_and_each_once(crew: Crew, server: Web
     source = sources.watch(place, server.address("/flux"), SourceVariety.ALERTS)
     server.pages["/flux"] = write_index(server, ("/1", "FR716"), ("/1", "FR715"), ("/2", "FR522"), ("/3", "FR716"))
     server.pages["/1"] = Reply(sources.alert("1", info=[{"area": BRON}]).encode())
+    server.pages["/3"] = Reply(b"<html>Maintenance</html>")
     for _time in range(2):
         Source.objects.update(next_at=clock.now())
         reading.read_due_sources()
-    assert [asked.path for asked in server.asked] == ["/flux", "/1", "/3", "/flux"]  # /3 is not there: not asked again
+    assert [asked.path for asked in server.asked] == ["/flux", "/1", "/3", "/flux", "/3"]
     assert list_headlines(place) == ["Vigilance orange orages"]
     source.refresh_from_db()
-    assert source.trouble == ""
+    assert source.trouble == "partial", "a listed alert that cannot be read may be the red one"
 
 
 def test_the_list_of_be_alert_leads_to_its_alerts(crew: Crew, server: Web) -> None:
