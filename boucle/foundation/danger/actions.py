@@ -2,6 +2,7 @@
 
 import hashlib
 import importlib.util
+import logging
 import os
 import shutil
 import tempfile
@@ -59,6 +60,8 @@ def _stage_file(name: str, source: Path | None, staged: Path) -> None:
 def _download_file(name: str, staged: Path) -> None:
     os.environ.setdefault("HF_HUB_DISABLE_TELEMETRY", "1")  # read when the client is imported
     import huggingface_hub
+
+    logging.getLogger("httpx2").setLevel(logging.WARNING)  # its line for each request would break the progress bar
 
     downloads = staged.parent / "downloads"  # the client leaves its own files there
     try:

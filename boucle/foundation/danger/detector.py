@@ -12,7 +12,7 @@ logger = logging.getLogger(__name__)
 
 
 def may_be_in_danger(typed: str) -> bool:
-    """The built-in detector: no network, about a millisecond."""
+    """The built-in detector: no network, under a millisecond for a short text."""
     return builtin.score_text(typed) > 0
 
 

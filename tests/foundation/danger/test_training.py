@@ -51,9 +51,19 @@ def test_passages_are_short_and_lose_no_word(separator: str) -> None:
     split = [passage.split() for passage in passages.split_passages(text)]
     assert max(map(len, split)) <= passages.MAX_WORDS
     assert {word for passage in split for word in passage} == set(text.split())
+    assert sum(map(len, split)) <= 3 * len(text.split())
 
 
 def test_a_negation_hides_only_what_it_denies() -> None:
     assert "injury" not in lexicon.find_concepts(lexicon.normalize("Pas de blessé"))
     assert "injury" in lexicon.find_concepts(lexicon.normalize("Je ne sais pas, blessé grave"))
     assert "trapped" in lexicon.find_concepts(lexicon.normalize("Pas de blessé mais nous sommes coincés"))
+
+
+def test_most_grave_and_few_calm_messages_that_were_never_trained_on_are_flagged() -> None:
+    samples = evaluation.load_samples(Path(__file__).parent / "data" / "validation.csv")
+    assert {lexicon.normalize(each.message).replace(" .", "") for each in samples}.isdisjoint(list_training_messages())
+    scores = np.array([builtin.score_text(each.message) for each in samples])
+    quality = evaluation.measure_quality(scores, np.array([each.is_grave for each in samples]))
+    assert quality.recall >= 0.9
+    assert quality.false_alarm_rate <= 0.2

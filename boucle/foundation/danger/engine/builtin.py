@@ -7,13 +7,15 @@ from pathlib import Path
 
 import numpy as np
 
+from boucle.foundation.core import text as texts
 from boucle.foundation.danger.engine import lexicon, passages
 
 WEIGHTS = Path(__file__).parents[1] / "data" / "builtin.npz"
 NGRAM_BUCKETS = 2**17
 CONCEPT_BUCKETS = 2**14
 SURE_SCORE = 5.0
-EMPTY_SCORE = -5.0
+LONG_TEXT_PENALTY = 1.0  # the highest of several scores is high by chance; a sure phrase still wins
+_EMPTY_SCORE = -5.0
 _CHARACTERS_NORM = 1.5
 _CONCEPT_VALUE = 0.3
 _PAIR_VALUE = 0.11
@@ -21,13 +23,16 @@ _PAIR_VALUE = 0.11
 
 def score_text(text: str) -> float:
     weights, bias = _load_weights()
-    return max((_score_passage(each, weights, bias) for each in passages.split_passages(text)), default=EMPTY_SCORE)
+    scores = [_score_passage(passage, weights, bias) for passage in passages.split_passages(text)]
+    return max(scores, default=_EMPTY_SCORE) - LONG_TEXT_PENALTY * (len(scores) > 1)
 
 
 def _score_passage(passage: str, weights: np.ndarray, bias: float) -> float:
+    if _is_in_another_alphabet(passage):
+        return SURE_SCORE  # nothing here can tell that it is calm: a person must read it
     normalized = lexicon.normalize(passage)
     if not normalized.strip(" ."):
-        return EMPTY_SCORE
+        return _EMPTY_SCORE
     concepts = lexicon.find_concepts(normalized)
     columns, values = extract_features(normalized, concepts)
     score = float(weights[columns] @ values) + bias
@@ -46,6 +51,11 @@ def extract_features(normalized: str, concepts: list[str]) -> tuple[np.ndarray, 
     sizes = [len(characters), len(phrases), len(concepts), len(pairs)]
     values = [_CHARACTERS_NORM * max(sizes[0], 1) ** -0.5, max(sizes[1], 1) ** -0.5, _CONCEPT_VALUE, _PAIR_VALUE]
     return np.array(columns, dtype=np.intp), np.repeat(values, sizes)
+
+
+def _is_in_another_alphabet(passage: str) -> bool:
+    letters = [letter for letter in texts.fold(passage) if letter.isalpha()]
+    return sum(not letter.isascii() for letter in letters) > max(1, len(letters) / 2)
 
 
 def _hash(feature: str) -> int:

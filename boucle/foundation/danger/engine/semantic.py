@@ -24,6 +24,7 @@ CHECKSUMS = {
 WEIGHTS = Path(__file__).parents[1] / "data" / "semantic.npz"
 LOAD_TIMEOUT = 60.0  # seconds
 PASSAGE_TIMEOUT = 1.0
+LONG_TEXT_PENALTY = 0.2  # the highest of several scores is high by chance
 _KERNEL_SHARPNESS = 3.0
 
 
@@ -67,7 +68,10 @@ def _score_stdin(folder: Path) -> None:
         return float(compute_similarities(encoder.embed(passage), support) @ weights + bias)
 
     with threadpool_limits(1):  # the other cores serve pages
-        scores = [max(map(score_passage, text), default=-1.0) for text in json.load(sys.stdin)]
+        scores = [
+            max(map(score_passage, text), default=-1.0) - LONG_TEXT_PENALTY * (len(text) > 1)
+            for text in json.load(sys.stdin)
+        ]
     json.dump(scores, sys.stdout, allow_nan=False)
 
 

@@ -29,6 +29,10 @@ class Corpus:
     passages: list[str]
     owners: np.ndarray  # by passage, the index of its message
 
+    @property
+    def is_long(self) -> np.ndarray:
+        return np.bincount(self.owners) > 1
+
 
 @dataclass(frozen=True)
 class Classifier:
@@ -66,7 +70,7 @@ def train_builtin(corpus: Corpus) -> Classifier:
         return regression.coef_[0], float(regression.intercept_[0])
 
     floors = np.array([builtin.SURE_SCORE if lexicon.SURE in found else -np.inf for found in concepts])
-    scores = _cross_validate(corpus, features, fit, floors)
+    scores = _cross_validate(corpus, features, fit, floors) - builtin.LONG_TEXT_PENALTY * corpus.is_long
     threshold = float(np.quantile(scores[~corpus.is_grave], 1 - BUILTIN_FALSE_ALARMS))
     weights, bias = _fit_messages(corpus, features, fit, np.arange(len(labels)))
     return Classifier(weights, bias - threshold, scores - threshold)
@@ -84,6 +88,7 @@ def train_semantic(corpus: Corpus, embeddings: np.ndarray, builtin_scores: np.nd
         return weights, float(machine.intercept_[0])
 
     scores = _cross_validate(corpus, similarities, fit, np.full(len(labels), -np.inf))
+    scores -= semantic.LONG_TEXT_PENALTY * corpus.is_long
     calm = np.where(builtin_scores > 0, scores.max(), scores)[~corpus.is_grave]
     threshold = float(np.quantile(calm, 1 - UNION_FALSE_ALARMS))
     weights, bias = _fit_messages(corpus, similarities, fit, np.arange(len(labels)))
@@ -122,7 +127,7 @@ def _cross_validate(corpus: Corpus, features: np.ndarray, fit: _Fit, floors: np.
 
 def _fit_messages(corpus: Corpus, features: np.ndarray, fit: _Fit, rows: np.ndarray) -> tuple[np.ndarray, float]:
     """Most passages of a long grave message are calm: a first fit without those messages picks the grave one."""
-    is_ambiguous = (corpus.is_grave & (np.bincount(corpus.owners) > 1))[corpus.owners[rows]]
+    is_ambiguous = (corpus.is_grave & corpus.is_long)[corpus.owners[rows]]
     certain, ambiguous = rows[~is_ambiguous], rows[is_ambiguous]
     scores = features @ fit(certain)[0]
     gravest = {corpus.owners[row]: row for row in ambiguous[np.argsort(scores[ambiguous], kind="stable")]}
