@@ -24,7 +24,7 @@ class InstallError(Exception):
 def install_model(*, source: Path | None, on_file: Callable[[str], None]) -> None:
     """From a folder, or from the hub when there is none. Files that are already installed and intact are reused."""
     if not all(map(importlib.util.find_spec, _EXTRA_MODULES)):
-        raise InstallError(_('The model needs an extra. Install it first: pip install "boucle[danger]"'))
+        raise InstallError(_("The model needs an extra. Install it first: pip install 'boucle[danger]'"))
     target = detector.get_model_folder()
     target.parent.mkdir(parents=True, exist_ok=True)
     # Beside the target, because a rename is atomic only within one file system.
