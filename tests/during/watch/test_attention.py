@@ -3,6 +3,7 @@
 import csv
 
 import pytest
+from django.core.cache import cache
 from django.test import Client
 
 from boucle.during.watch.checking import actions as checking
@@ -129,3 +130,14 @@ def test_the_optional_model_raises_unread_messages_once(crew, monkeypatch):
     sorting.mark_signal_read(signal=read, user=crew.phone)
     assert [screening.screen_recent_texts() for _round in range(2)] == [1, 0]
     assert (list(Signal.objects.filter(urgency=Urgency.HIGH)), len(batches)) == ([unread], 1)
+
+
+def test_texts_are_screened_again_after_the_model_failed(crew, monkeypatch):
+    results = [[True], None]
+    monkeypatch.setattr(screening, "_screened", set())
+    monkeypatch.setattr(detector, "has_model", lambda: True)
+    monkeypatch.setattr(detector, "detect_with_model", lambda texts: results.pop())
+    receive(crew, "La déchetterie ouvre-t-elle ?")
+    assert [screening.screen_recent_texts() for _round in range(2)] == [0, 0]
+    cache.delete(screening.FAILED_KEY)
+    assert (screening.screen_recent_texts(), Signal.objects.get().urgency) == (1, Urgency.HIGH)

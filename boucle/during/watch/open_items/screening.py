@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from django.core.cache import cache
 from django.db import transaction
 
 from boucle.during.exchange import actions as exchange_actions
@@ -18,11 +19,12 @@ MAX_AGE = timedelta(days=1)
 MAX_MESSAGES = 2000
 # Kept in memory: after a restart, screening the same texts again changes nothing that a person has decided.
 _screened: set[tuple[str, str]] = set()
+FAILED_KEY, RETRY_AFTER = "danger-model-failed", 5 * 60  # seconds
 
 
 def screen_recent_texts() -> int:
     """Returns how many texts were screened. The model is loaded only when there are some."""
-    if not detector.has_model():
+    if not detector.has_model() or cache.get(FAILED_KEY):
         return 0
     unread = Message.objects.filter(is_unread=True, is_urgent=False).order_by("-id").values_list("pk", "text")
     texts = exchange.list_recent_texts(clock.now() - MAX_AGE)
@@ -31,7 +33,10 @@ def screen_recent_texts() -> int:
     batch = [each for each in texts if each not in _screened][:BATCH_SIZE]
     if not batch:
         return 0
-    flags = detector.detect_with_model([text for _key, text in batch]) or [False] * len(batch)
+    flags = detector.detect_with_model([text for _key, text in batch])
+    if flags is None:
+        cache.set(FAILED_KEY, True, RETRY_AFTER)
+        return 0
     for (key, _text), is_flagged in zip(batch, flags, strict=True):
         kind, _colon, pk = key.partition(":")
         if is_flagged and kind == "message":
