@@ -77,10 +77,25 @@ def test_a_list_without_headers_or_phones_loses_nobody():
         parse("article;prix\npain;1\n")
 
 
+def test_a_relatives_number_is_not_the_residents_and_doubts_are_reported():
+    text = (
+        "Nom;Adresse;Téléphone;Personne à prévenir;Tél.;Remarques\n"
+        "QUARTIER SAINT-MARTIN;;;;;\n"
+        "Rose Blanc;1 rue Basse;pas de téléphone;son fils;06 39 98 20 11;\n"
+        "Max Gris;2 rue Basse;04 65 71 20 1;;;DCD le 12/11\n"
+    )
+    parsed = parsing.parse_register(io.BytesIO(text.encode()), "a.csv")
+    rose, _max = parsed.people
+    assert (rose.phones, "06 39 98 20 11" in rose.remarks) == ((), True)
+    assert [word in line for word, line in zip(("titre", "décès", "chiffre"), parsed.warnings, strict=True)] == [
+        True
+    ] * 3
+
+
 def test_every_sheet_is_imported_or_reported(staff):
     workbook, saved = Document("spreadsheet"), io.BytesIO()
     workbook.body.clear()
-    for sheet, name in (("Centre", "Ida Roux"), ("Hameaux", "Léo Blanc"), ("Décédés", "Max Gris")):
+    for sheet, name in (("Centre", "Ida Roux"), ("Sorties d’hôpital", "Léo Blanc"), ("Décédés", "Max Gris")):
         table = Table(sheet)
         table.set_values([["Nom", "Adresse"], [name, "1 rue Basse"]])
         workbook.body.append(table)

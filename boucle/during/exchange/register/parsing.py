@@ -19,7 +19,11 @@ PHONE = re.compile(
     rf"|(?:\+|00)\d(?:{_GAP}\d){{7,13}})(?!\d)"
 )
 HOUSE_NUMBER = re.compile(r"\d{1,4} ?(bis|ter|[a-z]|/\w+)?", re.IGNORECASE)
-FORMER_SHEET = re.compile(r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|radiations?|sortie?s)\b")
+# Not "Sorties d'hôpital": those people are among the frailest.
+FORMER_SHEET = re.compile(r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|radiations?)\b|^sortie?s( \d+)?$")
+SECTION_HEADING = re.compile(r"(quartier|secteur|hameau|zone|tournee|village|residence|commune|section)\b")
+DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b")
+THIRD_PARTY = re.compile(r"prevenir|urgence|referent|medecin|tut(eur|rice)|voisin|aidant|proche|confiance|\blien\b")
 # The first pattern that matches a folded header gives the role of its column.
 ROLES = {
     "other": r"prevenir|urgence|referent|medecin|tut(eur|rice|elle)|voisin|aidant|proche|infirmi|confiance|\bfille\b"
@@ -107,12 +111,34 @@ def _classify_header(header: str) -> str:
     return next((role for role, pattern in ROLES.items() if re.search(pattern, folded)), "other")
 
 
+def _classify_columns(columns: list[str]) -> dict[str, str]:
+    """After "Personne à prévenir", a second "Nom" or "Tél." is that person's."""
+    roles: dict[str, str] = {}
+    before_third_party: set[str] = set()
+    for column in columns:
+        role = _classify_header(column)
+        if THIRD_PARTY.search(texts.fold(column)):
+            before_third_party = set(roles.values()) - {"remarks", "unlabelled"}
+        roles[column] = "other" if role in before_third_party else role
+    return roles
+
+
+def _list_doubts(person: ListedPerson, country: str) -> list[str]:
+    doubts = []
+    if DECEASED.search(texts.fold(f"{person.name} {person.remarks}")):
+        doubts.append(_("%(name)s (%(source)s): the row mentions a death. Check it before calling."))
+    national = [number for number in map(normalize_phone, person.phones) if not number.startswith(("+", "00"))]
+    if country == "FR" and any(len(number) != 10 for number in national):
+        doubts.append(_("%(name)s (%(source)s): a phone number seems to lack a digit."))
+    return [doubt % {"name": person.name, "source": person.source} for doubt in doubts]
+
+
 def _format_unread_sheet(sheet: str) -> str:
     return _("The sheet “%(sheet)s” has no names or phone numbers, and was not imported.") % {"sheet": sheet}
 
 
 def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedRegister) -> None:
-    roles = {column: _classify_header(column) for column in table.columns}
+    roles = _classify_columns(table.columns)
     people = []
     for row in table.rows:
         source = _("line %(line)d") % {"line": row.line}
@@ -121,8 +147,12 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
             parsed.warnings.append(
                 _("Check %(source)s in your file: part of it could not be read.") % {"source": source}
             )
-        if row.cells:
+        if len(row.cells) == 1 and SECTION_HEADING.match(texts.fold(heading := next(iter(row.cells.values())))):
+            warning = _("“%(heading)s” (%(source)s) was read as a heading, not as a person.")
+            parsed.warnings.append(warning % {"heading": heading, "source": source})
+        elif row.cells:
             people.append(_parse_row(row.cells, roles, source, country))
+            parsed.warnings += _list_doubts(people[-1], country)
         if len(parsed.people) + len(parsed.skipped) + len(people) > MAX_PEOPLE:
             raise NotPossible(_("The list has more than %(most)d people: cut it by district.") % {"most": MAX_PEOPLE})
     if not {"full_name", "last_name", "first_name"} & set(roles.values()) and not any(each.phones for each in people):
