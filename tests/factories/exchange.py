@@ -7,7 +7,7 @@ from django.test import Client
 
 from boucle.during.exchange import queries
 from boucle.during.exchange.asking import actions as asking
-from boucle.during.exchange.enums import ANY_MOMENT
+from boucle.during.exchange.enums import ANY_MOMENT, NO_CARE
 from boucle.during.exchange.matching import actions as matching
 from boucle.during.exchange.models import Match, Need, Offer
 from boucle.during.exchange.offering import actions as offering
@@ -42,6 +42,7 @@ def need(
         "lat": 45.735,
         "lon": 4.91,
         "moments": ANY_MOMENT,
+        "cares": [NO_CARE],
         **changes,
     }
     contact = ContactDetails(name="Odile", email=email, phone=phone, street="7 rue des Canaris")

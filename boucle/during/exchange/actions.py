@@ -12,7 +12,6 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import rules
-from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -34,11 +33,9 @@ def flag_danger(key: str) -> None:
 
 @transaction.atomic
 def flag_need(*, need: Need, text: str) -> None:
-    """Make a need an emergency because of `text`, reopening it if it was closed or withdrawn."""
+    """Make a need an emergency because of `text`, reopening it if it was closed. A withdrawn one returns to staff."""
     locked = lock_need(need)
     row, was_urgent = locked.contribution, locked.is_urgent
-    if row.state == State.WITHDRAWN:
-        lifecycle.restore(contribution=row, by=rules.By(author_of=row.uid))
     if locked.stage not in OPEN:
         update_need(need, stage=Stage.WAITING, ended_at=None, outcome="", service="")
     known = locked.danger_text

@@ -15,7 +15,7 @@ class ExchangeConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.during.exchange.board import facts, listing
-        from boucle.during.exchange.matching import jobs, leaving
+        from boucle.during.exchange.matching import erasure, jobs, leaving
         from boucle.during.exchange.register.actions import purge_register
         from boucle.foundation.core import recomputing
         from boucle.foundation.lifecycle import registry
@@ -30,6 +30,7 @@ class ExchangeConfig(AppConfig):
         registry.register_facts("exchange", facts.list_facts)
         registry.register_shortages("exchange", listing.list_shortages)
         registry.register_periodic(registry.Periodic("neighbours", LOOKED_AT_EVERY, jobs.look_after_matches))
+        registry.register_periodic(registry.Periodic("help erasure", LOOKED_AT_EVERY, erasure.erase_released))
         registry.register_periodic(registry.Periodic("register", 24 * 60 * 60, purge_register, is_final=True))
         recomputing.register("matching", "boucle.during.exchange.management.recompute.matching")
 
@@ -41,6 +42,7 @@ def need_kind() -> "registry.Kind":
 
     from boucle.during.exchange import exports
     from boucle.during.exchange.asking import content
+    from boucle.during.exchange.matching import erasure
     from boucle.during.exchange.models import Need
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
@@ -54,6 +56,7 @@ def need_kind() -> "registry.Kind":
         model=Need,
         content=content.read_need,
         apply=content.write_need,
+        forget=erasure.prepare_erasure,
         labels=exports.LABELS,
         follow_name="exchange:need",
         is_moderated=False,
@@ -68,6 +71,7 @@ def offer_kind() -> "registry.Kind":
     from django.utils.translation import gettext_lazy as _
 
     from boucle.during.exchange import exports
+    from boucle.during.exchange.matching import erasure
     from boucle.during.exchange.models import Offer
     from boucle.during.exchange.offering import content
     from boucle.foundation.lifecycle import registry
@@ -82,6 +86,7 @@ def offer_kind() -> "registry.Kind":
         model=Offer,
         content=content.read_offer,
         apply=content.write_offer,
+        forget=erasure.prepare_erasure,
         labels=exports.LABELS,
         follow_name="exchange:offer",
         is_moderated=False,

@@ -43,12 +43,13 @@ class Trust(models.IntegerChoices):
 class Care(models.TextChoices):
     """What asks for more trust."""
 
-    HOME = "home", _("somebody comes into my home")
+    HOME = "home", _("somebody enters the home, or is given a key or a door code")
     CHILDREN = "children", _("it is about children")
     MONEY = "money", _("money or a payment card changes hands")
     MEDICINE = "medicine", _("it is about medicines")
 
 
+NO_CARE = "none"  # the explicit answer that no `Care` applies, as opposed to no answer
 CARE_TRUST = {
     Care.HOME: Trust.REACHED,
     Care.CHILDREN: Trust.CHECKED,

@@ -23,6 +23,7 @@ EARLY_WARNING, DEADLINE_WARNING = timedelta(days=1), timedelta(hours=2)
 URGENT_SNOOZE, SNOOZE = timedelta(hours=1), timedelta(hours=4)
 MAX_CAMPAIGN_IDLE = timedelta(hours=2)
 URGENT_CALLEE = Q(outcome=Outcome.EMERGENCY) | Q(unanswered__gte=MAX_UNANSWERED)
+UNRESOLVED_NEED = Q(stage__in=OPEN) & (~Q(contribution__state=State.WITHDRAWN) | Q(urgent_since__isnull=False))
 EVERY_ROW = Q(pk__isnull=False)
 
 
@@ -31,8 +32,8 @@ def list_item_sources() -> list[ItemSource]:
 
 
 def select_open_needs() -> QuerySet[Need]:
-    """Emergencies first, then by deadline; possible spam comes after the rest."""
-    needs = Need.objects.filter(stage__in=OPEN).exclude(contribution__state=State.WITHDRAWN)
+    """Emergencies first, even withdrawn ones, then by deadline; possible spam comes after the rest."""
+    needs = Need.objects.filter(UNRESOLVED_NEED)
     is_calm = Case(When(urgent_since=None, then=1), default=0)
     return needs.select_related("contribution", "owner").order_by(is_calm, "needs_review", "due_at", "pk")
 
@@ -88,7 +89,7 @@ def list_recent_texts(since: datetime) -> list[tuple[str, str]]:
 
 def select_calm_needs() -> QuerySet[Need]:
     is_unreviewed = Q(urgency_lowered_at=None) | Q(urgency_lowered_at__lt=F("text_changed_at"))
-    return select_open_needs().filter(is_unreviewed, urgent_since=None)
+    return Need.objects.filter(is_unreviewed, stage__in=OPEN, urgent_since=None)
 
 
 def select_calm_notes() -> QuerySet[Note]:
@@ -127,6 +128,8 @@ def _need_source() -> ItemSource:
 
 
 def _format_need_status(need: Need) -> str:
+    if need.is_urgent and not need.is_open:
+        return pgettext("need", "possible danger, withdrawn by its author")
     if need.is_urgent:
         return pgettext("need", "possible danger")
     if need.is_late:

@@ -188,7 +188,9 @@ def test_open_needs_outlive_their_situation_and_the_purge(place: Territory, staf
         pass
     match.refresh_from_db()
     assert match.standing == Standing.AGREED and len(factory.items("need")) == 2
-    assert "Du beurre" in read(Client(), f"/neighbours/need/{secret}/revise/", text="Du beurre", theme="manger")
+    assert "Du beurre" in read(
+        Client(), f"/neighbours/need/{secret}/revise/", text="Du beurre", theme="manger", cares="none"
+    )
     assert "Bénévole sollicité" in read(staff, f"{staff_path(waiting)}do/", do="propose", offer=spare.pk)
     with clock.at(work_after(days=500)):
         purge_contacts()

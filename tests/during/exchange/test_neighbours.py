@@ -29,6 +29,7 @@ CANARIES = ("Odile", "odile@exemple.fr", "04 00 00 00 07", "rue des Canaris", "M
 ASKED = {
     "text": "Monter mes courses au troisième",
     "theme": "manger",
+    "cares": "none",
     "name": "Odile",
     "phone": "04 00 00 00 07",
     "address": "7 rue des Canaris",
@@ -160,10 +161,10 @@ def test_silence_puts_the_need_back_on_the_board(place: Territory) -> None:
 def test_a_report_stops_everything_and_keeps_two_people_apart(place: Territory) -> None:
     need, secret = factory.need(place)
     helper, _ = factory.offer(place)
-    match = actions.propose_match(need=need, offer=helper, user=None)
+    match = factory.agreed(need, helper)
     read(Client(), f"/neighbours/need/{secret}/match/", match=match.pk, do="report")
     with pytest.raises(NotPossible):
-        actions.answer_match(match=match, is_helper=True, agrees=True)
+        actions.write_note(match=match, is_helper=True, text="Bonjour")
     reports.decide_report(match=match, keeps_apart=True)
     with pytest.raises(NotPossible, match="plus mises en contact"):
         actions.propose_match(need=need, offer=helper, user=None)
@@ -177,7 +178,7 @@ def test_whoever_takes_back_their_offer_or_need_leaves_nobody_waiting(place: Ter
         actions.answer_match(match=match, is_helper=is_helper, agrees=True)
     read(Client(), f"/neighbours/offer/{helper_secret}/erase/", sure="1")
     need.refresh_from_db()
-    assert need.stage == Stage.WAITING and not Offer.objects.exists()
+    assert need.stage == Stage.WAITING and Offer.objects.get().erasure_requested_at
     other, _ = factory.offer(place)
     match = actions.propose_match(need=need, offer=other, user=None)
     actions.answer_match(match=match, is_helper=True, agrees=True)
@@ -187,7 +188,7 @@ def test_whoever_takes_back_their_offer_or_need_leaves_nobody_waiting(place: Ter
     match.refresh_from_db()
     assert match.standing == Standing.ENDED
     letters.send_due()
-    assert {"Nous cherchons quelqu’un d’autre", "Votre voisin n’a plus besoin de vous"} <= {
+    assert {"Nous cherchons quelqu’un d’autre", "Mise en relation terminée : ne vous déplacez pas"} <= {
         each.subject for each in mail.outbox
     }
     again, secret = factory.need(place)
@@ -197,7 +198,7 @@ def test_whoever_takes_back_their_offer_or_need_leaves_nobody_waiting(place: Ter
 def test_two_people_who_are_kept_apart_stay_so_under_other_needs(place: Territory) -> None:
     need, _ = factory.need(place)
     helper, _ = factory.offer(place, email="sami@exemple.fr")
-    match = actions.propose_match(need=need, offer=helper, user=None)
+    match = factory.agreed(need, helper)
     reports.report_match(match=match, is_helper=False)
     reports.decide_report(match=match, keeps_apart=True)
     second, _ = factory.need(place, text="Une autre demande")
@@ -306,6 +307,8 @@ def test_where_a_problem_was_reported_nobody_is_asked_without_a_dispatcher(place
     factory.offer(place)
     need, _secret = factory.need(place)
     match = need.matches.get()
+    for is_helper in (True, False):
+        actions.answer_match(match=match, is_helper=is_helper, agrees=True)
     reports.report_match(match=match, is_helper=False)
     actions.end_match(actions.lock_match(match), "décliné")
     factory.offer(place, lat=45.737)

@@ -6,12 +6,14 @@ from django.test import Client
 
 from boucle.during.exchange.deciding.queries import find_least_trust
 from boucle.during.exchange.enums import Stage, Standing, Trust
-from boucle.during.exchange.matching import actions, reports, searching
-from boucle.during.exchange.models import Match, Notification, Offer
+from boucle.during.exchange.matching import actions, erasure, jobs, reports, searching
+from boucle.during.exchange.models import HelpRules, Match, Need, Notification, Offer
 from boucle.during.exchange.volunteers import actions as volunteers
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.messages import jobs as emails
+from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions
@@ -63,6 +65,14 @@ def test_no_free_text_crosses_before_both_consents(place: Territory, staff: Clie
         ("manger", "Des courses avec ma carte bleue", Trust.VOUCHED),
         ("liens", "Une partie de cartes", Trust.REACHED),
         ("manger", "Du pain, ma fille habite loin", Trust.NEW),
+        ("trajets", "Quelqu'un pourrait récupérer Inès, 6 ans, à la sortie du centre aéré ?", Trust.CHECKED),
+        ("trajets", "Emmener Tom et Lina (CP et CE2) au judo mardi", Trust.CHECKED),
+        ("trajets", "Déposer Malo, quatorze ans, au stade", Trust.CHECKED),
+        ("trajets", "Aller chercher mon Kardegic et mon Lévothyrox", Trust.VOUCHED),
+        ("trajets", "Ma boîte de bisoprolol", Trust.VOUCHED),
+        ("trajets", "Des courses, et les ranger dans ma cuisine", Trust.REACHED),
+        ("trajets", "Digicode 4471B, clé sous le pot", Trust.REACHED),
+        ("trajets", "J’ai 86 ans et je ne conduis plus depuis 3 ans", Trust.NEW),
     ],
 )
 def test_the_theme_and_the_words_set_the_level(place: Territory, theme: str, text: str, level: Trust) -> None:
@@ -124,9 +134,11 @@ def test_a_dismissed_report_lifts_only_its_own_suspension(place: Territory) -> N
 def test_erasing_an_offer_removes_neither_report_nor_suspension(place: Territory) -> None:
     helper, secret = factory.offer(place, email="sami@exemple.fr")
     match = reports.report_match(match=factory.agreed(factory.need(place)[0], helper), is_helper=False)
-    assert Client().post(f"/neighbours/offer/{secret}/erase/").status_code == 409 and factory.items("match_report")
-    reports.decide_report(match=match, keeps_apart=True)
     read(Client(), f"/neighbours/offer/{secret}/erase/", sure="1")
+    reports.decide_report(match=match, keeps_apart=True)
+    assert erasure.erase_released() == 0
+    with clock.at(clock.now() + erasure.REPORT_PERIOD):
+        erasure.erase_released()
     assert not Offer.objects.exists() and factory.offer(place, email="sami@exemple.fr")[0].suspended_at
 
 
@@ -140,3 +152,57 @@ def test_the_volunteer_list_is_for_dispatchers_and_logs_its_readers(place: Terri
     staff.force_login(accounts.coordinator(contributions.commune("Oullins")))
     for path in (listed, record_path(helper), f"/t/{place.slug}/neighbours/board/callbacks/"):
         assert staff.get(path).status_code == 403
+
+
+def test_no_answer_is_sensitive_until_somebody_answers(place: Territory, staff: Client) -> None:
+    factory.offer(place)
+    HelpRules.objects.create(territory=place).themes.add(Theme.objects.get(slug="manger"))
+    need, secret = factory.need(place, "Apporter son goûter à Zoé", cares=[])
+    jobs.look_after_matches()
+    assert find_least_trust(need) == Trust.CHECKED and not Match.objects.exists()
+    assert "question est sans réponse" in read(staff, staff_path(need))
+    read(Client(), f"/neighbours/need/{secret}/revise/", text="Du pain", theme="manger", cares="none")
+    jobs.look_after_matches()
+    assert Match.objects.exists()
+
+
+def test_a_dispatcher_sets_the_categories_of_the_text_that_they_read(place: Territory, staff: Client) -> None:
+    need, secret = factory.need(place, "Du pain, en face de l’école", cares=[])
+
+    def review(cares: str, revision: int) -> Trust:
+        read(staff, f"{staff_path(need)}do/", do="cares", cares=cares, revision=revision)
+        return find_least_trust(Need.objects.get())
+
+    first = Need.objects.get().contribution.number
+    assert review("", first) == Trust.CHECKED and review("none", first) == Trust.NEW
+    assert Need.objects.get().cares_reviewed_by and "fixées par un agent" in read(staff, staff_path(need))
+    match = factory.agreed(need, factory.offer(place)[0])
+    assert review("money", first) == Trust.VOUCHED and Match.objects.get(pk=match.pk).standing == Standing.ENDED
+    read(Client(), f"/neighbours/need/{secret}/revise/", text="Du lait", theme="manger", cares="none")
+    assert review("none", first) == Trust.VOUCHED
+    read(Client(), f"/neighbours/need/{secret}/revise/", text="Et Zoé, 4 ans", theme="manger", cares="none")
+    assert find_least_trust(Need.objects.get()) == Trust.CHECKED
+
+
+@pytest.mark.parametrize(
+    "summary",
+    [
+        "Pain pour ODILE",
+        "Du pain, aux Canaris",
+        "Livrer au 12 bis avenue Foch",
+        "Pour Mme Martin",
+        "Appeler le +33 4.65.71.20.01",
+        "Écrire à fille@example.org",
+        "Digicode 2580",
+        "Taper 4471B",
+        "Clé sous le pot",
+    ],
+)
+def test_a_summary_with_private_details_is_refused_and_kept(place: Territory, staff: Client, summary: str) -> None:
+    (need, _), (helper, _) = factory.need(place), factory.offer(place)
+    path, data = f"{staff_path(need)}do/", {"do": "propose", "offer": helper.pk}
+    response = staff.post(path, {**data, "summary": summary})
+    assert response.status_code == 422 and f"{summary}</textarea>" in response.content.decode()
+    assert not Notification.objects.exists()
+    read(staff, path, **data, summary="Des courses à Bron, 2 sacs, le 15/01/2027 vers 10h30, au bout de la rue")
+    assert Match.objects.exists()

@@ -8,14 +8,14 @@ from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.asking.emergency import EmergencyForm
-from boucle.during.exchange.enums import ANY_MOMENT, Care, Moment
+from boucle.during.exchange.enums import ANY_MOMENT, NO_CARE, Care, Moment
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import LineField, MailField, PhoneField, TextField
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.forms import SeenForm
 from boucle.foundation.situations import queries as situations
-from boucle.foundation.territories.forms import AddressChoice, PlaceForm
+from boucle.foundation.territories.forms import AddressChoice, AddressSearch, PlaceForm
 from boucle.foundation.territories.models import Territory
 
 MIN_PHONE_DIGITS = 9
@@ -60,10 +60,7 @@ class HelpForm(PlaceForm):
         return typed
 
     def clean_phone(self) -> str:
-        phone: str = self.cleaned_data["phone"]
-        if phone and sum(map(str.isdigit, phone)) < MIN_PHONE_DIGITS:
-            raise forms.ValidationError(_("This number is incomplete: check it."))
-        return phone
+        return _validate_phone(self.cleaned_data["phone"])
 
     def read_blurred_point(self) -> dict[str, float | None]:
         """Near enough to find a neighbour, and no home."""
@@ -77,6 +74,12 @@ class HelpForm(PlaceForm):
         details = ContactDetails(typed["name"], typed["email"], typed["phone"], typed["address"])
         # Details without a name or a number are not stored, and an emergency may give nothing but its address.
         return details if details or not details.street else replace(details, name="—")
+
+
+def _validate_phone(phone: str) -> str:
+    if phone and sum(map(str.isdigit, phone)) < MIN_PHONE_DIGITS:
+        raise forms.ValidationError(_("This number is incomplete: check it."))
+    return phone
 
 
 def blur(degrees: float | None) -> float | None:
@@ -107,7 +110,23 @@ def list_moments(bits: int) -> list[int]:
     return [] if bits == ANY_MOMENT else [each.value for each in Moment if each & bits]
 
 
-class NeedWords(Moments):
+class CaresForm(forms.Form):
+    """Optional, so that no request is refused: no answer is treated as the most sensitive one."""
+
+    cares = forms.MultipleChoiceField(
+        label=gettext_lazy("Does the help involve any of these?"),
+        help_text=gettext_lazy("Without an answer, only the most thoroughly verified volunteers can be asked."),
+        choices=[*Care.choices, (NO_CARE, gettext_lazy("none of these"))],
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
+    )
+
+    def clean_cares(self) -> list[str]:
+        cares: list[str] = self.cleaned_data["cares"]
+        return [care for care in cares if care != NO_CARE] or cares
+
+
+class NeedWords(CaresForm, Moments):
     """What is needed, by when, and what to know."""
 
     text = TextField(
@@ -123,7 +142,7 @@ class NeedWords(Moments):
     )
     due_on = forms.DateField(
         label=gettext_lazy("Before which day?"),
-        help_text=gettext_lazy("Without a date: as soon as possible."),
+        help_text=gettext_lazy("Without a date here, the deadline is in 24 hours, even if your text gives one."),
         required=False,
         widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
         error_messages={"invalid": gettext_lazy("Write a day, such as 28/11/2026.")},
@@ -135,13 +154,6 @@ class NeedWords(Moments):
         widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M"),
     )
     is_weekly = forms.BooleanField(label=gettext_lazy("Every week"), required=False)
-    cares = forms.MultipleChoiceField(
-        label=gettext_lazy("To know"),
-        help_text=gettext_lazy("We then choose somebody who is known well enough."),
-        choices=Care.choices,
-        widget=forms.CheckboxSelectMultiple,
-        required=False,
-    )
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -208,9 +220,37 @@ class CallForm(EmergencyForm, AddressChoice, NeedForm):
             field.label, field.help_text, field.widget.attrs["autocomplete"] = label, "", "off"
 
 
-class CorrectNeedForm(EmergencyForm, SeenForm, NeedWords):
-    """Where and who stay as they are."""
+class CorrectNeedForm(EmergencyForm, AddressSearch, SeenForm, NeedWords):
+    """The commune, the name and the email stay as they are."""
+
+    address = LineField(
+        label=gettext_lazy("Your home address"),
+        help_text=gettext_lazy("For another commune, make a new request."),
+        max_length=200,
+        required=False,
+        widget=forms.TextInput(attrs={"autocomplete": "street-address"}),
+    )
+    phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
+
+    def clean_phone(self) -> str:
+        if not self._is_corrected("phone"):
+            return str(self.initial["phone"])
+        if not self.cleaned_data["phone"] and not self.initial["has_email"]:
+            raise forms.ValidationError(_("Leave a phone number: it is our only way to reach you."))
+        return _validate_phone(self.cleaned_data["phone"])
+
+    def contact(self) -> dict[str, str]:
+        names = {"street": "address", "phone": "phone"}
+        return {column: self.cleaned_data[name] for column, name in names.items() if self._is_corrected(name)}
+
+    def _is_corrected(self, name: str) -> bool:
+        return name in self.data and self.cleaned_data[name] != self.initial[name]
 
     def content(self, place: Territory) -> dict[str, Any]:
         self.cleaned_data["theme"] = self.cleaned_data["theme"] or self.initial["theme"]
-        return {**self.read_words(), "title": self.format_title(place)}
+        content = {**self.read_words(), "title": self.format_title(place)}
+        if self._is_corrected("address"):
+            street = self.cleaned_data["address"]
+            point = (self.search_address("address", street, place, "") if street else None) or place
+            content |= {"lat": blur(point.lat), "lon": blur(point.lon)}
+        return content

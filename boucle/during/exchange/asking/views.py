@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -25,11 +25,13 @@ from boucle.foundation.lifecycle.actions import Proposed
 from boucle.foundation.lifecycle.forms import SeenForm
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations.views import standing
+from boucle.foundation.territories import queries as territories
 
 
 class NeedPages(HelpPages):
     kind = "need"
     templates = {
+        "ask": "exchange/matching/confirm.html",
         "propose": "exchange/asking/ask.html",
         "receipt": "exchange/asking/receipt.html",
         "follow": "exchange/asking/follow.html",
@@ -43,8 +45,11 @@ class NeedPages(HelpPages):
         return {"need": own, "matches": pages.list_for_need(own), "phone": find_phone(own.contribution.territory)}
 
     def make_form(self, request: HttpRequest, own: Need) -> SeenForm:
-        row = own.contribution
+        row, contact = own.contribution, get_contact(own.contribution)
         known = {
+            "address": contact.street if contact else "",
+            "phone": contact.phone if contact else "",
+            "has_email": bool(contact and contact.email),
             "due_on": own.due_on,
             "due_time": own.due_time,
             "is_weekly": own.is_weekly,
@@ -57,7 +62,9 @@ class NeedPages(HelpPages):
 
     def save_form(self, own: Need, form: CorrectNeedForm, by: rules.By) -> None:
         content = form.content(own.contribution.territory)
-        actions.revise_need(need=own, content=content, by=by, seen=form.cleaned_data["seen"], alarm=form.alarm)
+        actions.revise_need(
+            need=own, content=content, by=by, seen=form.cleaned_data["seen"], alarm=form.alarm, contact=form.contact()
+        )
 
     def give_receipt(self, request: HttpRequest, made: Proposed, context: dict[str, Any]) -> HttpResponseBase:
         row = made.contribution
@@ -115,8 +122,12 @@ def ask_for_help(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_safe
 def print_slip(request: HttpRequest, slug: str) -> HttpResponse:
     """A5, for a stairwell or a bakery: filled in by hand, then typed in by an agent."""
-    place = standing.enter_territory(request, slug)
-    address = request.build_absolute_uri(reverse("exchange:ask", args=[place.slug]))
+    place = territories.by_slug(slug)
+    if place is None:
+        raise Http404
+    # A commune without its own pages keeps its name and number on the slip, and uses the form of the territory around.
+    home = standing.enter_territory(request, territories.open_around(place).slug)
+    address = request.build_absolute_uri(reverse("exchange:ask", args=[home.slug]))
     response = HttpResponse(paper.write_slip(place, address), content_type="application/pdf")
     response["Content-Disposition"] = 'inline; filename="neighbours.pdf"'
     return response

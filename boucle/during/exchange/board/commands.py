@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import claim_need, lock_need, lower_urgency
 from boucle.during.exchange.asking import actions as asking
+from boucle.during.exchange.asking.forms import CaresForm
 from boucle.during.exchange.enums import RUNNING, Stage, Trust
 from boucle.during.exchange.matching import actions, notifications, reports, searching
 from boucle.during.exchange.models import Match, Need, Offer
@@ -109,6 +110,15 @@ def _change_deadline(data: QueryDict, need: Need, user: User) -> None:
     asking.change_deadline(need=need, day=form.cleaned_data["due_on"], at=form.cleaned_data["due_time"])
 
 
+def _review_cares(data: QueryDict, need: Need, user: User) -> None:
+    form = CaresForm(data)
+    if _parse_id(data, "revision") != need.contribution.number:
+        raise NotPossible(_("Nothing was saved: new information has arrived. Read it first."))
+    if not form.is_valid() or not form.cleaned_data["cares"]:
+        raise NotPossible(_("Tick what the help involves, or “none of these”."))
+    asking.review_cares(need=need, cares=form.cleaned_data["cares"], user=user)
+
+
 def _verify(data: QueryDict, need: Need, user: User) -> None:
     """Only volunteers whom this need's page lists: they may live outside the dispatcher's territory."""
     offer = _get_offer(data)
@@ -120,6 +130,7 @@ def _verify(data: QueryDict, need: Need, user: User) -> None:
 COMMANDS: dict[str, Callable[[QueryDict, Need, User], object]] = {
     "claim": lambda data, need, user: claim_need(need=need, user=user),
     "lower": lambda data, need, user: lower_urgency(need=need, user=user),
+    "cares": _review_cares,
     "deadline": _change_deadline,
     "propose": lambda data, need, user: actions.propose_match(
         need=need, offer=_get_offer(data), user=user, summary=data.get("summary", "")

@@ -36,7 +36,7 @@ def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
 
 def select_board(place: Territory, user: accounts.Somebody) -> QuerySet[Need]:
     """Emergencies, then reports (even on closed needs), then by deadline; possible spam comes last."""
-    is_open = Q(stage__in=OPEN) & ~Q(contribution__state=State.WITHDRAWN)
+    is_open = queries.UNRESOLVED_NEED
     needs = annotate_warnings(select_needs(place, user))
     rank = Case(
         When(is_open & Q(urgent_since__isnull=False), then=0),

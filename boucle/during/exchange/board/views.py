@@ -13,20 +13,22 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.during.exchange.asking import actions as asking
-from boucle.during.exchange.asking.forms import CallForm
+from boucle.during.exchange.asking.forms import CallForm, CaresForm
 from boucle.during.exchange.asking.views import PAGES
 from boucle.during.exchange.board import commands, listing
 from boucle.during.exchange.board.callbacks import prepare_callbacks
 from boucle.during.exchange.deciding.queries import find_least_trust, find_phone, list_cares
-from boucle.during.exchange.enums import RUNNING, Stage, Trust
+from boucle.during.exchange.enums import NO_CARE, RUNNING, Stage, Trust
 from boucle.during.exchange.matching import searching
-from boucle.during.exchange.models import Need
+from boucle.during.exchange.matching.actions import PrivateSummary
+from boucle.during.exchange.models import Match, Need
 from boucle.during.exchange.queries import get_unattended_since
 from boucle.foundation.accounts import rules as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle
-from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.views import standing
@@ -130,9 +132,19 @@ def find_need(request: HttpRequest, reference: str) -> tuple[Need, User]:
 @require_safe
 @for_dispatcher
 def show_need(request: HttpRequest, reference: str) -> HttpResponseBase:
+    erased = Contribution.objects.filter(kind="need", reference=reference).exclude(erased_at=None).first()
+    if erased:  # emails to staff still link here
+        accounts.check(request.user, Right.SEE, territory_id=erased.territory_id, theme_id=erased.theme_id)
+        messages.info(request, _("This request was deleted at its author’s request."))
+        return redirect("exchange:board", erased.territory.slug)
+    return render(request, "exchange/board/need.html", _build_need_context(request, *find_need(request, reference)))
+
+
+def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[str, object]:
     """Contact details take one more press, and are logged; an emergency or a report shows them at once."""
-    need, user = find_need(request, reference)
+    cares, reference = list_cares(need), need.contribution.reference
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
+    _name_helpers(matches, user)
     running = next((match for match in matches if match.standing in RUNNING), None)
     reported = [match for match in matches if match.is_reported]
     notifications = list(need.notifications.select_related("letter", "contact", "called_by", "match"))
@@ -144,7 +156,8 @@ def show_need(request: HttpRequest, reference: str) -> HttpResponseBase:
         "past": [match for match in matches if match.ended_at],
         "notifications": notifications,
         "callbacks": prepare_callbacks([each for each in notifications if each.is_callback], user),
-        "cares": list_cares(need),
+        "cares": cares,
+        "cares_form": CaresForm(initial={"cares": [] if need.are_cares_unknown and not cares else cares or [NO_CARE]}),
         "least_trust": find_least_trust(need),
         "may_claim": need.owner != user or get_unattended_since(need) is not None,
         "press": f"{reverse('exchange:press', args=[reference])}?seen={len(need.danger_text)}",
@@ -158,7 +171,16 @@ def show_need(request: HttpRequest, reference: str) -> HttpResponseBase:
     if need.stage == Stage.WAITING and need.is_open:
         candidates, strangers = searching.find_candidates(need), searching.find_strangers(need)
         context |= {"candidates": candidates, "strangers": strangers, "trusts": Trust.choices}
-    return render(request, "exchange/board/need.html", context)
+    return context
+
+
+def _name_helpers(matches: list[Match], reader: User) -> None:
+    """A report taken by phone must be filed against the right volunteer."""
+    met = [match.offer_id for match in matches if match.agreed_at]
+    contacts = {each.contribution_id: each for each in Contact.objects.filter(contribution__in=met)}
+    lifecycle.note_reading(contacts=contacts.values(), reader=reader)
+    for match in matches:
+        match.helper_name = contacts[match.offer_id].name if match.offer_id in contacts else ""
 
 
 @require_POST
@@ -170,6 +192,14 @@ def press(request: HttpRequest, reference: str) -> HttpResponseBase:
     if name not in commands.COMMANDS:
         raise Http404
     seen = request.GET.get("seen", "")
-    attempts.act(request, _("It is saved."), lambda: commands.run_command(name, request.POST, need, user, seen=seen))
+    try:
+        commands.run_command(name, request.POST, need, user, seen=seen)
+    except PrivateSummary as error:
+        context = {**_build_need_context(request, need, user), "summary": request.POST["summary"], "error": str(error)}
+        return render(request, "exchange/board/need.html", context, status=attempts.REFUSED)
+    except NotPossible as error:
+        messages.error(request, str(error))
+    else:
+        messages.success(request, _("It is saved."))
     place = territories.by_slug(request.POST.get("callbacks", ""))
     return redirect("exchange:callbacks", place.slug) if place else redirect("exchange:dispatch", reference)

@@ -23,9 +23,10 @@ def find_phone(territory: Territory) -> str:
 
 
 def list_cares(need: Need) -> list[Care]:
-    """What the boxes, the theme or the words call for: leaving a box unticked lowers nothing."""
-    theme = need.contribution.theme
-    cares = {*need.cares, *wording.infer_cares(texts.fold(need.contribution.text))}
+    """What the theme, the answer and the words call for. Only a dispatcher's review overrules the last two."""
+    theme, cares = need.contribution.theme, set(need.reviewed_cares)
+    if not need.are_cares_reviewed:
+        cares.update(need.cares, wording.infer_cares(texts.fold(need.contribution.text)))
     while theme is not None:
         cares.update(THEME_CARES.get(theme.slug, ()))
         theme = theme.parent
@@ -33,8 +34,8 @@ def list_cares(need: Need) -> list[Care]:
 
 
 def find_least_trust(need: Need) -> Trust:
-    """How well somebody must be known for what the need is about."""
-    cares = list_cares(need)
+    """How well somebody must be known for what the need is about. No answer counts as every answer."""
+    cares = list(Care) if need.are_cares_unknown else list_cares(need)
     rules = find_rules(need.contribution.territory) if cares else None
     return max((Trust(getattr(rules, care)) if rules else CARE_TRUST[care] for care in cares), default=Trust.NEW)
 

@@ -4,12 +4,39 @@ import re
 
 _CHILD = r"(?:enfants?|filles?|fils|bebes?|garcons?|gamins?|petite?s|jumeaux|jumelles|child(?:ren)?|kids?|daughter)"
 _MIND = r"(?:gard\w+|cherch\w+|recuper\w+|emmen\w+|[ra]+men\w+|accompagn\w+|surveill\w+|occuper|look after|pick up)"
-CARE_PATTERNS = {
-    "children": re.compile(rf"\b{_MIND}(?:\W+\w+){{0,2}}\W+{_CHILD}\b|baby.?sit|\b(?:creche|nounou|childcare)\b"),
-    "money": re.compile(r"\b(?:argent|especes|cheques?|carte (?:bancaire|bleue)|distributeur|bancontact|money|cash)\b"),
-    "medicine": re.compile(r"\b(?:medicaments?|ordonnances?|pharmacie|insuline?|medicines?|prescription|pharmacy)\b"),
-    "home": re.compile(r"\b(?:chez (?:moi|elle|lui|nous)|a domicile|(?:vi[st]|habite) seule?|my home|lives? alone)\b"),
+_UNDER_18 = r"(?:1[0-7]|[1-9]|deux|trois|quatre|cinq|six|sept|huit|neuf|dix|onze|douze|treize|quatorze|quinze|seize)"
+_NOT_AN_AGE = r"(?<!depuis )(?<!il y a )(?<!pendant )(?<!dans )(?<!fait )(?<!for )(?<!-)"
+ACCESS = (
+    r"\b(?:digi.?codes?|clefs?|cles?|badges?|vigik|keys?|keypad|door code|paillasson)\b"
+    r"|\bcode\W+(?:\w+\W+){0,3}?(?:[a-z]?\d|porte|portail|entree|immeuble|acces|alarme)"
+)
+_HINTS = {
+    "children": (
+        rf"\b{_MIND}(?:\W+\w+){{0,2}}\W+{_CHILD}\b|baby.?sit|\b(?:creche|nounou|childcare)\b",
+        rf"{_NOT_AN_AGE}\b(?:{_UNDER_18} ?(?:ans|years?.old)|(?:de|a) \d\d? mois)\b",
+        r"\b(?:cp|ce[12]|cm[12]|(?:petite|moyenne|grande) section|maternelle|primaire|ecole|college|lycee|school)\b",
+        r"\ben (?:[3-6] ?(?:e|eme)|sixieme|cinquieme|quatrieme|troisieme)\b",
+        r"\b(?:centre (?:aere|de loisirs)|garderie|periscolaire|cantine|devoirs|mineure?s?|ados?|nourrisson)\b",
+    ),
+    "money": (
+        r"\b(?:argent|especes|cheques?|chequier|cb|carte (?:bancaire|bleue)|distributeur|bancontact|money|cash)\b",
+        r"\b(?:banque(?! alimentaire)|retrait|virement|procuration|bank)\b|\d ?(?:€|euros?\b)",
+    ),
+    "medicine": (
+        r"\b(?:medicaments?|medocs?|ordonnances?|pharmaci\w+|insuline?|medicines?|medication|prescription|pharmacy)\b",
+        r"\b(?:comprimes?|cachets?|gelules?|pilules?|pilulier|piqures?|injections?|seringues?|collyre|gouttes)\b",
+        r"\b(?:pommade|inhalateur|patchs?|traitements?|antibio\w*|anticoagulants?|pills?|inhaler)\b|\d ?(?:mg|ui)\b",
+        r"\b(?:kardegic|levothyrox|doliprane|dafalgan|paracetamol|ventoline|morphine|tramadol|eliquis|xarelto)\b",
+        r"\b\w+(?:pril|sartan|olol|statine|azepam|azole|cilline|formine)\b(?<!\bapril)",
+    ),
+    "home": (
+        r"\b(?:chez (?:moi|elle|lui|nous)|a domicile|(?:vi[st]|habite) seule?|my home|lives? alone)\b",
+        r"\b(?:cuisine|chambre|salon|salle de bains?|toilettes|wc|cave|grenier|frigo|placards?|kitchen|\w+room)\b",
+        r"\bdans (?:l.|(?:mon|ma|son|sa|notre|le|la) )(?:appart\w*|maison|logement)\b",
+        ACCESS,
+    ),
 }
+CARE_PATTERNS = {care: re.compile("|".join(patterns)) for care, patterns in _HINTS.items()}
 _TODAY = re.compile(r"\b(?:aujourd.?hui|ce (?:soir|midi|matin)|cet apres.midi|cette nuit|today|tonight)\b")
 _RATE = r"\s*(?:/\s*(?:h|j)|(?:de )?l.heure|par (?:h|jour|seance|trajet)|la (?:seance|journee|course)|(?:per|an) hour)"
 _PRICE = re.compile(

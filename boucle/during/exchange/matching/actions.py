@@ -4,13 +4,16 @@ from datetime import timedelta
 
 from django.db import IntegrityError, transaction
 from django.db.models import F
+from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import flag_need, lock_need, lower_urgency, update_need
 from boucle.during.exchange.deciding.queries import find_least_trust
+from boucle.during.exchange.engine import privacy
 from boucle.during.exchange.enums import OPEN, RUNNING, Event, Stage, Standing
 from boucle.during.exchange.matching import notifications, people, searching
 from boucle.during.exchange.models import Match, Need, Note, Offer
+from boucle.during.exchange.models.needs import WEEK
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as texts
@@ -18,9 +21,13 @@ from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotPossible
 
 MAX_NOTE_LENGTH = 1000
-WEEKLY_CHECK = timedelta(days=28)
-WEEKLY_REPLACEMENT = timedelta(days=2)  # to find somebody else before the next weekly visit
+WEEKLY_CHECK = 3 * WEEK  # after the next visit: every fourth one is confirmed
+WEEKLY_REPLACEMENT = timedelta(days=2)  # to find somebody else when the next weekly visit has no date
 BOTH_SIDES = (False, True)
+
+
+class PrivateSummary(NotPossible):
+    """The dispatcher's summary would disclose something before consent."""
 
 
 @transaction.atomic
@@ -29,6 +36,7 @@ def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str =
     locked = lock_need(need)
     offer = Offer.objects.select_for_update(of=("self",)).get(pk=offer.pk)  # two dispatchers fill one place once
     _check_proposal(locked, offer, user)
+    _check_summary(locked, summary)
     try:
         with transaction.atomic():
             match = Match.objects.create(
@@ -60,6 +68,18 @@ def _check_proposal(need: Need, offer: Offer, user: User | None) -> None:
         raise NotPossible(_("This volunteer’s verification level is too low for this request."))
     if not searching.is_free(offer, need):
         raise NotPossible(_("This neighbour has enough to do, or rests: choose somebody else."))
+
+
+def _check_summary(need: Need, summary: str) -> None:
+    contact = people.get_contact(need.contribution)
+    detail = privacy.find_private_detail(
+        texts.fold(texts.clean_line(summary)),
+        identity=texts.fold(f"{contact.name} {contact.street}") if contact else "",
+        public=texts.fold(need.contribution.territory.name),
+    )
+    if detail:
+        message = _("Nothing was sent. Remove “%(detail)s” and any other name, address, number, code or key.")
+        raise PrivateSummary(message % {"detail": detail})
 
 
 def ask_best_neighbour(need: Need) -> Match | None:
@@ -121,7 +141,7 @@ def say_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
         locked.confirmed_at = clock.now()
         locked.checked_at = locked.needy_says = locked.helper_says = None
         locked.save()
-        update_need(need, due_at=clock.now() + WEEKLY_CHECK)
+        _schedule_next_visit(need)
         return locked
     locked.standing, locked.ended_at = Standing.DONE, clock.now()
     locked.save()
@@ -130,6 +150,14 @@ def say_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
     else:
         close_need(need, Stage.MET)
     return locked
+
+
+def _schedule_next_visit(need: Need) -> None:
+    """On the same weekday and at the same time, whenever the last visit is confirmed."""
+    visit = timezone.localtime(need.next_visit_at) if need.next_visit_at else timezone.localtime(need.due_at) + WEEK
+    while visit.date() <= clock.today():
+        visit += WEEK
+    update_need(need, next_visit_at=visit, due_at=visit + WEEKLY_CHECK)
 
 
 def write_note(*, match: Match, is_helper: bool, text: str) -> Note:
@@ -160,8 +188,10 @@ def end_match(match: Match, reason: str) -> Match:
     if match.needy_agrees and match.needy_says is not False and need.is_open:
         notifications.notify_match(match, Event.ENDED, to_helper=False)
     if need.stage in OPEN:
-        due_at = min(need.due_at, clock.now() + WEEKLY_REPLACEMENT) if match.confirmed_at else need.due_at
-        update_need(need, stage=Stage.WAITING, attention_at=clock.now(), due_at=due_at)
+        due_at = need.next_due_at
+        if match.confirmed_at and need.next_visit_at is None:
+            due_at = min(due_at, clock.now() + WEEKLY_REPLACEMENT)
+        update_need(need, stage=Stage.WAITING, attention_at=clock.now(), due_at=due_at, next_visit_at=None)
     return match
 
 
@@ -198,6 +228,10 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
     service, outcome = texts.clean_line(service)[:120], texts.clean_line(outcome)[:500]
     if locked.stage not in OPEN:
         raise NotPossible(_("This need is over already."))
+    if locked.is_urgent and stage != Stage.REFERRED:
+        raise NotPossible(
+            _("This request is urgent: hand it over to a service, or first confirm that there is no danger.")
+        )
     if stage == Stage.UNMET and not outcome:
         raise NotPossible(_("Say why nobody could help."))
     if stage == Stage.REFERRED and not service:

@@ -78,6 +78,11 @@ def format_datetime(value: datetime) -> str:
     return formats.date_format(timezone.localtime(value), "l j F, H:i")
 
 
+def _format_deadline(need: Need) -> str:
+    due, default = format_datetime(need.next_due_at), _("by default: no date was entered")
+    return f"{due} ({default})" if need.has_default_deadline else due
+
+
 def _notify(need: Need, match: Match | None, recipient: Contribution, event: Event, mark: str, text: str) -> None:
     key, contact = f"help:{event}:{mark}:{recipient.pk}", people.get_contact(recipient)
     if contact is None or not (contact.email or contact.phone) or Notification.objects.filter(key=key).exists():
@@ -123,7 +128,7 @@ def _format_for_helper(match: Match, event: Event) -> str:
     subject = f"{row.theme.name}, {row.territory.name}" if row.theme else row.territory.name
     return template % {
         "subject": f"{subject} ({match.summary})" if match.summary else subject,
-        "due": format_datetime(match.need.due_at),
+        "due": _format_deadline(match.need),
         "answer_by": format_datetime(match.answer_by),
     }
 
@@ -138,4 +143,4 @@ def _format_for_requester(match: Match, event: Event) -> str:
         Event.PAUSED: _("This match is on hold. Do not expect the volunteer, and do not let them in."),
         Event.ENDED: _("The volunteer will not come. Your request stays open, and we are looking for somebody else."),
     }[event]
-    return template % {"trust": match.offer.get_trust_display(), "due": format_datetime(match.need.due_at)}
+    return template % {"trust": match.offer.get_trust_display(), "due": _format_deadline(match.need)}

@@ -9,7 +9,7 @@ from boucle.during.exchange.models import Match, Need, Note, Notification, Offer
 
 @dataclass(frozen=True)
 class ShownMatch:
-    """Everything after `is_helper` is empty unless both have agreed and the match is active."""
+    """`name` is empty until both have agreed; what follows it, unless the match is also active."""
 
     match: Match
     is_helper: bool
@@ -38,11 +38,13 @@ def list_for_offer(offer: Offer) -> list[ShownMatch]:
 
 
 def show_match(match: Match, *, is_helper: bool) -> ShownMatch:
-    if match.standing != Standing.AGREED or match.is_paused or not match.need.is_open:
+    if match.agreed_at is None:
         return ShownMatch(match, is_helper)
     request = match.need.contribution
     contact = people.get_contact(request if is_helper else match.offer.contribution)
     name, street = (contact.name, contact.street) if contact else ("", "")
+    if match.standing != Standing.AGREED or match.is_paused or not match.need.is_open:
+        return ShownMatch(match, is_helper, name)  # a report form names whom it reports
     sent = {each.mark: each for each in match.notifications.filter(event=Event.NOTE).select_related("letter")}
     notes = [(note, sent.get(str(note.pk))) for note in match.notes.all()]
     return ShownMatch(match, is_helper, name, street if is_helper else "", request.text if is_helper else "", notes)

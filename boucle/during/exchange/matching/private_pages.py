@@ -1,13 +1,15 @@
 """What the private pages of a need and of an offer have in common."""
 
+from collections.abc import Callable
 from typing import Any, ClassVar
 
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.matching import leaving
-from boucle.during.exchange.models import Match
+from boucle.during.exchange.matching import erasure
+from boucle.during.exchange.models import Need
 from boucle.foundation.lifecycle import actions, queries, rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -34,14 +36,33 @@ class HelpPages(ContributionPages):
     def say_corrected(self, contribution: Contribution) -> str:
         return _("It is corrected.")
 
-    def erase_all(self, *, contribution: Contribution, by: rules.By) -> None:
-        """The other side is notified first. Erasing would destroy a report that nobody has reviewed."""
-        if Match.objects.filter(is_reported=True, **{self.kind: contribution.pk}).exists():
-            raise rules.NotPossible(
-                _("A match is on hold. You can withdraw now, and delete everything once a dispatcher has reviewed it.")
-            )
-        leaving.end_matches(contribution)
-        super().erase_all(contribution=contribution, by=by)
+    def ask(
+        self,
+        request: HttpRequest,
+        own: Any,
+        by: rules.By,
+        secret: str,
+        *,
+        what: str,
+        act: Callable[..., object],
+        done: str = "",
+    ) -> HttpResponseBase:
+        """The shared confirmations promise that nobody sees it any more, which is untrue during a hold."""
+        if what == "erase" and request.method == "POST":
+            if erasure.request_erasure(contribution=own.contribution, by=by):
+                return self.render(request, "erased", {})
+            return redirect(self.find_path(secret))
+        if what == "withdraw" and isinstance(own, Need) and own.is_urgent:
+            done = _("Your request is withdrawn. A dispatcher will still check that nobody is in danger.")
+        act = erasure.restore if what == "restore" else act
+        return super().ask(request, own, by, secret, what=what, act=act, done=done)
+
+    def render_own(
+        self, request: HttpRequest, page: str, own: Any, secret: str, context: dict[str, Any], *, status: int = 200
+    ) -> HttpResponse:
+        return super().render_own(
+            request, page, own, secret, {**context, "hold": erasure.find_hold(own)}, status=status
+        )
 
     def find_path(self, secret: str) -> str:
         return reverse(f"exchange:{self.kind}", args=[secret])

@@ -12,14 +12,26 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as texts
 from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle.rules import NotPossible
 
 MAX_REPORT_LENGTH = 5000
 
 
-@transaction.atomic
 def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
-    """Put the match on hold. A reported volunteer gets no new match until a dispatcher has decided."""
-    locked, words = actions.lock_match(match), texts.clean(text)[:MAX_REPORT_LENGTH]
+    """Put the match on hold. A reported volunteer gets no new match until a dispatcher has decided.
+
+    A possible emergency reaches staff even if the report is refused."""
+    words = texts.clean(text)[:MAX_REPORT_LENGTH]
+    if words and detector.may_be_in_danger(words):
+        flag_need(need=match.need, text=words)
+    return _save_report(match, is_helper, words)
+
+
+@transaction.atomic
+def _save_report(match: Match, is_helper: bool, words: str) -> Match:
+    locked = actions.lock_match(match)
+    if locked.agreed_at is None:
+        raise NotPossible(_("This person was never put in touch with you, so cannot be reported."))
     # A report in return never hides the requester's.
     locked.reported_by_helper = is_helper and not (locked.is_reported and locked.reported_by_helper is False)
     if words:
@@ -33,8 +45,6 @@ def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
         notifications.notify_match(locked, Event.PAUSED, to_helper=not is_helper, mark=clock.now().isoformat())
     if not is_helper:
         volunteers.suspend_pending_review(offer=locked.offer)
-    if words and detector.may_be_in_danger(words):
-        flag_need(need=locked.need, text=words)
     return locked
 
 

@@ -32,6 +32,7 @@ USER = settings.AUTH_USER_MODEL
 URGENT_DEADLINE = timedelta(minutes=15)
 MIN_ANSWER_DELAY, MAX_ANSWER_DELAY = timedelta(minutes=30), timedelta(days=2)
 FOLLOW_UP_TIME = time(9)
+WEEK = timedelta(days=7)
 MAX_UNANSWERED_CALLBACKS = 3
 
 
@@ -53,8 +54,15 @@ class Need(models.Model):
     urgency_lowered_at = models.DateTimeField(null=True, blank=True)
     urgency_lowered_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     is_weekly = models.BooleanField(default=False)
+    # The visit after the last confirmed one. While it is set, `due_at` is the later visit that must be confirmed.
+    next_visit_at = models.DateTimeField(null=True, blank=True)
     moments = models.PositiveSmallIntegerField(default=ANY_MOMENT)  # bits of Moment
-    cares = models.JSONField(default=list)  # values of Care
+    cares = models.JSONField(default=list)  # the requester's answer: values of Care, or NO_CARE
+    reviewed_cares = models.JSONField(default=list)  # a dispatcher's answer
+    are_cares_reviewed = models.BooleanField(default=False)  # false again once the request changes
+    cares_reviewed_at = models.DateTimeField(null=True, blank=True)
+    cares_reviewed_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    erasure_requested_at = models.DateTimeField(null=True, blank=True)
     service = models.CharField(max_length=120, blank=True)  # to which it was handed over
     outcome = models.CharField(max_length=500, blank=True)  # what the service answered, or why it stays unmet
     ended_at = models.DateTimeField(null=True, blank=True)
@@ -94,7 +102,30 @@ class Need(models.Model):
 
     @property
     def is_urgent(self) -> bool:
-        return self.urgent_since is not None and self.is_open
+        """Withdrawal lowers nothing: the button may be pressed under threat, or in despair."""
+        return self.urgent_since is not None and self.stage in OPEN
+
+    @property
+    def is_unresolved(self) -> bool:
+        return self.is_open or self.is_urgent
+
+    @property
+    def are_cares_unknown(self) -> bool:
+        return not self.cares and not self.are_cares_reviewed
+
+    @property
+    def has_default_deadline(self) -> bool:
+        return self.due_on is None and self.due_time is None
+
+    @property
+    def next_due_at(self) -> datetime:
+        """When help is next expected."""
+        if self.next_visit_at is None:
+            return self.due_at
+        visit = timezone.localtime(self.next_visit_at)  # local arithmetic keeps the hour when the clocks change
+        while visit <= clock.now():
+            visit += WEEK
+        return min(visit, self.due_at)
 
     @property
     def latest_alarm(self) -> str:
@@ -102,11 +133,11 @@ class Need(models.Model):
 
     @property
     def deadline(self) -> datetime:
-        return min(self.due_at, self.urgent_since + URGENT_DEADLINE) if self.urgent_since else self.due_at
+        return min(self.due_at, self.urgent_since + URGENT_DEADLINE) if self.urgent_since else self.next_due_at
 
     @property
     def is_late(self) -> bool:
-        return self.is_open and self.deadline <= clock.now()
+        return self.is_unresolved and self.deadline <= clock.now()
 
 
 class Offer(models.Model):
@@ -127,6 +158,7 @@ class Offer(models.Model):
     suspended_at = models.DateTimeField(null=True, blank=True)
     suspended_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     suspension_reason = models.CharField(max_length=300, blank=True)  # empty: automatic, until a report is reviewed
+    erasure_requested_at = models.DateTimeField(null=True, blank=True)
     times_asked = models.PositiveSmallIntegerField(default=0)
     last_asked_at = models.DateTimeField(null=True, blank=True)
 
@@ -180,6 +212,8 @@ class Match(models.Model):
     reported_by_helper = models.BooleanField(null=True)  # who said so: the other one is not told
     confirmed_at = models.DateTimeField(null=True, blank=True)  # every week: when it was last said to happen
     keeps_apart = models.BooleanField(default=False)  # these two are never proposed to one another again
+
+    helper_name = ""  # set by pages that log the reading
 
     class Meta:
         ordering = ["-pk"]

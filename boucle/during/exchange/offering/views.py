@@ -33,6 +33,7 @@ PRESSES = {"rest": actions.rest_a_week, "enough": actions.say_enough, "again": a
 class OfferPages(HelpPages):
     kind = "offer"
     templates = {
+        "ask": "exchange/matching/confirm.html",
         "propose": "exchange/offering/offer.html",
         "follow": "exchange/offering/follow.html",
     }

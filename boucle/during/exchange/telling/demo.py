@@ -14,7 +14,7 @@ from django.db import transaction
 from boucle.during.exchange.actions import claim_need, lower_urgency
 from boucle.during.exchange.asking import actions as asking
 from boucle.during.exchange.calls import actions as calls
-from boucle.during.exchange.enums import ANY_MOMENT, Outcome, Stage, Trust
+from boucle.during.exchange.enums import ANY_MOMENT, NO_CARE, Outcome, Stage, Trust
 from boucle.during.exchange.matching import actions as matching
 from boucle.during.exchange.matching.notifications import record_call
 from boucle.during.exchange.models import Campaign, Need, Offer
@@ -78,7 +78,7 @@ def tell_need(place: Territory, user: User, row: dict[str, Any], offers: list[Of
         "text": row["text"],
         "theme": row["theme"],
         "territory": place.code,
-        "cares": row["cares"],
+        "cares": row["cares"] or [NO_CARE],
         "moments": ANY_MOMENT,
         **find_point(place, row),
     }

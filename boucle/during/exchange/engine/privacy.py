@@ -1,0 +1,32 @@
+"""Details that a volunteer must not read before both sides have agreed. Every function takes folded text."""
+
+import re
+
+from boucle.during.exchange.engine.wording import ACCESS
+
+_STREET_TYPES = "rue|ruelle|avenue|av|boulevard|bd|impasse|chemin|allee|place|quai|route|chaussee|square|residence|clos"
+_PATTERNS = (
+    r"\S+@\S+",
+    r"\d(?:[\s./()-]{0,2}\d){8,}",
+    rf"\b\d+\s*(?:bis|ter|[a-z])?[\s,]+(?:{_STREET_TYPES})\b",
+    r"\b(?:mme|mlle|madame|monsieur|mrs?)\b\.? \w+",
+    r"\b(?:codes?|\d{3,}(?!h\b)[a-f]|[a-f]\d{3,}|\d+[ab]\d+)\b",
+    ACCESS,
+)
+_PRIVATE = re.compile("|".join(_PATTERNS))
+# Parts of a name or an address that identify nobody.
+_COMMON = re.compile(
+    rf"{_STREET_TYPES}|d[eu]s?|l[ae]s?|aux?|e[nt]|une?|sur|sous|pour|chez|bis|ter|van|the|of|m[ae]|mon|etage|er|eme"
+)
+
+
+def find_private_detail(text: str, *, identity: str, public: str) -> str:
+    """The first such detail, or "". `identity` is the requester's name and street; `public` is shown anyway."""
+    if found := _PRIVATE.search(text):
+        return found.group()
+    private = {word for word in _split(identity) if not _COMMON.fullmatch(word)} - set(_split(public))
+    return next((word for word in _split(text) if word in private), "")
+
+
+def _split(text: str) -> list[str]:
+    return re.findall(r"[^\W\d_]{2,}", text)
