@@ -115,6 +115,14 @@ def test_an_emergency_is_closed_only_by_a_handover(place: Territory, staff: Clie
     assert Need.objects.get().stage == Stage.REFERRED
 
 
+def test_whoever_withdrew_an_emergency_does_not_learn_of_its_handover(place: Territory, staff: Client) -> None:
+    need, secret = factory.need(place, GRAVE)
+    read(Client(), f"/neighbours/need/{secret}/withdraw/", sure="1")
+    read(staff, f"{staff_path(need)}do/", do="refer", service="Gendarmerie")
+    assert Need.objects.get().stage == Stage.REFERRED and not need.notifications.exists()
+    assert "Gendarmerie" not in read(Client(), f"/neighbours/need/{secret}/")
+
+
 def test_a_weekly_request_keeps_its_weekday_and_time(place: Territory) -> None:
     def local(month: int, day: int, hour: int) -> datetime:
         return datetime(2027, month, day, hour, tzinfo=timezone.get_current_timezone())

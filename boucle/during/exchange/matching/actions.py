@@ -238,6 +238,7 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
         raise NotPossible(_("Say to which service it was handed over."))
     if user and locked.is_urgent:
         lower_urgency(need=locked, user=user)
+    is_withdrawn = not locked.is_open  # possibly by an abuser, who must not learn that a service is coming
     service = service if stage == Stage.REFERRED else ""
     update_need(locked, stage=stage, ended_at=clock.now(), service=service, outcome=outcome, attention_at=None)
     notifications.dismiss(locked, for_helper=False)
@@ -246,7 +247,7 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
             Match.objects.filter(pk=match.pk).update(standing=Standing.DONE, ended_at=clock.now())
         else:
             end_match(match, _("the need is over"))
-    if stage != Stage.MET:
+    if stage != Stage.MET and not is_withdrawn:
         notifications.notify_closed(locked)
     return locked
 
