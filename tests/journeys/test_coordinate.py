@@ -92,7 +92,7 @@ def close(page: Page, place: Territory, made: Situation) -> None:
     assert not Situation.objects.get(pk=made.pk).is_closed
     page.get_by_role("button", name="Clore la situation").click()
     expect(page.get_by_role("heading", level=1)).to_have_text(made.name)
-    expect(page.locator(".lede")).to_contain_text("Close et archivée")
+    expect(page.locator(".lede")).to_contain_text("close et archivée")
 
 
 def whole(page: Page, live_server: LiveServer, place: Territory) -> None:

@@ -43,6 +43,7 @@ def register_work() -> None:
 
     taken_back = frozenset({Verb.WITHDRAW, Verb.RESTORE})
     register_job(Job("reports of residents", reporting.follow_transition, taken_back, frozenset({"observation"})))
+    register_periodic(Periodic("withdrawn reports", A_MINUTE, reporting.finish_withdrawals))
     register_periodic(Periodic("photos of reports", A_DAY, reporting.forget_photos, is_final=True))
     register_periodic(Periodic("contacts of reports", A_DAY, retention.update_holds))
     register_periodic(Periodic("forgotten checks", A_MINUTE, checking.free_forgotten))

@@ -50,6 +50,7 @@ class Origin(models.TextChoices):
     FIELD = "field", _("a team in the field")
     WATCHED = "watched", _("a watched source")
     FILE = "file", _("a file of messages")
+    LOG = "log", _("an urgent entry of the log")
     INJECT = "inject", _("an inject of the exercise")
 
 

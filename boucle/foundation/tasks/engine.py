@@ -28,7 +28,7 @@ class Tally:
     """How tasks stand at a moment. `total` is done + dropped + under_way + to_do.
 
     `on_time`: done by the moment when they were due. `late_done`: done after it. `late_open`: neither done nor dropped,
-    and past it. A task without a deadline is never late, nor on time."""
+    and past it. A task without a deadline is never late."""
 
     total: int = 0
     done: int = 0
@@ -59,7 +59,7 @@ def tally(tasks: Iterable[Counted], now: datetime) -> Tally:
     return Tally(
         total=len(rows),
         done=len(done),
-        on_time=sum(task.due_at is not None for task in done) - len(late),
+        on_time=len(done) - len(late),
         late_done=len(late),
         late_open=sum(is_late(task, now) for task in rows),
         under_way=sum(task.standing == Standing.UNDER_WAY for task in rows),

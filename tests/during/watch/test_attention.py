@@ -10,9 +10,11 @@ from boucle.during.watch.checking import actions as checking
 from boucle.during.watch.enums import Origin, Rung, Urgency
 from boucle.during.watch.models import Signal
 from boucle.during.watch.open_items import screening
-from boucle.during.watch.signals import arriving, belonging, queue, sorting
+from boucle.during.watch.signals import arriving, belonging, dispatch, queue, sorting
 from boucle.during.watch.signals.arriving import MessageDraft
+from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle.models import Contact
 from tests import scenes
 from tests.conftest import SHARED
 from tests.factories import watch
@@ -141,3 +143,44 @@ def test_texts_are_screened_again_after_the_model_failed(crew, monkeypatch):
     assert [screening.screen_recent_texts() for _round in range(2)] == [0, 0]
     cache.delete(screening.FAILED_KEY)
     assert (screening.screen_recent_texts(), Signal.objects.get().urgency) == (1, Urgency.HIGH)
+
+
+def test_emergencies_of_different_households_are_never_one_signal(crew):
+    text = "Ma mère est coincée dans sa maison, l'eau entre, venez la chercher"
+    places = ["6 rue de la Monnaie", "", "rue de la Monnaie", "6 rue Neuve", "6 rue de la Monnaie"]
+    signals = [receive(crew, text, Origin.RESIDENT, place=place, is_urgent=True) for place in places]
+    assert len(set(signals)) == 4 and signals[0] == signals[-1]
+
+
+def test_a_message_whose_address_is_corrected_leaves_its_group(crew):
+    first = receive(crew, TRAPPED, Origin.RESIDENT, place="12 rue des Tanneurs")
+    receive(crew, TRAPPED, Origin.RESIDENT, place="12 rue des Tanneurs")
+    belonging.correct_message(
+        message=first.messages.latest("pk"), text=TRAPPED, place="21 rue Neuve", lat=None, lon=None
+    )
+    found = Signal.objects.order_by("pk").values_list("place", "messages_count", "urgency")
+    assert list(found) == [("12 rue des Tanneurs", 1, 2), ("21 rue Neuve", 1, 2)]
+
+
+def test_a_task_reaches_its_role_and_follows_a_corrected_address(crew, agent, monkeypatch):
+    contact = Contact.objects.create(
+        purpose="directory", email="barque@example.org", consent_at=clock.now(), keep_until=clock.today()
+    )
+    monkeypatch.setattr(dispatch, "find_role_contacts", lambda role, place: [contact] if role == "Logistique" else [])
+    signal = receive(crew, "Bébé coincé", Origin.RESIDENT, place="3 rue des Lilas", is_urgent=True)
+    sorting.give_task(signal=signal, user=crew.mayor, title="Barque", to="Logistique")
+    url = f"/room/{crew.room.pk}/signals/{signal.pk}/"
+    assert "prévenez vous-même" not in agent.get(url).text
+    message = signal.messages.get()
+    belonging.correct_message(message=message, text=message.text, place="33 chemin des Oliviers", lat=None, lon=None)
+    assert ["33 chemin" in email.once["detail"] for email in contact.letters.all()] == [False, True]
+    assert "33 chemin des Oliviers" in signal.tasks.get().detail
+    sorting.give_task(signal=signal, user=crew.mayor, title="Ambulance", to="Secours")
+    assert "prévenez vous-même" in agent.get(url).text
+
+
+def test_an_urgent_note_of_the_log_is_followed_as_a_signal(crew, agent):
+    for _submission in range(2):
+        data = {"uid": "01890000-0000-7000-8000-000000000001", "text": "Trois enfants rue Haute", "priority": "1"}
+        assert agent.post(f"/room/{crew.room.pk}/log/", data).status_code == 302
+    assert list(Signal.objects.values_list("title", "urgency", "messages_count")) == [("Trois enfants rue Haute", 2, 1)]

@@ -30,7 +30,7 @@ def hear(crew: Crew, text: str, origin: Origin = Origin.RESIDENT, **where: objec
 @pytest.mark.parametrize(
     "places",
     [
-        ({"place": "rue Jean Moulin, Bron"}, {"place": "rue Jean Jaurès, Bron"}),
+        ({"place": "3 rue Jean Moulin, Bron"}, {"place": "3 rue Jean Jaurès, Bron"}),
         ({"place": "8 rue du 11 Novembre"}, {"place": "10 rue du 11 Novembre"}),
         ({"lat": 45.733, "lon": 4.913}, {"lat": 45.7335, "lon": 4.913}),
     ],

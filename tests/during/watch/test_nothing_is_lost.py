@@ -161,7 +161,9 @@ class Night:
     def list_violations(self):
         with clock.at(self.now):
             page = html.fromstring(self.client.get("/open-items/").text)
-        shown = {row.xpath("a/@href")[0]: row.text_content() for row in page.xpath("//*[@class='open-items']//ol/li")}
+        shown = {}
+        for row in page.xpath("//*[@class='open-items']//ol/li"):  # a need and its callback share a URL
+            shown.setdefault(row.xpath("a/@href")[0], row.text_content())
         expected = [
             (f"/room/{message.room_id}/signals/{message.signal_id}/", self.messages[message.pk])
             for message in Message.objects.filter(pk__in=self.messages)

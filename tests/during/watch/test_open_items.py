@@ -7,6 +7,8 @@ from django.core import mail
 from django.test import Client, override_settings
 
 from boucle.during.exchange import actions as exchange_actions
+from boucle.during.watch import actions as rooms
+from boucle.during.watch.closing.actions import close_situation
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.log.handover.queries import read_handover
 from boucle.during.watch.models import Escalation
@@ -19,7 +21,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs as post
 from boucle.foundation.messages.models import Letter
 from tests import scenes
-from tests.factories import accounts, contributions, exchange, watch
+from tests.factories import accounts, contributions, exchange, situations, watch
 
 DROWNING = "Mme Brindavoine se noie au 3 rue des Essais"
 
@@ -113,6 +115,7 @@ def test_reading_an_emergency_or_giving_a_task_only_delays_the_reminder(crew):
     sorting.mark_signal_read(signal=signal, user=crew.phone)
     assert (escalate_after(29), crew.mayor in escalate_after(31)) == (set(), True)
     sorting.give_task(signal=signal, user=crew.mayor, title="Y aller", to="Pompiers")
+    sorting.end_signal(signal=signal, user=crew.phone)
     assert crew.mayor in escalate_after(40)
     assert Escalation.objects.filter(key__startswith="task:", is_urgent=True).exists()
 
@@ -149,3 +152,19 @@ def test_an_exercise_notifies_nobody_and_stays_off_the_staff_home():
     receive(players.room, DROWNING)
     assert (escalate_after(60), list_open_items(user=players.mayor)) == (set(), [])
     assert list_open_items(situation=players.room.situation)[0].urgent_count == 1
+
+
+def test_a_room_shows_the_emergencies_of_an_overlapping_crisis(crew):
+    other = rooms.open_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
+    receive(other, DROWNING)
+    receive(other, "Un lampadaire est éteint")
+    wall = get(crew.phone, f"/room/{crew.room.pk}/")
+    assert (DROWNING in wall, "lampadaire" in wall) == (True, False)
+
+
+def test_a_team_can_still_be_sent_after_closing(crew):
+    signal = receive(crew.room, DROWNING)
+    close_situation(situation=crew.room.situation, user=crew.mayor)
+    assert 'value="task"' in get(crew.mayor, f"/room/{crew.room.pk}/signals/{signal.pk}/")
+    sorting.give_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
+    assert "Y aller en barque" in get(crew.mayor, "/moderation/")

@@ -15,6 +15,7 @@ from boucle.during.watch.models import Observation, Signal
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
 from boucle.during.watch.signals import sorting
+from boucle.during.watch.signals.reporting import actions
 from boucle.during.watch.signals.reporting.actions import forget_photos
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
@@ -179,3 +180,16 @@ def test_a_photo_is_deleted_some_months_after_the_end_of_its_situation(crew: Cre
     with clock.at(clock.now() + timedelta(days=91)):
         assert forget_photos() == 1
     assert Observation.objects.get().photo is None
+
+
+@pytest.mark.parametrize("verb", ["withdraw", "erase"])
+def test_a_withdrawn_emergency_stays_until_somebody_has_checked(crew: Crew, verb: str) -> None:
+    link = find_link(send(crew, in_danger="yes", phone="06 39 98 00 01"))
+    assert "le garde jusqu’à" in read(f"{link}{verb}/", sure="1")
+    jobs.work()
+    assert actions.finish_withdrawals() == 0
+    [item] = list_open_items(user=crew.mayor)[0].items
+    assert (item.is_urgent, item.status, BRIDGE in item.title) == (True, "retiré par son auteur, à vérifier", True)
+    sorting.end_signal(signal=Signal.objects.get(), user=crew.phone, outcome="Rappelé")
+    assert (actions.finish_withdrawals(), crew.room.messages.count()) == (1, 0)
+    assert Client().get(link).status_code == (410 if verb == "erase" else 200)

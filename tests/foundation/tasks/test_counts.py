@@ -53,7 +53,7 @@ def test_what_is_due_at_once_is_recalled_after_ten_minutes(db: None) -> None:
 
 def test_each_task_is_counted_where_it_stands() -> None:
     assert engine.tally(ROWS, at(60)) == engine.Tally(
-        total=8, done=4, on_time=2, late_done=1, late_open=1, under_way=1, to_do=2, dropped=1
+        total=8, done=4, on_time=3, late_done=1, late_open=1, under_way=1, to_do=2, dropped=1
     )
 
 

@@ -163,7 +163,7 @@ def list_facts(situation: Situation) -> list[Fact]:
         page,
     )
     return [
-        make_task_fact(_("Measures of the plan"), tally.total, page),
+        make_task_fact(_("Tasks of the activation"), tally.total, page),
         make_task_fact(_("Done on time"), tally.on_time, page),
         make_task_fact(_("Done late, or late at the end"), tally.late, page),
         make_task_fact(pgettext_lazy("tasks", "Dropped"), tally.dropped, page),

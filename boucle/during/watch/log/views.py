@@ -11,7 +11,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.watch.log import exports, files, lines, listing, showing
+from boucle.during.watch.log import exports, files, listing, showing
+from boucle.during.watch.log.entry import submit_entry
 from boucle.during.watch.log.filters import LogFilter
 from boucle.during.watch.log.forms import LineForm
 from boucle.during.watch.views import Inside, enter_room, for_members, render_room
@@ -40,7 +41,7 @@ def show_log(request: HttpRequest, number: int) -> HttpResponseBase:
 
     def write() -> None:
         draft = form.read_draft(files.read_attachments(request.FILES.getlist("files")))
-        lines.write_line(room=inside.room, draft=draft, user=inside.user, role=inside.role)
+        submit_entry(room=inside.room, draft=draft, user=inside.user, role=inside.role)
 
     return redirect("watch:log", inside.room.pk) if attempts.attempt(form, write) else render_log(request, inside, form)
 
@@ -132,7 +133,7 @@ def take_line(inside: Inside, data: Any) -> dict[str, Any]:
     if not form.is_valid():
         return answer | {"refusal": form.say_refusal()}
     try:
-        entry = lines.write_line(room=inside.room, draft=form.read_draft(), user=inside.user, role=inside.role)
+        entry = submit_entry(room=inside.room, draft=form.read_draft(), user=inside.user, role=inside.role)
     except NotPossible as refusal:
         return answer | {"refusal": str(refusal)}
     return answer | {"number": entry.number}

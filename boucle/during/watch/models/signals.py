@@ -196,6 +196,7 @@ class Observation(models.Model):
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="observation")
     topic = models.CharField(max_length=8, choices=Topic.choices, default=Topic.OTHER)
     photo = models.BinaryField(null=True)  # drawn anew, without its metadata
+    awaits_erasure = models.BooleanField(default=False)  # asked for while it was an unchecked emergency
 
     class Meta:
         ordering = ["-pk"]

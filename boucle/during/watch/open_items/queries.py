@@ -23,7 +23,7 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories
 
-MAX_URGENT_SHOWN = 20  # emergencies are shown beyond the limit of their group, up to this many
+MAX_URGENT_SHOWN = 50  # emergencies are shown beyond the limit of their group, up to this many
 
 
 @dataclass(frozen=True)
@@ -76,8 +76,9 @@ def list_open_items(
 ) -> list[ItemGroup]:
     """The kinds that have open items, those with emergencies first.
 
-    With `situation`, its items; for a real one, also those of its territory that belong to no open situation. Without,
-    everything real. With `user`, only where they may see everything."""
+    With `situation`, its items; for a real one, also those of its territory that are urgent or belong to no open
+    situation. Without, everything real.
+    With `user`, only where they may see everything."""
     places = None if user is None else list_visible_places(user)
     if places == []:
         return []
@@ -137,7 +138,9 @@ def _select_rows(source: ItemSource, situation: Situation | None, places: list[i
         return rows.filter(is_own)
     is_inside = Q(territories.lies_in([situation.territory_id], source.territory_field))
     is_left_over = is_real & Q(**{f"{path}__closed_at__isnull": False})
-    return rows.filter(is_own | (is_inside & (has_none | is_left_over)))
+    # Residents do not choose between two overlapping crises, so each room sees the emergencies of the other.
+    is_other_emergency = is_real & (source.urgent or Q(pk=None))
+    return rows.filter(is_own | (is_inside & (has_none | is_left_over | is_other_emergency)))
 
 
 def _load_escalations(items: list[OpenItem]) -> dict[str, Escalation]:

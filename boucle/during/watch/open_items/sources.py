@@ -11,22 +11,17 @@ from django.utils.translation import pgettext
 
 from boucle.during.watch.checking import rules as checking
 from boucle.during.watch.enums import STAY_OPEN, Priority, Reading, Urgency
-from boucle.during.watch.models import LogEntry, Signal
+from boucle.during.watch.models import LogEntry, Message, Signal
 from boucle.during.watch.signals import queue
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.tasks import engine as tasks
 from boucle.foundation.tasks.enums import OPEN, Standing
 from boucle.foundation.tasks.models import Task
 
 MAX_TITLE = 200
-# For a task given from a signal, by (is urgent, is started).
-TASK_DELAYS = {
-    (True, False): timedelta(minutes=15),
-    (True, True): timedelta(hours=1),
-    (False, False): timedelta(hours=4),
-    (False, True): timedelta(hours=12),
-}
+DEFAULT_TASK_DELAY = timedelta(hours=4)
 
 
 def list_item_sources() -> list[ItemSource]:
@@ -36,7 +31,8 @@ def list_item_sources() -> list[ItemSource]:
 def _signal_source() -> ItemSource:
     is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
     signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
-        has_task=Exists(Task.objects.filter(signals=OuterRef("pk"), standing__in=OPEN))
+        has_task=Exists(Task.objects.filter(signals=OuterRef("pk"), standing__in=OPEN)),
+        is_withdrawn=Exists(Message.objects.filter(signal=OuterRef("pk"), contribution__state=State.WITHDRAWN)),
     )
     is_unanswered = (queue.URGENT | Q(reading=Reading.REQUEST)) & Q(has_task=False)
     rows = signals.select_related("room__situation", "holder").prefetch_related(queue.prefetch_unread(1))
@@ -57,14 +53,17 @@ def _build_signal_item(signal: Any) -> OpenItem:
     is_urgent = signal.urgency == Urgency.HIGH
     is_unanswered = (is_urgent or signal.reading == Reading.REQUEST) and not signal.has_task
     due_at = signal.attention_at if signal.unread or is_unanswered else None
-    if signal.unread:
+    if signal.is_withdrawn:
+        status = _("withdrawn by its author, to check")
+    elif signal.unread:
         status = _("unread")
     else:
         status = _("a task was assigned") if signal.has_task else signal.get_rung_display()
     title = Truncator(signal.unread[0].text if signal.unread else signal.title).chars(MAX_TITLE)
+    place = (signal.unread and signal.unread[0].place) or signal.place
     return OpenItem(
         key=f"signal:{signal.pk}",
-        title=f"{title} ({signal.place})" if signal.place and signal.place not in title else title,
+        title=f"{title} ({place})" if place and place not in title else title,
         status=status,
         url=reverse("watch:signal", args=[signal.room_id, signal.pk]),
         territory_id=signal.room.situation.territory_id,
@@ -79,8 +78,8 @@ def _build_signal_item(signal: Any) -> OpenItem:
 
 def _task_source() -> ItemSource:
     now = clock.now()
-    emergencies = Signal.objects.filter(queue.OPEN, queue.URGENT, tasks=OuterRef("pk"))
-    answered = Signal.objects.filter(queue.OPEN, tasks=OuterRef("pk"))
+    emergencies = Signal.objects.filter(queue.URGENT, tasks=OuterRef("pk"))
+    answered = Signal.objects.filter(tasks=OuterRef("pk"))
     rows = Task.objects.filter(standing__in=OPEN, situation__isnull=False)
     rows = rows.annotate(is_urgent=Exists(emergencies), has_signal=Exists(answered))
     return ItemSource(
@@ -91,15 +90,15 @@ def _task_source() -> ItemSource:
         territory_field="territory",
         situation_field="situation",
         urgent=Q(is_urgent=True),
-        unattended=Q(has_signal=True) | Q(due_at__lte=now, situation__closed_at=None),
+        unattended=Q(has_signal=True) | (Q(situation__closed_at=None) & (Q(due_at__lte=now) | Q(due_at=None))),
     )
 
 
 def _build_task_item(task: Any) -> OpenItem:
     is_started = task.standing == Standing.UNDER_WAY
     due_at = task.due_at and max(task.due_at, task.created_at + tasks.AT_ONCE)
-    if task.has_signal and due_at is None:  # the signal no longer escalates while it has a task, so the task must
-        due_at = task.created_at + TASK_DELAYS[task.is_urgent, is_started]
+    if due_at is None and (task.has_signal or not is_started):  # no task waits unseen for lack of a deadline
+        due_at = task.created_at + DEFAULT_TASK_DELAY
     late_since = _if_past(due_at)
     status = task.get_standing_display() if is_started or task.owner else pgettext("task", "not started")
     return OpenItem(

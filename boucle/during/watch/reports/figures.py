@@ -14,7 +14,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch import queries
-from boucle.during.watch.enums import EntryKind, Priority, Rung, Topic
+from boucle.during.watch.enums import EntryKind, Priority, Rung, Topic, Urgency
 from boucle.during.watch.log.handover import queries as handover
 from boucle.during.watch.models import Room, SituationReport
 from boucle.during.watch.reports import engine
@@ -159,7 +159,7 @@ def count_tasks(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
     is_open = Q(standing__in=OPEN)
     counts = tasks.of_situation(room.situation).aggregate(
         open=Count("pk", filter=is_open),
-        late=Count("pk", filter=is_open & Q(due_at__lt=now)),
+        late=Count("pk", filter=Q(pk__in=tasks.late(now).values("pk"))),
         unowned=Count("pk", filter=is_open & Q(owner=None)),
         done=Count("pk", filter=Q(standing=Standing.DONE, ended_at__gt=since)),
     )
@@ -206,6 +206,8 @@ def count_signals(room: Room) -> Iterator[Figure]:
     for rung, label in RUNGS.items():
         number = sum(row[2] for row in counts if row[0] == rung)
         yield make_figure(f"signals.{rung.value}", label, number, f"{page}?rung={rung.value}")
+    urgent = room.signals.filter(queue.OPEN, queue.URGENT).count()
+    yield make_figure("signals.urgent", _("Open emergencies"), urgent, f"{page}?urgency={Urgency.HIGH.value}")
     unheld = sum(row[3] for row in counts)
     yield make_figure("signals.unheld", _("Signals that nobody checks"), unheld, f"{page}?held=nobody")
     for topic, label in Topic.choices:

@@ -40,7 +40,7 @@ def show_tasks(request: HttpRequest, number: int) -> HttpResponseBase:
     chosen = chosen if chosen in TASKS else "open"
     wanted = {
         "open": Q(standing__in=OPEN),
-        "late": Q(standing__in=OPEN, due_at__lt=clock.now()),
+        "late": Q(pk__in=tasks.late().values("pk")),
         "unowned": Q(standing__in=OPEN, owner=None),
         "done": Q(standing=Standing.DONE, ended_at__gt=read_since(request, inside.room.situation.activated_at)),
     }

@@ -24,7 +24,7 @@ from boucle.foundation.live import actions as live
 
 AT_ONCE = 250  # messages of one transaction: whoever writes a line of the log meanwhile waits for no more than these
 # Somebody took the trouble to write or call: always news, and accepted even after the situation is closed.
-DIRECT = (Origin.RESIDENT, Origin.PHONE, Origin.FIELD)
+DIRECT = (Origin.RESIDENT, Origin.PHONE, Origin.FIELD, Origin.LOG)
 
 
 @dataclass(frozen=True)
@@ -89,9 +89,11 @@ def read_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[Read]:
         else:
             place = first.find_place(text, room.situation.territory)
         lat, lon = (place.lat, place.lon) if place and place.is_exact else (None, None)
-        sense = knowing.read_sense(text, draft.origin, typed, lat, lon, reading.reading)
+        reading = reading.as_emergency() if draft.is_urgent else reading
+        is_urgent = reading.urgency == Urgency.HIGH
+        sense = knowing.read_sense(text, draft.origin, typed, lat, lon, reading.reading, is_urgent=is_urgent)
         placed = replace(draft, place=typed, lat=lat, lon=lon)
-        reads.append(Read(placed, text, reading.as_emergency() if draft.is_urgent else reading, sense, place))
+        reads.append(Read(placed, text, reading, sense, place))
     return reads
 
 
@@ -143,7 +145,10 @@ def place_message(known: Signals, number: int, read: Read) -> Placement:
     # A repost that adds a single word may add the one that matters.
     is_repost = any(each.message == copied and read.sense.words <= each.sense.words for each in known.members[signal])
     known.add(signal, -number, read.sense, is_copy=copied is not None)
-    return Placement(signal, copied, is_news=read.draft.origin in DIRECT or not is_repost)
+    is_news = read.draft.origin in DIRECT or not is_repost
+    if is_news:
+        known.denied.discard(signal)
+    return Placement(signal, copied, is_news)
 
 
 def write_signals(room: Room, reads: list[Read], places: list[Placement]) -> dict[int, Signal]:

@@ -11,7 +11,7 @@ from boucle.during.watch.checking.locking import lock_signal
 from boucle.during.watch.enums import Reading, Rung, Urgency
 from boucle.during.watch.models import LikenessKey, Message, Notice, Room, Signal
 from boucle.during.watch.reading import first
-from boucle.during.watch.signals import attention, knowing, voices
+from boucle.during.watch.signals import attention, dispatch, knowing, voices
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotPossible
@@ -59,6 +59,8 @@ def _carry_attention(kept: Signal, gone: Signal) -> None:
     if not gone.is_open:
         return
     kept.attention_at = min(filter(None, [kept.attention_at, gone.attention_at]), default=None)
+    if Urgency.HIGH in (kept.urgency, gone.urgency):  # what is merged has not been announced as this emergency
+        kept.attention_at = clock.now()
     if gone.unread_since or gone.urgency == Urgency.HIGH:
         if kept.reading == Reading.NOISE:
             kept.reading, kept.is_sorted = gone.reading, gone.is_sorted
@@ -74,10 +76,14 @@ def take_message_out(*, message: Message, user: User) -> Signal:
     leaving = Message.objects.filter(signal=signal, pk=message.pk) | Message.objects.filter(
         signal=signal, copies=message
     )
-    moved = list(leaving.order_by("id").values_list("pk", "said_at"))
+    moved = list(leaving.values_list("pk", flat=True))
     if not moved or len(moved) == signal.messages.count():
         raise NotPossible(_("Nothing else is said in this signal: there is nothing to take it out of."))
-    hours = [said_at for _pk, said_at in moved]
+    return _split_off(signal, message, moved)
+
+
+def _split_off(signal: Signal, message: Message, moved: list[int]) -> Signal:
+    hours = list(Message.objects.filter(pk__in=moved).values_list("said_at", flat=True))
     own = Signal.objects.create(
         room=signal.room,
         title=knowing.write_title(message.text),
@@ -91,8 +97,9 @@ def take_message_out(*, message: Message, user: User) -> Signal:
         last_at=max(hours),
         attention_at=clock.now(),
     )
-    Message.objects.filter(pk__in=[pk for pk, _said_at in moved]).update(signal=own)
+    Message.objects.filter(pk__in=moved).update(signal=own)
     Message.objects.filter(pk=message.pk).update(copies=None)
+    signal.messages.filter(copies=message).update(copies=None)
     settle_signals([signal, own], former_words=message.text)
     return own
 
@@ -116,12 +123,15 @@ def correct_message(
     room = actions.lock_room(Room(pk=message.room_id))
     signal = Signal.objects.select_for_update(of=("self",)).get(pk=message.signal_id)
     signal.room = room
-    former, message.text = message.text, text
+    former, former_place, has_moved, message.text = message.text, signal.place, message.place != place[:200], text
     message.place, message.lat, message.lon = place[:200], lat, lon
     message.save(update_fields=["text", "place", "lat", "lon"])
+    if has_moved and signal.messages_count > 1:  # it was grouped by its former address
+        signal = _split_off(signal, message, [message.pk])
     if signal.messages_count == 1:
         signal.place, signal.lat, signal.lon = message.place, lat, lon
     settle_signals([signal], former_words=former)
+    dispatch.correct_place(signal=signal, former=former_place)
     suggested = first.read_texts([text])[0]
     attention.flag_message(message, signal, suggested.as_emergency() if is_urgent else suggested)
 

@@ -8,18 +8,18 @@ from dataclasses import replace
 from django.db.models import Count, F, Window
 from django.db.models.functions import RowNumber
 
-from boucle.during.watch.enums import Origin, Reading
+from boucle.during.watch.enums import Origin, Reading, Rung
 from boucle.during.watch.models import LikenessKey, Message, Room, Signal
 from boucle.during.watch.signals.engine import grouping, words
 from boucle.during.watch.signals.engine.words import Sense
 from boucle.foundation.core import text as texts
 
 LINK_LINE = re.compile(r"^[^:\n]{1,20}:\s*https?://\S+$", re.MULTILINE)  # "Source: https://…"
-HEARD = (Origin.PHONE, Origin.FIELD)
+HEARD = (Origin.PHONE, Origin.FIELD, Origin.LOG)
 
 
 def read_signals(room: Room, senses: Iterable[Sense]) -> grouping.Signals:
-    """Four queries, however many messages."""
+    """Five queries, however many messages."""
     by_key = {words.make_key(word): word for sense in senses for word in sense.words}
     keys = LikenessKey.objects.filter(room=room).order_by()
     counted = keys.filter(value__in=list(by_key)).values_list("value").annotate(Count("id"))
@@ -29,7 +29,9 @@ def read_signals(room: Room, senses: Iterable[Sense]) -> grouping.Signals:
     for value, signal in keys.filter(value__in=rare).values_list("value", "signal_id"):
         holders[by_key[value]].add(signal)
     signals = grouping.Signals(room.signals.count(), having, holders)
-    add_members(signals, {signal for sense in senses for signal in signals.list_likely(sense)})
+    likely = {signal for sense in senses for signal in signals.list_likely(sense)}
+    add_members(signals, likely)
+    signals.denied = set(room.signals.filter(pk__in=likely, rung=Rung.DENIED).values_list("pk", flat=True))
     return signals
 
 
@@ -40,20 +42,24 @@ def add_members(signals: grouping.Signals, chosen: Collection[int]) -> None:
         .annotate(rank=Window(RowNumber(), partition_by=F("signal"), order_by="id"))
         .filter(rank__lte=grouping.KEPT)
         .order_by("id")
-        .values_list("id", "signal", "text", "origin", "place", "lat", "lon", "signal__reading")
+        .values_list("id", "signal", "text", "origin", "place", "lat", "lon", "signal__reading", "is_urgent")
     )
-    for message, signal, text, origin, place, lat, lon, reading in rows:
-        signals.members[signal].append(grouping.Member(message, read_sense(text, origin, place, lat, lon, reading)))
+    for message, signal, text, origin, place, lat, lon, reading, is_urgent in rows:
+        sense = read_sense(text, origin, place, lat, lon, reading, is_urgent=is_urgent)
+        signals.members[signal].append(grouping.Member(message, sense))
 
 
 def read_message(message: Message, reading: str = "") -> Sense:
     return read_sense(message.text, message.origin, message.place, message.lat, message.lon, reading)
 
 
-def read_sense(text: str, origin: str, place: str, lat: float | None, lon: float | None, reading: str) -> Sense:
+def read_sense(
+    text: str, origin: str, place: str, lat: float | None, lon: float | None, reading: str, *, is_urgent: bool = False
+) -> Sense:
     """Callers copy nobody: their words are those of whoever typed them."""
     point = None if lat is None or lon is None else (lat, lon)
     sense = words.read_sense(text, point, place=place, is_request=reading == Reading.REQUEST)
+    sense = replace(sense, is_urgent=is_urgent and origin != Origin.WATCHED)
     return replace(sense, phrases=frozenset()) if origin in HEARD else sense
 
 

@@ -11,13 +11,12 @@ from boucle.during.watch.log import lines
 from boucle.during.watch.log.lines import LineDraft
 from boucle.during.watch.models import Signal
 from boucle.during.watch.reading import first
-from boucle.during.watch.signals import attention
+from boucle.during.watch.signals import attention, dispatch
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as texts
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.live import actions as live
-from boucle.foundation.tasks import actions as tasks
 from boucle.foundation.territories.engine import points
 
 LISTS = {"reading": Reading.values, "topic": Topic.values, "urgency": [str(value) for value in Urgency.values]}
@@ -28,7 +27,7 @@ LONGEST = {"title": 160, "place": 200}
 def sort_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> Signal:
     """`changes`: any of reading, topic, urgency, title, place and point."""
     locked = lock_signal(signal, user)
-    former_urgency, was_open = locked.urgency, locked.is_open
+    former_urgency, was_open, former_place = locked.urgency, locked.is_open, locked.place
     for name, values in LISTS.items():
         if name in changes:
             if changes[name] not in values:
@@ -48,6 +47,7 @@ def sort_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> Si
     elif locked.urgency == Urgency.HIGH > former_urgency and locked.reading == Reading.NOISE:
         locked.reading = Reading.REQUEST
     locked.save(update_fields=[*LISTS, *LONGEST, "lat", "lon", "is_sorted"])
+    dispatch.correct_place(signal=locked, former=former_place)
     attention.mark_read(locked)
     if locked.urgency == Urgency.HIGH > former_urgency:
         locked.attention_at = clock.now()
@@ -88,12 +88,10 @@ def give_task(*, signal: Signal, user: User, role: str = "", title: str, to: str
 
     Raises NotAllowed for whoever does not coordinate the territory."""
     locked = lock_signal(signal, user)
-    situation = locked.room.situation
-    draft = tasks.Draft(title=texts.clean_line(title), role=texts.clean_line(to), detail=locked.place)
-    if locked.tasks.filter(title=draft.title, role=draft.role, ended_at=None).exists():
+    title, to = texts.clean_line(title), texts.clean_line(to)
+    if locked.tasks.filter(title=title, role=to, ended_at=None).exists():
         return
-    task = tasks.make(territory=situation.territory, draft=draft, by=user, situation=situation)
-    locked.tasks.add(task)
+    task = dispatch.create_task(signal=locked, user=user, title=title, role=to)
     attention.mark_read(locked)
     said = _("Task given: %(title)s") % {"title": task.title}
     lines.write_line(room=locked.room, draft=LineDraft(said, recipient=task.role, signal=locked), user=user, role=role)

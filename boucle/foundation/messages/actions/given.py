@@ -22,12 +22,14 @@ def tell_owner(task: Task, by: User | None, step: int) -> Letter:
     return write_given_letter(task, f"given:{task.uid}:{step}", {"private_path": path}, user=task.owner)
 
 
-def tell_entrusted(*, task: Task, contact: Contact) -> Letter | None:
-    """None when there is no address to write to."""
+def tell_entrusted(*, task: Task, contact: Contact, update: str = "") -> Letter | None:
+    """None when there is no address to write to. `update` names a change that is worth a new email."""
     if not contact.email:
         return None
     context = {"private_path": queries.make_answer_link(contact), "is_link": True}
-    return write_given_letter(task, f"given:{task.uid}:to:{contact.pk}", context, contact=contact)
+    return write_given_letter(
+        task, f"given:{task.uid}:to:{contact.pk}{update and f':{update}'}", context, contact=contact
+    )
 
 
 def write_given_letter(task: Task, dedupe: str, known: dict[str, Any], **to: Any) -> Letter:

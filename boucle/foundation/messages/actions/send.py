@@ -99,6 +99,7 @@ def facts(contribution: Contribution) -> dict[str, Any]:
         "reference": contribution.reference,
         "territory": contribution.territory.name,
         "path": reverse(kind.url_name, args=[contribution.reference]) if kind.url_name else "",
+        "is_private": not kind.is_moderated and not kind.url_name,
         "is_silent": kind.is_silent(contribution),
     }
 

@@ -13,6 +13,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.messages.enums import DeliveryState, Template, Trouble
 from boucle.foundation.messages.models import MAX_PENDING, Letter
+from boucle.foundation.tasks.enums import Standing
 from boucle.foundation.tasks.models import Task
 
 register = template.Library()
@@ -61,4 +62,4 @@ def task_deliveries(task: Task, reader: User) -> dict[str, Any]:
     emails = Letter.objects.filter(about, holders).select_related("user", "contact")
     latest = {(email.user_id, email.contact_id): email for email in emails}.values()
     lifecycle.note_reading(contacts=[email.contact for email in latest if email.contact], reader=reader)
-    return {"emails": list(latest)}
+    return {"emails": list(latest), "is_waiting": task.owner_id is None and task.standing == Standing.TO_DO}

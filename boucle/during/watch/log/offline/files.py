@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
-from boucle.during.watch.log import lines
+from boucle.during.watch.log.entry import submit_entry
 from boucle.during.watch.log.forms import LineForm
 from boucle.during.watch.models import LogEntry, Room
 from boucle.foundation import files
@@ -127,7 +127,7 @@ def bring_row(room: Room, place: int, data: dict[str, Any], user: User, role: st
     if not form.is_valid():
         return Brought(place, said, refusal=form.say_refusal())
     try:
-        entry = lines.write_line(room=room, draft=form.read_draft(), user=user, role=writer or role)
+        entry = submit_entry(room=room, draft=form.read_draft(), user=user, role=writer or role)
     except NotPossible as refusal:
         return Brought(place, said, refusal=str(refusal))
     return Brought(place, said, entry.number, was_there)

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from typing import NamedTuple
 
 from boucle.during.watch.signals.engine.likeness import SAME, Rarity, is_copy, measure_likeness
@@ -33,6 +34,7 @@ class Signals:
         self.having = defaultdict(int, having)
         self.holders = defaultdict(set, {word: set(signals) for word, signals in holders.items()})
         self.rarity = Rarity(count, self.having)
+        self.denied: set[int] = set()
         self.members: dict[int, list[Member]] = defaultdict(list)
 
     def list_likely(self, sense: Sense) -> list[int]:
@@ -56,11 +58,16 @@ class Signals:
         ranked = []
         for signal in self.list_likely(sense):
             members = self.members[signal]
-            score = max((measure_likeness(sense, member.sense, self.rarity) for member in members), default=0.0)
+            score = max((self._compare(sense, member.sense, signal) for member in members), default=0.0)
             if score >= least:
                 copied = next((member.message for member in members if is_copy(sense, member.sense)), None)
                 ranked.append(Found(signal, score, copied))
         return sorted(ranked, key=lambda found: (-found.score, found.signal))
+
+    def _compare(self, sense: Sense, other: Sense, signal: int) -> float:
+        if signal in self.denied:  # nobody is being rescued there, and whatever contradicts a denial must reach it
+            sense, other = replace(sense, is_urgent=False), replace(other, is_urgent=False)
+        return measure_likeness(sense, other, self.rarity)
 
     def add(self, signal: int, message: int, sense: Sense, *, is_copy: bool = False) -> None:
         if not is_copy and len(self.members[signal]) < KEPT:

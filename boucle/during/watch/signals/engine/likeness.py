@@ -39,7 +39,7 @@ def measure_likeness(one: Sense, other: Sense, rarity: Rarity) -> float:
     score = 2 * shared / (sum(map(weigh, one.words)) + sum(map(weigh, other.words)))
     if one.numbers and other.numbers and one.numbers.isdisjoint(other.numbers):
         score *= OTHER_NUMBER
-    if is_elsewhere(one, other):
+    if is_elsewhere(one, other) or may_be_another_household(one, other):
         score *= OTHER_PLACE
     return score * min(1.0, shared / rarity.highest / ENOUGH)
 
@@ -54,6 +54,15 @@ def is_elsewhere(one: Sense, other: Sense) -> bool:
     if not (one.is_request and other.is_request) or is_copy(one, other):
         return False
     return one.numbers.isdisjoint(other.numbers) and not (one.point and other.point)
+
+
+def may_be_another_household(one: Sense, other: Sense) -> bool:
+    """People in danger use the same words, and one rescue must not close another: only a full address joins them."""
+    if not (one.is_urgent or other.is_urgent):
+        return False
+    if one.point and other.point and not (one.places or other.places):  # a street without a number has one point too
+        return measure_way(one.point, other.point) > SAME_HOUSE
+    return not (one.numbers and one.numbers == other.numbers and one.places and one.places == other.places)
 
 
 def measure_way(one: tuple[float, float], other: tuple[float, float]) -> float:

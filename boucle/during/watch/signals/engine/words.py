@@ -41,6 +41,7 @@ class Sense:
     phrases: frozenset[tuple[str, ...]]  # three words in a row, as they were written; a shorter text whole
     point: tuple[float, float] | None = None  # latitude, longitude
     is_request: bool = False  # somebody needs help: two of them are one only at one place
+    is_urgent: bool = False  # sent to the room, and somebody may be in danger
 
 
 def read_sense(

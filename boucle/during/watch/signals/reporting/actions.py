@@ -11,9 +11,9 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions as rooms
 from boucle.during.watch.enums import Origin
-from boucle.during.watch.models import Message, Observation
+from boucle.during.watch.models import Message, Observation, Signal
 from boucle.during.watch.reading import first
-from boucle.during.watch.signals import arriving, belonging
+from boucle.during.watch.signals import arriving, belonging, queue
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.pictures import Picture
@@ -131,13 +131,41 @@ def correct_observation(
 
 
 def follow_transition(transition_id: int) -> None:
-    """What was taken back leaves the room, and returns when it is brought back."""
+    """What was withdrawn leaves the room, and returns when it is restored."""
     contribution = Transition.objects.select_related("contribution__situation").get(pk=transition_id).contribution
-    situation = contribution.situation or find_receiving_situation(contribution.territory, contribution.territory)
-    if contribution.state == State.WITHDRAWN:
+    if contribution.state != State.WITHDRAWN:
+        Observation.objects.filter(pk=contribution.pk).update(awaits_erasure=False)
+        place = contribution.territory
+        situation = contribution.situation or find_receiving_situation(place, place)
+        if contribution.erased_at is None and not contribution.messages.exists() and situation is not None:
+            tell_room(contribution, situation)
+    elif not is_open_emergency(contribution):
         forget_observation(contribution)
-    elif contribution.erased_at is None and not contribution.messages.exists() and situation is not None:
-        tell_room(contribution, situation)
+
+
+def is_open_emergency(contribution: Contribution) -> bool:
+    """Withdrawing it is not enough: its author may be under threat, or have given up. Staff check first."""
+    return Signal.objects.filter(queue.OPEN, queue.URGENT, messages__contribution=contribution).exists()
+
+
+@transaction.atomic
+def defer_erasure(*, contribution: Contribution, by: rules.By) -> None:
+    if contribution.state != State.WITHDRAWN:
+        lifecycle.withdraw(contribution=contribution, by=by)
+    Observation.objects.filter(pk=contribution.pk).update(awaits_erasure=True)
+
+
+def finish_withdrawals() -> int:
+    """Remove the withdrawn emergencies that staff have since checked; returns how many."""
+    kept = Q(pk__in=Message.objects.values("contribution")) | Q(observation__awaits_erasure=True)
+    withdrawn = Contribution.objects.filter(kept, kind="observation", state=State.WITHDRAWN)
+    checked = [each for each in withdrawn if not is_open_emergency(each)]
+    for contribution in checked:
+        if Observation.objects.filter(pk=contribution.pk, awaits_erasure=True).exists():
+            lifecycle.erase(contribution=contribution, by=rules.By(author_of=contribution.uid))
+        else:
+            forget_observation(contribution)
+    return len(checked)
 
 
 def forget_observation(contribution: Contribution) -> None:

@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -34,6 +35,7 @@ class ReportPages(ContributionPages):
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)
     templates = {
         "propose": "watch/reporting/report.html",
+        "ask": "watch/reporting/ask.html",
         "receipt": "watch/reporting/receipt.html",
         "follow": "watch/reporting/follow.html",
         "revise": "watch/reporting/revise.html",
@@ -53,7 +55,11 @@ class ReportPages(ContributionPages):
 
     def describe(self, own: Observation) -> dict[str, Any]:
         message = own.contribution.messages.select_related("signal").defer("photo").first()
-        return {"signal": message.signal if message else None, "message": message}
+        return {
+            "signal": message.signal if message else None,
+            "message": message,
+            "is_emergency": actions.is_open_emergency(own.contribution),
+        }
 
     def make_form(self, request: HttpRequest, own: Observation) -> CorrectReportForm:
         row = own.contribution
@@ -73,6 +79,18 @@ class ReportPages(ContributionPages):
             seen=typed["seen"],
             is_urgent=form.may_be_in_danger,
         )
+
+    def ask(
+        self, request: HttpRequest, own: Observation, by: rules.By, secret: str, **options: Any
+    ) -> HttpResponseBase:
+        what = options["what"]
+        if what == "restore" or not actions.is_open_emergency(own.contribution):
+            return super().ask(request, own, by, secret, **options)
+        if request.method != "POST":
+            return self.render_own(request, "ask", own, secret, {"what": what, "is_emergency": True})
+        act = actions.defer_erasure if what == "erase" else options["act"]
+        attempts.act(request, "", lambda: act(contribution=own.contribution, by=by))
+        return redirect(self.find_path(secret))
 
     def say_corrected(self, contribution: Contribution) -> str:
         return _("It is corrected.")
