@@ -209,7 +209,7 @@ def test_a_visitor_reports_and_writes(page_without_scripts: Page, lyon: Territor
     page.get_by_label("Ce qui ne va pas").fill("La porte est close le lundi.")
     page.wait_for_timeout(3200)  # for once, as long as people need: faster is refused
     page.get_by_role("button", name="Envoyer aux référents").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("C’est envoyé")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Votre message est enregistré")
     page.get_by_role("link", name="Revenir à la fiche").click()
     page.get_by_role("link", name="Écrire un message").click()
     page.get_by_label("Votre message").fill("Puis-je venir à vélo ?")
