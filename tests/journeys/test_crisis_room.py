@@ -153,7 +153,7 @@ def sign_report(evening: Evening, sentence: str) -> None:
     press(writer, "Commencer le")
     evening.look(writer)
     press(writer, "demander la signature", changed=sentence)
-    follow(mayor, "Vue d’ensemble", "Point de situation n")
+    follow(mayor, "Vue d’ensemble", "Point de situation ")
     press(mayor, "Signer le point")
     expect(mayor.locator("main")).to_contain_text(sentence)
     evening.look(mayor)

@@ -215,4 +215,4 @@ def test_a_visitor_reports_and_writes(page_without_scripts: Page, lyon: Territor
     page.get_by_label("Votre message").fill("Puis-je venir à vélo ?")
     read(page)
     page.get_by_role("button", name="Envoyer le message").click()
-    expect(page.get_by_text("Votre message est en route.")).to_be_visible()
+    expect(page.locator("#delivery")).to_contain_text("attente")
