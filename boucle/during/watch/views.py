@@ -80,9 +80,11 @@ def enter_room(request: HttpRequest, number: int) -> Inside:
 
 
 def find_watched(slug: str) -> Territory:
-    """Of a public page: an open territory, or a commune without a home that has had a situation. Raises Http404."""
+    """Of a public page: a place in an open territory, or one that has had a situation. Raises Http404."""
     place = territories.by_slug(slug)
-    if place is None or not (place.is_open or Situation.objects.filter(territory=place).exists()):
+    if place is None or not (
+        territories.open_around(place).is_open or Situation.objects.filter(territory=place).exists()
+    ):
         raise Http404
     return place
 

@@ -95,7 +95,7 @@ def test_a_calm_message_never_lowers_urgency(crew):
         ("sort/", {"urgency": "0"}),
         ("sort/", {"reading": "noise"}),
         ("sort/", {}),
-        ("do/", {"do": "end"}),
+        ("do/", {"do": "end", "outcome": "Fait"}),
         ("deny/", {"note": "Patrouille", "seen": 0}),
     ],
 )

@@ -115,7 +115,7 @@ def test_reading_an_emergency_or_giving_a_task_only_delays_the_reminder(crew):
     sorting.mark_signal_read(signal=signal, user=crew.phone)
     assert (escalate_after(29), crew.mayor in escalate_after(31)) == (set(), True)
     sorting.give_task(signal=signal, user=crew.mayor, title="Y aller", to="Pompiers")
-    sorting.end_signal(signal=signal, user=crew.phone)
+    sorting.end_signal(signal=signal, user=crew.phone, outcome="Équipe partie")
     assert crew.mayor in escalate_after(40)
     assert Escalation.objects.filter(key__startswith="task:", is_urgent=True).exists()
 

@@ -114,7 +114,7 @@ def test_a_form_opened_before_the_closing_still_arrives(crew: Crew) -> None:
 def test_a_correction_is_unread_again_and_can_raise_urgency(crew: Crew) -> None:
     link = find_link(send(crew))
     assert "Personne ne l’a encore lu" in read(link)
-    sorting.end_signal(signal=Signal.objects.get(), user=crew.phone)
+    sorting.end_signal(signal=Signal.objects.get(), user=crew.phone, outcome="Vu")
     assert "l’a clos" in read(link)
     read(f"{link}revise/", text=f"{BRIDGE}, un enfant se noie")
     signal = Signal.objects.get()

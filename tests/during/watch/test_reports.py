@@ -86,7 +86,11 @@ def test_the_page_of_a_figure_of_the_log_shows_as_many_lines(crew: Crew) -> None
     lines.write_line(room=crew.room, draft=LineDraft("Le pont tient", priority=Priority.URGENT), user=crew.phone)
     client = Client()
     client.force_login(crew.phone)
-    pages = {each.name: client.get(each.address).content.decode() for each in figures.read_figures(report)[:2]}
+    pages = {
+        each.name: client.get(each.address).content.decode()
+        for each in figures.read_figures(report)
+        if each.name in ("log.lines", "log.urgent")
+    }
     assert {name: page.count('id="ligne-') for name, page in pages.items()} == {"log.lines": 2, "log.urgent": 1}
 
 

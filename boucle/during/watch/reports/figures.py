@@ -14,9 +14,10 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch import queries
-from boucle.during.watch.enums import EntryKind, Priority, Rung, Topic, Urgency
+from boucle.during.watch.enums import EntryKind, Priority, Rung, Topic
 from boucle.during.watch.log.handover import queries as handover
 from boucle.during.watch.models import Room, SituationReport
+from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import engine
 from boucle.during.watch.signals import queue
 from boucle.foundation.accounts.models import User
@@ -27,6 +28,7 @@ from boucle.foundation.tasks import queries as tasks
 from boucle.foundation.tasks.enums import OPEN, Standing
 
 GROUPS = {
+    "open": _("Open items"),
     "log": _("Log"),
     "tasks": _("Tasks"),
     "fiches": _("Fiches"),
@@ -108,6 +110,7 @@ def write_number(value: float) -> str:
 def count_figures(room: Room, user: User, since: datetime, now: datetime) -> list[Figure]:
     """As they are at this moment, for somebody who sees everything there."""
     counts: list[Callable[[], Iterable[Figure]]] = [
+        lambda: count_open_items(room),
         lambda: count_log(room, since, now),
         lambda: count_tasks(room, since, now),
         lambda: count_fiches(room),
@@ -128,6 +131,17 @@ def make_figure(name: str, label: Any, value: float | None, address: str, unit: 
         address=address,
         unit=say_words(unit) if unit else {},
     )
+
+
+def count_open_items(room: Room) -> Iterator[Figure]:
+    """The people still waiting, as the wall counts them."""
+    groups = {group.kind: group for group in list_open_items(situation=room.situation, limit=0)}
+    page = f"{reverse('watch:open_items')}?situation={room.pk}"
+    # Tasks, log entries and alerts answer an emergency: counting them would count it twice.
+    urgent = sum(group.urgent_count for kind, group in groups.items() if kind not in ("task", "log_entry", "alert"))
+    yield make_figure("open.urgent", _("Open emergencies"), urgent, page)
+    for kind, label in (("need", _("Open requests for help")), ("welfare_call", _("Vulnerable people to reach"))):
+        yield make_figure(f"open.{kind}", label, groups[kind].count if kind in groups else 0, f"{page}&kind={kind}")
 
 
 def count_log(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
@@ -191,9 +205,6 @@ def count_fiches(room: Room) -> Iterator[Figure]:
 def count_needs(room: Room, user: User) -> Iterator[Figure]:
     gaps = queries.list_unmet_needs(room, user)
     if gaps:
-        yield make_figure(
-            "needs.unmet", _("Needs that nobody has met"), sum(gap.needs for gap in gaps), gaps[0].address
-        )
         alone = sum(gap.needs for gap in gaps if not gap.offers)
         yield make_figure("needs.alone", _("Needs where no help is offered"), alone, gaps[0].address)
 
@@ -206,8 +217,6 @@ def count_signals(room: Room) -> Iterator[Figure]:
     for rung, label in RUNGS.items():
         number = sum(row[2] for row in counts if row[0] == rung)
         yield make_figure(f"signals.{rung.value}", label, number, f"{page}?rung={rung.value}")
-    urgent = room.signals.filter(queue.OPEN, queue.URGENT).count()
-    yield make_figure("signals.urgent", _("Open emergencies"), urgent, f"{page}?urgency={Urgency.HIGH.value}")
     unheld = sum(row[3] for row in counts)
     yield make_figure("signals.unheld", _("Signals that nobody checks"), unheld, f"{page}?held=nobody")
     for topic, label in Topic.choices:

@@ -59,7 +59,7 @@ def read_sense(
     """Callers copy nobody: their words are those of whoever typed them."""
     point = None if lat is None or lon is None else (lat, lon)
     sense = words.read_sense(text, point, place=place, is_request=reading == Reading.REQUEST)
-    sense = replace(sense, is_urgent=is_urgent and origin != Origin.WATCHED)
+    sense = replace(sense, is_urgent=is_urgent and origin not in (Origin.WATCHED, Origin.INJECT))
     return replace(sense, phrases=frozenset()) if origin in HEARD else sense
 
 

@@ -103,6 +103,8 @@ def end_signal(*, signal: Signal, user: User, role: str = "", outcome: str = "")
     locked = lock_signal(signal, user)
     if locked.ended_at is not None:
         return locked
+    if locked.is_open and locked.urgency == Urgency.HIGH and not texts.clean_line(outcome):
+        raise NotPossible(_("Say what was done before ending an emergency."))
     attention.check_all_seen(locked)
     attention.mark_read(locked)
     locked.ended_at, locked.outcome = clock.now(), texts.clean_line(outcome)[:300]

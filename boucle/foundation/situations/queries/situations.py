@@ -15,7 +15,9 @@ from boucle.foundation.territories.models import Territory, Within
 CURRENT = (
     "WHERE territory_id IN (SELECT outside_id FROM territories_within WHERE inside_id = %s) AND closed_at IS NULL"
     f" AND nature IN ({', '.join(['%s'] * len(PUBLIC_NATURES))})"
-    f" ORDER BY nature <> '{Nature.REAL.value}', activated_at DESC, id DESC LIMIT 1"
+    f" ORDER BY nature <> '{Nature.REAL.value}',"
+    " (SELECT distance FROM territories_within WHERE inside_id = %s AND outside_id = territory_id),"
+    " activated_at DESC, id DESC LIMIT 1"
 )
 
 
@@ -39,8 +41,10 @@ def list_overlapping(territory: Territory) -> list[Situation]:
 
 
 def current(territory: Territory) -> Situation | None:
-    """The one that the home shows: the newest real one, else the newest planned event. One query."""
-    situation = next(iter(rows.select(Situation, CURRENT, territory.pk, *PUBLIC_NATURES)), None)
+    """The one that the home shows and that new reports, requests and fiches join. One query.
+
+    Real crises before planned events, then the closest: a commune keeps its own when its basin opens another."""
+    situation = next(iter(rows.select(Situation, CURRENT, territory.pk, *PUBLIC_NATURES, territory.pk)), None)
     if situation is not None and situation.territory_id == territory.pk:
         situation.territory = territory
     return situation

@@ -14,7 +14,8 @@ from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import Message, Observation, Signal
 from boucle.during.watch.reading import first
 from boucle.during.watch.signals import arriving, belonging, queue
-from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
 from boucle.foundation.core.pictures import Picture
 from boucle.foundation.lifecycle import actions as lifecycle
@@ -26,6 +27,7 @@ from boucle.foundation.messages import actions as messages
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories
 from boucle.foundation.territories.models import Territory
 
 ACCEPTED_AFTER_CLOSING = timedelta(days=2)  # from a form that was opened before
@@ -78,6 +80,14 @@ def find_receiving_situation(territory: Territory, home: Territory) -> Situation
     recent = related.filter(Q(closed_at=None) | Q(closed_at__gt=clock.now() - ACCEPTED_AFTER_CLOSING))
     ordered = recent.filter(nature__in=PUBLIC_NATURES).order_by(F("closed_at").desc(nulls_first=True), "-id")
     return ordered.select_related("territory").first()
+
+
+def belongs_elsewhere(territory: Territory, home: Territory) -> bool:
+    """Whether the only room is that of another commune, while this one has members of its own to notify."""
+    situation = find_receiving_situation(territory, home)
+    if situation is None or territory == home or territories.is_within(territory.pk, situation.territory_id):
+        return False
+    return Scope.objects.filter(accounts.covering(territory.pk, None), can_see=True, user__is_active=True).exists()
 
 
 def tell_room(

@@ -1,6 +1,7 @@
 """The form by which anybody reports what they see, and the private page that tells what became of it."""
 
-from typing import Any
+from dataclasses import replace
+from typing import Any, cast
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
@@ -10,6 +11,8 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from boucle.during.exchange.asking import actions as asking
+from boucle.during.exchange.asking.views import PAGES as NEED_PAGES
 from boucle.during.watch.models import Observation
 from boucle.during.watch.signals.reporting import actions
 from boucle.during.watch.signals.reporting.forms import CorrectReportForm, ReportForm
@@ -27,6 +30,7 @@ from boucle.foundation.lifecycle.views.contribution_pages import ContributionPag
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.views import standing
 from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories.enums import Level
 
 
 class ReportPages(ContributionPages):
@@ -104,7 +108,8 @@ PAGES = ReportPages()
 @require_http_methods(["GET", "HEAD", "POST"])
 def report_signal(request: HttpRequest, slug: str) -> HttpResponseBase:
     """One page, no account. When nothing goes on, it says whom to call."""
-    place, visitor = standing.dress(request, find_watched(slug)), guard.visitor(request)
+    named = find_watched(slug)
+    place, visitor = standing.dress(request, named), guard.visitor(request)
     context: dict[str, Any] = {
         "title": _("Report what you see"),
         "back": reverse("exchange:start", args=[territories.open_around(place).slug]),
@@ -115,9 +120,12 @@ def report_signal(request: HttpRequest, slug: str) -> HttpResponseBase:
     if not is_open and (request.method != "POST" or actions.find_receiving_situation(place, place) is None):
         context |= {"place": place, "text": request.POST.get("text", "")}
         return standing.render_page(request, "watch/reporting/nothing.html", context)
-    form = ReportForm(attempts.typed(request), request.FILES or None, territory=place, visitor=visitor)
+    initial = {"commune": named.name} if named != place and named.level == Level.COMMUNE else {}
+    form = ReportForm(attempts.typed(request), request.FILES or None, territory=place, visitor=visitor, initial=initial)
 
     def write() -> Proposed | HttpResponse:
+        if actions.belongs_elsewhere(form.place, place):
+            return _receive_as_request(request, form, context)
         return actions.take_observation(
             territory=form.place,
             content=form.content(),
@@ -132,3 +140,18 @@ def report_signal(request: HttpRequest, slug: str) -> HttpResponseBase:
         )
 
     return PAGES.receive_proposal(request, form, write, context)
+
+
+def _receive_as_request(request: HttpRequest, form: ReportForm, context: dict[str, Any]) -> HttpResponse:
+    """No room covers the commune, so its own members get it among the requests for help, for review."""
+    content = form.content()
+    made = asking.take_need(
+        territory=form.place,
+        content={**content, "title": _("Report outside a crisis room"), "address": ""},
+        contact=replace(form.contact(), name=_("Author of the report"), street=content["address"]),
+        form_key=form.cleaned_data["key"],
+        follow=NEED_PAGES.find_path,
+        alarm=content["text"] if form.may_be_in_danger else "",
+        needs_review=True,
+    )
+    return cast(HttpResponse, NEED_PAGES.give_receipt(request, made, {**context, "rerouted_from": form.place}))
