@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 from django.test import Client
-from odfdo import Document, Table
+from odfdo import Document, Element, Table
 
 from boucle.during.exchange.enums import Access
 from boucle.during.exchange.models import RegisterAccess, RegisteredPerson
@@ -90,6 +90,32 @@ def test_a_relatives_number_is_not_the_residents_and_doubts_are_reported():
     assert [word in line for word, line in zip(("titre", "décès", "chiffre"), parsed.warnings, strict=True)] == [
         True
     ] * 3
+
+
+def test_namesakes_in_one_building_stay_two_people(staff):
+    text = (
+        "Nom;Rue;N°;Bte;Téléphone;N° national\n"
+        "Marie Pirotte;Rue Blandot;20;1;04 65 71 20 01;41.03.12-000.00\n"
+        "Marie Pirotte;idem;20;4;04 65 71 20 02;\n"
+        "Marie Pirotte;idem;20;4;04 65 71 20 03;\n"
+    )
+    for _import in range(2):
+        report = upload(staff, text)
+    streets = list(Contact.objects.values_list("street", flat=True))
+    assert streets == ["20 Rue Blandot, Bte 1", "20 Rue Blandot, Bte 4", "20 Rue Blandot, Bte 4"]
+    assert "N° national" in report and "41.03.12" not in report
+
+
+def test_comments_on_cells_are_reported_as_not_imported():
+    workbook, saved, table = Document("spreadsheet"), io.BytesIO(), Table("Centre")
+    table.set_values([["Nom", "Adresse"], ["Ida Roux", "1 rue Basse"]])
+    cell = table.get_cell("B2")
+    cell.append(Element.from_tag("<office:annotation><text:p>Dialyse</text:p></office:annotation>"))
+    table.set_cell("B2", cell)
+    workbook.body.clear()
+    workbook.body.append(table)
+    workbook.save(saved)
+    assert ["commentaires" in each for each in parsing.parse_register(saved, "a.ods").warnings] == [True]
 
 
 def test_every_sheet_is_imported_or_reported(staff):

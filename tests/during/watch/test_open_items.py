@@ -168,3 +168,12 @@ def test_a_team_can_still_be_sent_after_closing(crew):
     assert 'value="task"' in get(crew.mayor, f"/room/{crew.room.pk}/signals/{signal.pk}/")
     sorting.give_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
     assert "Y aller en barque" in get(crew.mayor, "/moderation/")
+
+
+def test_reminders_of_an_emergency_do_not_hold_back_other_items(crew):
+    receive(crew.room, DROWNING)
+    calm = receive(crew.room, "La déchetterie ouvre-t-elle dimanche ?")
+    escalation.escalate_emergencies()
+    with clock.at(clock.now() + timedelta(minutes=20)):
+        assert (escalation.escalate_emergencies(), escalation.escalate_items()) == (0, 2)
+    assert Escalation.objects.filter(key=f"signal:{calm.pk}").exists()

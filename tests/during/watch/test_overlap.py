@@ -41,7 +41,7 @@ def test_a_commune_keeps_its_reports_and_requests_when_its_basin_opens_a_crisis(
 
 
 def test_the_emergency_of_a_commune_without_a_room_goes_to_its_own_members(crew):
-    other = contributions.commune("Villeurbanne")
+    other = contributions.commune("Oullins")
     neighbour = accounts.coordinator(other)
     assert f'value="{other.name}"' in Client().get(f"/t/{other.slug}/report/").text
     assert "Aucune cellule de crise" in report(other.slug, commune=other.name, address="3 rue Basse")

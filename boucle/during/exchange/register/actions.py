@@ -1,6 +1,7 @@
 """Writes to the register. Each one, and each reading, leaves a line in the access log."""
 
-from collections.abc import Iterable, Sequence
+from collections import defaultdict
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
@@ -36,14 +37,18 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
     """Add new people and complete known ones; nobody is removed. Returns one row for each row of the file."""
     Territory.objects.select_for_update(no_key=True).get(pk=territory.pk)  # a form sent twice adds nobody twice
     entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
-    known = {to_listed(person).identity: person for person in entries}
+    known: dict[tuple[str, ...], list[RegisteredPerson]] = defaultdict(list)
+    for entry in entries:
+        known[to_listed(entry).identity].append(entry)
     names = {ListedPerson(person.contact.name).identity for person in entries}
     sources: dict[int, str] = {}
     rows = []
     for listed in people:
-        person, name = known.get(listed.identity), ListedPerson(listed.name).identity
+        name = ListedPerson(listed.name).identity
+        person = _find_same(listed, known[listed.identity], in_this_file=sources)
         if person is None:
-            person = known[listed.identity] = RegisteredPerson(territory=territory)
+            person = RegisteredPerson(territory=territory)
+            known[listed.identity].append(person)
             result = _("added; another entry has the same name") if name in names else pgettext("register", "added")
             _save(person, listed)
         else:
@@ -108,6 +113,17 @@ def to_listed(person: RegisteredPerson) -> ListedPerson:
 
 def _select_running_calls() -> QuerySet[Callee]:
     return Callee.objects.filter(campaign__ended_at=None)
+
+
+def _find_same(
+    listed: ListedPerson, namesakes: list[RegisteredPerson], in_this_file: Container[int]
+) -> RegisteredPerson | None:
+    """Two rows of one file with different numbers are two people: merged, reaching one would clear the other."""
+    phones = set(map(normalize_phone, listed.phones))
+    for person in namesakes:
+        if phones & set(map(normalize_phone, person.phones)) or not (phones or person.phones):
+            return person
+    return next((person for person in namesakes if person.pk not in in_this_file), None)
 
 
 def _merge(first: ListedPerson, second: ListedPerson) -> ListedPerson:

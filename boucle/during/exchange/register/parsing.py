@@ -1,6 +1,7 @@
 """Parses a social service's own spreadsheet. Every row is a person, and what is not understood stays in the remarks."""
 
 import re
+import zipfile
 from dataclasses import dataclass, field
 from typing import BinaryIO
 
@@ -13,9 +14,10 @@ from boucle.foundation.lifecycle.rules import NotPossible
 
 MAX_PEOPLE = 5000
 MAX_SHEETS = 50
+MAX_SCANNED = 32 * 1024 * 1024  # bytes
 _GAP = r"[ ./()\-\u00a0\u202f]{0,2}"
 PHONE = re.compile(
-    rf"(?<![\d+])(?:(?:(?:\+|00)3[23]{_GAP}(?:\(?0\)?{_GAP})?|0)[1-9](?:{_GAP}\d){{7,8}}"
+    rf"(?<![\d+])(?<!\d\d\.)(?:(?:(?:\+|00)3[23]{_GAP}(?:\(?0\)?{_GAP})?|0)[1-9](?:{_GAP}\d){{7,8}}"
     rf"|(?:\+|00)\d(?:{_GAP}\d){{7,13}})(?!\d)"
 )
 HOUSE_NUMBER = re.compile(r"\d{1,4} ?(bis|ter|[a-z]|/\w+)?", re.IGNORECASE)
@@ -23,6 +25,9 @@ HOUSE_NUMBER = re.compile(r"\d{1,4} ?(bis|ter|[a-z]|/\w+)?", re.IGNORECASE)
 FORMER_SHEET = re.compile(r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|radiations?)\b|^sortie?s( \d+)?$")
 SECTION_HEADING = re.compile(r"(quartier|secteur|hameau|zone|tournee|village|residence|commune|section)\b")
 DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b")
+PRIVATE_COLUMN = re.compile(
+    r"\b(niss|nir|iban|(registre|numero|n|no)\W+national|securite sociale|secu)\b"
+)  # no caller needs them
 THIRD_PARTY = re.compile(r"prevenir|urgence|referent|medecin|tut(eur|rice)|voisin|aidant|proche|confiance|\blien\b")
 # The first pattern that matches a folded header gives the role of its column.
 ROLES = {
@@ -32,6 +37,8 @@ ROLES = {
     r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme",
     "phone": r"\b(tel\d?|telephones?|telephonique|phone|portable|port|mobile|gsm|fixe|telefoon|telefon)\b",
     "number": r"^(n|no|num|numero|nr)( de| dans la)?( maison| rue| voie| voirie)?$",
+    "flat": r"^(n |no |numero )?(de |d )?(bte|boite|bus|app?t|appart|appartement|etage|bat|batiment|esc|escalier|porte"
+    r"|chambre|complement( d adresse)?)$",
     "street": r"adres|address|\b(rue|voie|domicile|lieu dit|hameau|street|straat|strasse)\b",
     "full_name": r"\bnoms?\b.*\bprenoms?\b|\bprenoms?\b.*\bnoms?\b|nom complet|full name",
     "first_name": r"\b(prenoms?|first name|voornaam|vorname)\b",
@@ -90,6 +97,10 @@ def parse_register(file: BinaryIO, name: str, country: str = "FR") -> ParsedRegi
             _parse_table(files.read_table(file, name=name, sheet=sheet, known=_KnownHeaders()), sheet, country, parsed)
         except files.Unreadable:
             parsed.warnings.append(_format_unread_sheet(sheet))
+    if _has_cell_comments(file):
+        parsed.warnings.append(
+            _("Comments attached to cells were not imported: copy them into a column and import again.")
+        )
     if not parsed.people:
         raise NotPossible(_("No person was found. The first row should name the columns: Name, Address, Telephone."))
     return parsed
@@ -109,6 +120,22 @@ def normalize_phone(phone: str) -> str:
 def _classify_header(header: str) -> str:
     folded = " ".join(texts.words(header))
     return next((role for role, pattern in ROLES.items() if re.search(pattern, folded)), "other")
+
+
+def _is_ditto(cell: str) -> bool:
+    return texts.fold(cell).strip(" .") in ("idem", "id", "ditto", "meme adresse", '"', "''", "〃")
+
+
+def _has_cell_comments(file: BinaryIO) -> bool:
+    """The workbook reader does not return them, and they often hold what matters most."""
+    file.seek(0)
+    if not zipfile.is_zipfile(file):
+        return False
+    with zipfile.ZipFile(file) as archive:
+        if "content.xml" in archive.namelist():
+            with archive.open("content.xml") as content:
+                return b"<office:annotation" in content.read(MAX_SCANNED)
+        return any(re.match(r"xl/.*comment", name, re.IGNORECASE) for name in archive.namelist())
 
 
 def _classify_columns(columns: list[str]) -> dict[str, str]:
@@ -140,7 +167,9 @@ def _format_unread_sheet(sheet: str) -> str:
 def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedRegister) -> None:
     roles = _classify_columns(table.columns)
     people = []
+    above: dict[str, str] = {}
     for row in table.rows:
+        above = {column: above.get(column, cell) if _is_ditto(cell) else cell for column, cell in row.cells.items()}
         source = _("line %(line)d") % {"line": row.line}
         source = f"{sheet}, {source}" if sheet else source
         if row.problem in ("quote", "cells", "json"):
@@ -151,7 +180,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
             warning = _("“%(heading)s” (%(source)s) was read as a heading, not as a person.")
             parsed.warnings.append(warning % {"heading": heading, "source": source})
         elif row.cells:
-            people.append(_parse_row(row.cells, roles, source, country))
+            people.append(_parse_row(above, roles, source, country))
             parsed.warnings += _list_doubts(people[-1], country)
         if len(parsed.people) + len(parsed.skipped) + len(people) > MAX_PEOPLE:
             raise NotPossible(_("The list has more than %(most)d people: cut it by district.") % {"most": MAX_PEOPLE})
@@ -159,6 +188,8 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
         parsed.warnings.append(_format_unread_sheet(sheet))
         return
     (parsed.skipped if FORMER_SHEET.search(texts.fold(sheet)) else parsed.people).extend(people)
+    warning = _("The column “%(column)s” is not needed for calls, and was not imported.")
+    parsed.warnings += [warning % {"column": each} for each in table.columns if PRIVATE_COLUMN.search(texts.fold(each))]
     notes = [_(note.sentence) % note.values for note in table.notes if note.code not in ("sheet", "unnamed")]
     parsed.warnings += [f"{sheet} · {note}" if sheet else note for note in notes]
 
@@ -167,6 +198,8 @@ def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, countr
     parts: dict[str, list[str]] = {role: [] for role in ROLES}
     for column, raw in cells.items():
         role, cell = roles.get(column, "other"), texts.clean_line(raw)
+        if PRIVATE_COLUMN.search(texts.fold(column)):
+            continue
         phones = parse_phones(cell, country) if role in ("phone", "number", "unlabelled") else []
         parts["phone"] += phones
         if phones and not re.search(r"[^\W\d_]{3}", cell) and len(re.findall(r"\d", cell)) <= 12 * len(phones):
@@ -179,14 +212,16 @@ def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, countr
                 value if column.startswith("#") else _("%(who)s: %(words)s") % {"who": column, "words": value}
             )
         else:
-            parts[role].append(cell)
+            parts[role].append(f"{column} {cell}" if role == "flat" else cell)
     name = " ".join(parts["first_name"] + parts["last_name"] + parts["full_name"])
     if not name and not {"full_name", "last_name"} & set(roles.values()):
         name = " ".join([cell for cell in cells.values() if not re.search(r"\d", cell)][:2])
     street = ", ".join(parts["street"])
     if re.match(r"\d", street):  # the other number counts the rows
         parts["number"] = []
-    address = ", ".join(filter(None, [" ".join([*parts["number"], street]).strip(), " ".join(parts["town"])]))
+    address = ", ".join(
+        filter(None, [" ".join([*parts["number"], street]).strip(), *parts["flat"], " ".join(parts["town"])])
+    )
     overflow = [value for value, limit in ((name, 80), (address, 200)) if len(value) > limit]
     return ListedPerson(
         name=name[:80] or _("No name (%(source)s)") % {"source": source},

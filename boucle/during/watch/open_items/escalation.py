@@ -66,7 +66,8 @@ def _list_due(*, urgent_only: bool) -> list[Due]:
         # A time in the future was written by a wrong clock, and must not silence reminders.
         if previous and rounds and now - delays[min(rounds, len(delays)) - 1] < previous.notified_at <= now:
             continue
-        if (item.is_urgent and not rounds) or item.territory_id not in recently_notified:
+        # Reminders leave with the full round only: sent apart, they would keep the batch window closed to the rest.
+        if (item.is_urgent and not rounds) or not (urgent_only or item.territory_id in recently_notified):
             due.append((source.label, item, rounds + 1))
     return sorted(due, key=lambda each: not each[1].is_urgent)
 

@@ -94,7 +94,7 @@
 
   function again() {
     pause = FIRST_PAUSE;
-    known = null;
+    if (!isSending) known = null; // a send under way still needs it
     send();
   }
 
