@@ -3,11 +3,13 @@
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange import events, queries
 from boucle.during.exchange.enums import OPEN, Outcome, Stage
-from boucle.during.exchange.models import Callee, Campaign, CircleNote, Need
+from boucle.during.exchange.matching import people
+from boucle.during.exchange.models import Callee, Campaign, CircleNote, Need, Notification
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle
@@ -82,6 +84,19 @@ def claim_need(*, need: Need, user: User) -> None:
 
 def lower_urgency(*, need: Need, user: User) -> None:
     update_need(need, urgent_since=None, urgency_lowered_at=clock.now(), urgency_lowered_by=user)
+    reset_unanswered(need)
+
+
+def reset_unanswered(need: Need) -> None:
+    """Somebody has reached the requester, or checked on them."""
+    if need.notifications.filter(is_for_helper=False, unanswered__gt=0).exists():
+        select_requester_calls(need).update(unanswered=0)
+
+
+def select_requester_calls(need: Need) -> QuerySet[Notification]:
+    """The notifications that no call has delivered, under any request of the same person."""
+    needs = people.find_same_author(need.contribution)
+    return Notification.objects.filter(need__in=needs, is_for_helper=False, called_at=None)
 
 
 def claim_callee(*, callee: Callee, user: User) -> None:

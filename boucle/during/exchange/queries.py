@@ -3,13 +3,13 @@
 from datetime import datetime, timedelta
 from typing import Any
 
-from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.during.exchange.enums import OPEN, SAFE, TO_RING, Outcome, Stage
+from boucle.during.exchange.enums import OPEN, RUNNING, SAFE, TO_RING, Event, Outcome, Stage
 from boucle.during.exchange.models import CallAttempt, Callee, Campaign, CircleNote, Match, Need, Note, Notification
 from boucle.during.exchange.models.calls import MAX_UNANSWERED
 from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
@@ -36,6 +36,15 @@ def select_open_needs() -> QuerySet[Need]:
     needs = Need.objects.filter(UNRESOLVED_NEED)
     is_calm = Case(When(urgent_since=None, then=1), default=0)
     return needs.select_related("contribution", "owner").order_by(is_calm, "needs_review", "due_at", "pk")
+
+
+def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
+    matches = Match.objects.filter(need=OuterRef("pk"))
+    return needs.annotate(
+        is_reported=Exists(matches.filter(is_reported=True)),
+        is_on_hold=Exists(matches.filter(standing__in=RUNNING, offer__suspended_at__isnull=False)),
+        is_unconfirmed=Exists(matches.filter(standing__in=RUNNING, helper_says=True)),
+    )
 
 
 def select_reports() -> QuerySet[Match]:
@@ -110,11 +119,11 @@ def _need_source() -> ItemSource:
     return ItemSource(
         kind="need",
         label=_("Requests for help"),
-        rows=select_open_needs(),
+        rows=annotate_warnings(select_open_needs()),
         build=lambda need: _build_need_item(
             need,
             key=f"need:{need.pk}",
-            status=_format_need_status(need),
+            status=_format_match_status(need) or _format_need_status(need),
             since=need.contribution.created_at,
             due_at=need.deadline,
             is_urgent=need.is_urgent,
@@ -125,6 +134,21 @@ def _need_source() -> ItemSource:
         urgent=is_urgent,
         unattended=is_urgent | Q(attention_at__isnull=False) | Q(due_at__lte=clock.now() + EARLY_WARNING),
     )
+
+
+def _format_match_status(need: Any) -> str:
+    """For a need of `annotate_warnings` whose stage would reassure wrongly; otherwise empty."""
+    if need.is_urgent:
+        return ""
+    if need.is_on_hold:
+        status = pgettext("need", "volunteer suspended")
+    elif need.is_reported:
+        status = _("somebody reports a problem")
+    elif need.is_unconfirmed:
+        status = pgettext("need", "help not confirmed by the requester")
+    else:
+        return ""
+    return f"{pgettext('need', 'overdue')}, {status}" if need.is_late else status
 
 
 def _format_need_status(need: Need) -> str:
@@ -186,17 +210,23 @@ def _callback_source() -> ItemSource:
         build=lambda callback: _build_need_item(
             callback.need,
             key=f"callback:{callback.pk}",
-            status=_("no answer: visit needed") if callback.needs_visit else _("to be informed by phone"),
-            is_urgent=callback.needs_visit,
+            status=_format_callback_status(callback),
+            is_urgent=callback.needs_visit or callback.is_warning,
             since=callback.created_at,
             due_at=callback.due_at,
             unattended_since=_if_past(callback.due_at),
         ),
         territory_field="need__contribution__territory",
         situation_field="need__contribution__situation",
-        urgent=Q(is_for_helper=False, unanswered__gte=MAX_UNANSWERED_CALLBACKS),
+        urgent=Q(is_for_helper=False) & (Q(unanswered__gte=MAX_UNANSWERED_CALLBACKS) | Q(event=Event.PAUSED)),
         unattended=Q(due_at__lte=clock.now()),
     )
+
+
+def _format_callback_status(callback: Notification) -> str:
+    if callback.needs_visit:
+        return _("no answer: visit needed")
+    return _("safety warning to pass on") if callback.is_warning else _("to be informed by phone")
 
 
 def _welfare_call_source() -> ItemSource:

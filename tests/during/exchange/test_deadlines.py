@@ -92,7 +92,7 @@ def test_the_helpers_word_alone_closes_nothing(place: Territory) -> None:
     actions.say_outcome(match=match, is_helper=True, happened=True)
     work_after(days=3)
     with clock.at(work_after(days=10)):
-        assert [item.status for item in factory.items("need", unattended=True)] == ["en retard"]
+        assert factory.items("need", unattended=True)[0].status == "en retard, aide non confirmée par le demandeur"
 
 
 def test_a_landline_user_is_called_and_keeps_the_volunteer_meanwhile(place: Territory, staff: Client) -> None:
@@ -169,7 +169,7 @@ def test_the_board_puts_emergencies_first_and_pages_the_rest(
 
 def test_pages_and_emails_give_the_number_of_the_town(place: Territory, staff: Client) -> None:
     board, levels = f"/t/{place.slug}/neighbours/board/", {"home": 1, "children": 3, "money": 2, "medicine": 2}
-    assert "aucun numéro" in read(staff, board) and "votre mairie" in read(Client(), f"/t/{place.slug}/neighbours/")
+    assert "aucun numéro" in read(staff, board) and "votre commune" in read(Client(), f"/t/{place.slug}/neighbours/")
     read(staff, f"{board}rules/", **levels, phone="04 65 71 00 00")
     _need, secret = factory.need(place)
     for path in (f"/t/{place.slug}/neighbours/", f"/t/{place.slug}/neighbours/ask/", f"/neighbours/need/{secret}/"):

@@ -31,7 +31,7 @@ def write_slip(place: Territory, address: str) -> bytes:
             "name": _("My first name"),
             "street": _("My address"),
             "phone": _("My telephone"),
-            "back": _("Give this slip where you found it. Only those who look for help for you read it."),
+            "back": _("Hand this slip in at the town hall, or phone us. Do not leave it where others can read it."),
         },
     }
     return exports.pdf(TEMPLATE, content, {"code.svg": documents.qr_picture(address).encode()})

@@ -9,6 +9,9 @@ from boucle.during.exchange.models import Notification
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle
 
+# A warning or a cancellation may be read out after another volunteer was found, so it names whom it is about.
+EVENTS_WITH_DETAILS = (Event.AGREED, Event.CHANGED, Event.UPCOMING, Event.PAUSED, Event.ENDED)
+
 
 @dataclass(frozen=True)
 class Callback:
@@ -22,7 +25,7 @@ def prepare_callbacks(notifications: Iterable[Notification], reader: User) -> li
         Callback(
             each,
             pages.show_match(each.match, is_helper=each.is_for_helper)
-            if each.match and each.event in (Event.AGREED, Event.CHANGED, Event.UPCOMING)
+            if each.match and each.event in EVENTS_WITH_DETAILS
             else None,
         )
         for each in notifications

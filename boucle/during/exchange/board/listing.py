@@ -1,11 +1,11 @@
 """Needs as a dispatcher sees them: what awaits them first, then what is late, then the rest."""
 
-from django.db.models import Case, Count, Exists, F, OuterRef, Q, QuerySet, When
+from django.db.models import Case, Count, F, Q, QuerySet, When
 from django.urls import reverse
 
 from boucle.during.exchange import queries
-from boucle.during.exchange.enums import OPEN, RUNNING, Stage
-from boucle.during.exchange.models import Match, Need, Notification, Offer
+from boucle.during.exchange.enums import OPEN, Stage
+from boucle.during.exchange.models import Need, Notification, Offer
 from boucle.foundation.accounts import queries as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
@@ -26,18 +26,10 @@ def select_needs(place: Territory, user: accounts.Somebody) -> QuerySet[Need]:
     ).select_related("contribution__territory", "contribution__theme")
 
 
-def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
-    matches = Match.objects.filter(need=OuterRef("pk"))
-    return needs.annotate(
-        is_reported=Exists(matches.filter(is_reported=True)),
-        is_on_hold=Exists(matches.filter(standing__in=RUNNING, offer__suspended_at__isnull=False)),
-    )
-
-
 def select_board(place: Territory, user: accounts.Somebody) -> QuerySet[Need]:
     """Emergencies, then reports (even on closed needs), then by deadline; possible spam comes last."""
     is_open = queries.UNRESOLVED_NEED
-    needs = annotate_warnings(select_needs(place, user))
+    needs = queries.annotate_warnings(select_needs(place, user))
     rank = Case(
         When(is_open & Q(urgent_since__isnull=False), then=0),
         When(Q(is_reported=True) | Q(is_on_hold=True), then=1),

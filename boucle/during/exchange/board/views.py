@@ -20,9 +20,9 @@ from boucle.during.exchange.board.callbacks import prepare_callbacks
 from boucle.during.exchange.deciding.queries import find_least_trust, find_phone, list_cares
 from boucle.during.exchange.enums import NO_CARE, RUNNING, Stage, Trust
 from boucle.during.exchange.matching import searching
-from boucle.during.exchange.matching.actions import PrivateSummary
+from boucle.during.exchange.matching.actions import PrivateSummary, WithheldNote
 from boucle.during.exchange.models import Match, Need
-from boucle.during.exchange.queries import get_unattended_since
+from boucle.during.exchange.queries import annotate_warnings, get_unattended_since
 from boucle.foundation.accounts import rules as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -120,7 +120,7 @@ def find_need(request: HttpRequest, reference: str) -> tuple[Need, User]:
     need = Need.objects.select_related("contribution__territory", "contribution__theme").filter(
         contribution__reference=reference
     )
-    found = listing.annotate_warnings(need).first()
+    found = annotate_warnings(need).first()
     if found is None:
         raise Http404
     row = found.contribution
@@ -196,6 +196,10 @@ def press(request: HttpRequest, reference: str) -> HttpResponseBase:
         commands.run_command(name, request.POST, need, user, seen=seen)
     except PrivateSummary as error:
         context = {**_build_need_context(request, need, user), "summary": request.POST["summary"], "error": str(error)}
+        return render(request, "exchange/board/need.html", context, status=attempts.REFUSED)
+    except WithheldNote as error:
+        messages.error(request, str(error))
+        context = {**_build_need_context(request, need, user), "draft": request.POST["text"]}
         return render(request, "exchange/board/need.html", context, status=attempts.REFUSED)
     except NotPossible as error:
         messages.error(request, str(error))

@@ -35,7 +35,15 @@ def list_cares(need: Need) -> list[Care]:
 
 def find_least_trust(need: Need) -> Trust:
     """How well somebody must be known for what the need is about. No answer counts as every answer."""
-    cares = list(Care) if need.are_cares_unknown else list_cares(need)
+    return _find_trust(need, list(Care) if need.are_cares_unknown else list_cares(need))
+
+
+def find_trust_for_text(need: Need, text: str) -> Trust:
+    """The level that a volunteer needs to read this message from the requester."""
+    return _find_trust(need, [Care(care) for care in wording.infer_cares(texts.fold(text))])
+
+
+def _find_trust(need: Need, cares: list[Care]) -> Trust:
     rules = find_rules(need.contribution.territory) if cares else None
     return max((Trust(getattr(rules, care)) if rules else CARE_TRUST[care] for care in cares), default=Trust.NEW)
 

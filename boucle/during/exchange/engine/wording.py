@@ -21,6 +21,8 @@ _HINTS = {
     "money": (
         r"\b(?:argent|especes|cheques?|chequier|cb|carte (?:bancaire|bleue)|distributeur|bancontact|money|cash)\b",
         r"\b(?:banque(?! alimentaire)|retrait|virement|procuration|bank)\b|\d ?(?:€|euros?\b)",
+        r"\bcode (?:pin|secret|confidentiel|(?:de )?(?:(?:ma|la|sa) )?carte)\b|\bpin\W+(?:\w+\W+){0,2}\d{4}\b",
+        r"\b(?:(?:ma|sa) carte|(?:my|credit|debit) card)\b.{0,40}\b(?:code|pin)\b|\b(?:iban|rib)\b",
     ),
     "medicine": (
         r"\b(?:medicaments?|medocs?|ordonnances?|pharmaci\w+|insuline?|medicines?|medication|prescription|pharmacy)\b",

@@ -7,8 +7,8 @@ from django.db.models import F
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import flag_need, lock_need, lower_urgency, update_need
-from boucle.during.exchange.deciding.queries import find_least_trust
+from boucle.during.exchange.actions import flag_need, lock_need, lower_urgency, reset_unanswered, update_need
+from boucle.during.exchange.deciding.queries import find_least_trust, find_trust_for_text
 from boucle.during.exchange.engine import privacy
 from boucle.during.exchange.enums import OPEN, RUNNING, Event, Stage, Standing
 from boucle.during.exchange.matching import notifications, people, searching
@@ -28,6 +28,10 @@ BOTH_SIDES = (False, True)
 
 class PrivateSummary(NotPossible):
     """The dispatcher's summary would disclose something before consent."""
+
+
+class WithheldNote(NotPossible):
+    """The requester's message needs a higher verification level than the volunteer has."""
 
 
 @transaction.atomic
@@ -106,6 +110,7 @@ def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
         locked.helper_agrees = agrees
     else:
         locked.needy_agrees = agrees
+        reset_unanswered(locked.need)
     if not agrees:
         return end_match(locked, _("proposal declined"))
     locked.save()
@@ -130,6 +135,7 @@ def say_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
         locked.helper_says = happened
     else:
         locked.needy_says = happened
+        reset_unanswered(need)
     if not happened:
         return end_match(locked, _("it did not happen"))
     if is_helper:
@@ -171,6 +177,13 @@ def write_note(*, match: Match, is_helper: bool, text: str) -> Note:
             raise NotPossible(_("Your message was not passed on: this match is not active."))
         if not words or len(words) > MAX_NOTE_LENGTH:
             raise NotPossible(_("Write up to %(most)d signs.") % {"most": MAX_NOTE_LENGTH})
+        if not is_helper and locked.offer.trust < find_trust_for_text(locked.need, words):
+            raise WithheldNote(
+                _(
+                    "The message was not passed on. It seems to mention a code, a key, entering the home, a child, "
+                    "money or medicines, and this volunteer is not verified enough for that."
+                )
+            )
         note = Note.objects.create(match=locked, is_of_helper=is_helper, text=words, at=clock.now())
         notifications.notify_match(locked, Event.NOTE, to_helper=not is_helper, mark=str(note.pk), text=words)
     return note
@@ -241,7 +254,7 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
     is_withdrawn = not locked.is_open  # possibly by an abuser, who must not learn that a service is coming
     service = service if stage == Stage.REFERRED else ""
     update_need(locked, stage=stage, ended_at=clock.now(), service=service, outcome=outcome, attention_at=None)
-    notifications.dismiss(locked, for_helper=False)
+    notifications.dismiss_after_closing(locked)
     for match in locked.matches.filter(standing__in=RUNNING):
         if stage == Stage.MET and match.helper_says:
             Match.objects.filter(pk=match.pk).update(standing=Standing.DONE, ended_at=clock.now())
@@ -259,6 +272,7 @@ def reopen_need(*, need: Need) -> Need:
         raise NotPossible(_("This need is open already."))
     update_need(locked, stage=Stage.WAITING, ended_at=None, outcome="", service="", attention_at=clock.now())
     notifications.dismiss(locked, for_helper=False)
+    notifications.flag_if_unreachable(locked)
     return locked
 
 

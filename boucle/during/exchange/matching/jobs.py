@@ -70,7 +70,9 @@ def _follow_up(match: Match) -> bool:
     # The volunteer's word alone closes nothing: the need stays overdue until the requester or staff confirm.
     if match.helper_says:
         return False
-    if match.checked_at and now >= match.checked_at + FOLLOW_UP_TIMEOUT and not _awaits_call(match, is_helper=False):
+    # A requester whom nobody has tried to call has not failed to reply.
+    untried = queries.select_callbacks().filter(match=match, is_for_helper=False, unanswered=0)
+    if match.checked_at and now >= match.checked_at + FOLLOW_UP_TIMEOUT and not untried.exists():
         actions.end_match(match, _("no answer"))
         return True
     was_agreed_long_before = match.agreed_at is not None and match.agreed_at < due_at - 2 * REMINDER_BEFORE

@@ -23,4 +23,4 @@ def end_matches(contribution: Contribution) -> None:
     for match in running.select_related("need", "offer"):
         actions.end_match(actions.lock_match(match), _("taken back"))
     if contribution.kind == "need":
-        notifications.dismiss(contribution.need, for_helper=False)
+        notifications.dismiss_after_closing(contribution.need)

@@ -3,14 +3,16 @@
 from datetime import datetime, timedelta
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import lock_need, update_need
+from boucle.during.exchange.actions import flag_need, lock_need, reset_unanswered, select_requester_calls
 from boucle.during.exchange.deciding.queries import find_phone
-from boucle.during.exchange.enums import Event
+from boucle.during.exchange.enums import OPEN, Event, Stage
 from boucle.during.exchange.matching import people
 from boucle.during.exchange.models import Match, Need, Notification
+from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
@@ -55,23 +57,58 @@ def notify_closed(need: Need) -> None:
 
 
 def dismiss(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
-    """Take what has been answered or overtaken off the callback list. The end of a match is always announced."""
-    overtaken = need.notifications.filter(is_for_helper=for_helper, event__in=events)
-    (overtaken.exclude(event=Event.ENDED) if for_helper else overtaken).update(is_obsolete=True)
+    """Take what has been answered or overtaken off the callback list.
+
+    Later news never replaces a warning, nor the end of a match that somebody is counting on."""
+    is_expected = Q(is_for_helper=True) | Q(match__agreed_at__isnull=False)
+    overtaken = need.notifications.filter(is_for_helper=for_helper, event__in=events).exclude(event=Event.PAUSED)
+    overtaken.exclude(is_expected, event=Event.ENDED).update(is_obsolete=True)
+
+
+def dismiss_after_closing(need: Need) -> None:
+    """A requester who was helped, or withdrew, expects nobody. Any other must still hear that nobody comes."""
+    dismiss(need, for_helper=False)
+    cancellations = need.notifications.filter(is_for_helper=False, event=Event.ENDED, called_at=None, is_obsolete=False)
+    with translation.override(need.contribution.language):
+        for each in cancellations.select_related("match__offer"):
+            is_warning = each.match is not None and each.match.is_helper_unsafe
+            each.is_obsolete = not is_warning and need.stage not in (Stage.REFERRED, Stage.UNMET)
+            each.text = _("Do not let this volunteer in.") if is_warning else _("The volunteer will not come.")
+            each.save(update_fields=["is_obsolete", "text"])
+
+
+def lift_warnings(match: Match) -> None:
+    match.notifications.filter(event=Event.PAUSED).update(is_obsolete=True)
 
 
 @transaction.atomic
 def record_call(*, notification: Notification, user: User, is_reached: bool) -> None:
+    """Unanswered calls to a requester are counted for the person, whatever each call was about."""
     need = lock_need(notification.need)
     notification.refresh_from_db()
+    calls = Notification.objects.filter(pk=notification.pk)
     if is_reached:
-        notification.called_at, notification.called_by = clock.now(), user
+        calls.update(called_at=clock.now(), called_by=user)
+        if not notification.is_for_helper:
+            reset_unanswered(need)
+    elif notification.is_for_helper:
+        calls.update(unanswered=notification.unanswered + 1, due_at=clock.now() + CALL_AGAIN_AFTER)
     else:
-        notification.unanswered += 1
-        notification.due_at = clock.now() + CALL_AGAIN_AFTER
-    notification.save()
-    if notification.needs_visit and not is_reached:
-        update_need(need, attention_at=clock.now())
+        select_requester_calls(need).update(
+            unanswered=_count_unanswered(need) + 1, due_at=clock.now() + CALL_AGAIN_AFTER
+        )
+        flag_if_unreachable(need)
+
+
+def flag_if_unreachable(need: Need) -> None:
+    """The alarm goes on the need, which outlives any match. A closed need keeps its urgent callback instead."""
+    if need.stage in OPEN and _count_unanswered(need) >= MAX_UNANSWERED_CALLBACKS:
+        flag_need(need=need, text=_("The requester does not answer our calls: a visit is needed."))
+
+
+def _count_unanswered(need: Need) -> int:
+    calls = need.notifications.filter(is_for_helper=False, called_at=None)
+    return max(calls.values_list("unanswered", flat=True), default=0)
 
 
 def format_datetime(value: datetime) -> str:
@@ -91,7 +128,7 @@ def _notify(need: Need, match: Match | None, recipient: Contribution, event: Eve
     if event in FINAL_EVENTS:
         dismiss(need, for_helper=is_for_helper)
     elif event != Event.NOTE:
-        dismiss(need, for_helper=is_for_helper, events=(Event.ENDED, Event.PAUSED, Event.OVER, event))
+        dismiss(need, for_helper=is_for_helper, events=(Event.ENDED, Event.OVER, event))
     can_receive = contact.email or (has_gateway() and people.is_mobile(contact.phone, recipient.territory.country))
     Notification.objects.create(
         key=key,
@@ -104,6 +141,7 @@ def _notify(need: Need, match: Match | None, recipient: Contribution, event: Eve
         letter=_send(recipient, event, key, words=text) if can_receive else None,
         created_at=clock.now(),
         due_at=clock.now(),
+        unanswered=0 if is_for_helper else _count_unanswered(need),
     )
 
 
@@ -143,4 +181,6 @@ def _format_for_requester(match: Match, event: Event) -> str:
         Event.PAUSED: _("This match is on hold. Do not expect the volunteer, and do not let them in."),
         Event.ENDED: _("The volunteer will not come. Your request stays open, and we are looking for somebody else."),
     }[event]
+    if event == Event.ENDED and match.is_helper_unsafe:
+        template = f"{template} {_('Do not let this volunteer in.')}"
     return template % {"trust": match.offer.get_trust_display(), "due": _format_deadline(match.need)}

@@ -24,6 +24,12 @@ class ShownMatch:
         return self.match.ended_at is not None and self.match.agreed_at is not None
 
     @property
+    def has_warning(self) -> bool:
+        """The requester was warned about this volunteer, or should be: the end of the match lifts nothing."""
+        warnings = self.match.notifications.filter(event=Event.PAUSED, is_for_helper=False, is_obsolete=False)
+        return not self.is_helper and (self.match.is_helper_unsafe or warnings.exists())
+
+    @property
     def has_answered(self) -> bool:
         return (self.match.helper_agrees if self.is_helper else self.match.needy_agrees) is not None
 

@@ -9,12 +9,15 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
+from boucle.during.exchange.deciding.queries import find_phone
 from boucle.during.exchange.matching import actions, reports
 from boucle.during.exchange.models import Match
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries
+from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.situations.views import standing
 
 Press = Callable[[HttpRequest, Match, bool], object]
 PRESSES: dict[str, Press] = {
@@ -42,9 +45,24 @@ def press_on_match(request: HttpRequest, secret: str, kind: str) -> HttpResponse
         raise Http404
     if (text := request.POST.get("text")) and detector.may_be_in_danger(text):
         messages.warning(request, _("If anyone is in danger, call 112 now: your message may not be read in time."))
-    done = _("Thank you: it is noted.")
-    attempts.act(request, done, lambda: press(request, match, kind == "offer"))
-    return redirect(request.path.removesuffix("match/"))
+    path = request.path.removesuffix("match/")
+    try:
+        press(request, match, kind == "offer")
+    except actions.WithheldNote as error:
+        standing.dress(request, contribution.territory)
+        context = {
+            "match": match,
+            "path": path,
+            "error": error,
+            "draft": text,
+            "phone": find_phone(contribution.territory),
+        }
+        return standing.render_page(request, "exchange/matching/withheld.html", context, status=attempts.REFUSED)
+    except NotPossible as error:
+        messages.error(request, str(error))
+    else:
+        messages.success(request, _("Thank you: it is noted."))
+    return redirect(path)
 
 
 @never_cache

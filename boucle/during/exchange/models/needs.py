@@ -245,6 +245,11 @@ class Match(models.Model):
         return self.is_reported or self.offer.suspended_at is not None
 
     @property
+    def is_helper_unsafe(self) -> bool:
+        """A volunteer who is now suspended was given the requester's details."""
+        return self.agreed_at is not None and self.offer.suspended_at is not None
+
+    @property
     def answer_delay(self) -> timedelta:
         """Half the time left, so that somebody else can still be asked."""
         return min(max((self.need.due_at - self.proposed_at) / 2, MIN_ANSWER_DELAY), MAX_ANSWER_DELAY)
@@ -288,7 +293,7 @@ class Notification(models.Model):
     letter = models.ForeignKey(Letter, models.SET_NULL, null=True, blank=True, related_name="+")
     created_at = models.DateTimeField()
     is_obsolete = models.BooleanField(default=False)  # answered, or overtaken by later news
-    unanswered = models.PositiveSmallIntegerField(default=0)
+    unanswered = models.PositiveSmallIntegerField(default=0)  # for a requester: in a row, whatever the subject
     due_at = models.DateTimeField()  # of the next call
     called_at = models.DateTimeField(null=True, blank=True)
     called_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -308,6 +313,10 @@ class Notification(models.Model):
     def is_callback(self) -> bool:
         has_failed = self.letter is None or self.letter.delivery_state == DeliveryState.FAILED
         return has_failed and self.called_at is None and not self.is_obsolete
+
+    @property
+    def is_warning(self) -> bool:
+        return not self.is_for_helper and self.event == Event.PAUSED
 
     @property
     def needs_visit(self) -> bool:

@@ -90,6 +90,7 @@ def resume_match(match: Match) -> None:
         Match.objects.filter(pk=match.pk).update(proposed_at=clock.now())
     elif match.standing == Standing.AGREED:
         Match.objects.filter(pk=match.pk).update(checked_at=None)
+        notifications.lift_warnings(match)
         for to_helper in matching.BOTH_SIDES:
             notifications.notify_match(match, Event.AGREED, to_helper=to_helper, mark=clock.now().isoformat())
 
