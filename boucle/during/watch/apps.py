@@ -20,12 +20,14 @@ class WatchConfig(AppConfig):
         from boucle.during.watch.log import receivers
         from boucle.during.watch.signals import injects
         from boucle.foundation.lifecycle import registry
+        from boucle.foundation.tasks.events import task_ended
 
         registry.register_kind(observation_kind())
         registry.register_kind(notice_kind())
         registry.register_facts("watch", debrief.list_facts)
         registry.register_listener("watch", injects.hear_news)
         events.danger_reported.connect(receivers.log_danger)
+        task_ended.connect(receivers.log_task_end)
         register_work()
         register_escalation()
 

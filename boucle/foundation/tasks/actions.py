@@ -18,7 +18,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.tasks import registry, rules
+from boucle.foundation.tasks import events, registry, rules
 from boucle.foundation.tasks.enums import Standing
 from boucle.foundation.tasks.models import Entrusted, Step, Task
 from boucle.foundation.territories.models import Territory
@@ -233,6 +233,8 @@ def move(task: Task, target: Standing, by: User | None, said: str = "") -> Task:
     source = Standing(task.standing)
     task.standing = target
     task.save(update_fields=["standing", "evidence", "reason", "ended_at", "ended_by"])
+    if not task.is_open:
+        events.task_ended.send(sender=None, task=task, user=by)
     return note_step(task, source, by, said)
 
 

@@ -233,7 +233,7 @@ def test_the_figures_of_the_event_stand_beside_the_lesson(first: Any, place: Ter
     row = lessons.lesson(Stage.ANALYSED, activation.scenario.plan.territory, event=activation.situation)
     page = lesson_pages.page(Client(), path(row))
     assert "L’événement en chiffres" in page
-    assert "Mesures du plan" in page
+    assert "Actions de l’activation" in page
 
 
 def test_a_section_says_what_was_learnt_about_it(place: Territory) -> None:

@@ -258,7 +258,7 @@ def test_facts_are_told_to_whoever_draws_lessons() -> None:
         made.ended(row)
     read = registry.FACTS["plans"]
     assert [(str(fact.what), fact.figure) for fact in read(row.situation)] == [
-        ("Mesures du plan", 4),
+        ("Actions de l’activation", 4),
         ("Faites à temps", 1),
         ("Faites en retard, ou en retard à la fin", 2),
         ("Abandonnées", 0),

@@ -10,7 +10,9 @@ from boucle.during.exchange import actions as exchange_actions
 from boucle.during.watch import actions as rooms
 from boucle.during.watch.closing.actions import close_situation
 from boucle.during.watch.enums import Origin
+from boucle.during.watch.log.entry import submit_entry
 from boucle.during.watch.log.handover.queries import read_handover
+from boucle.during.watch.log.lines import LineDraft
 from boucle.during.watch.models import Escalation
 from boucle.during.watch.open_items import escalation
 from boucle.during.watch.open_items.queries import list_open_items
@@ -20,6 +22,7 @@ from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs as post
 from boucle.foundation.messages.models import Letter
+from boucle.foundation.tasks import actions as tasks
 from tests import scenes
 from tests.factories import accounts, contributions, exchange, situations, watch
 
@@ -177,3 +180,29 @@ def test_reminders_of_an_emergency_do_not_hold_back_other_items(crew):
     with clock.at(clock.now() + timedelta(minutes=20)):
         assert (escalation.escalate_emergencies(), escalation.escalate_items()) == (0, 2)
     assert Escalation.objects.filter(key=f"signal:{calm.pk}").exists()
+
+
+def test_an_urgent_log_entry_typed_during_the_closing_still_arrives(crew):
+    close_situation(situation=crew.room.situation, user=crew.mayor)
+    submit_entry(room=crew.room, draft=LineDraft("Trois personnes au moulin", priority=1), user=crew.phone)
+    assert "Trois personnes au moulin" in get(crew.mayor, "/moderation/")
+
+
+def test_the_sending_time_is_that_of_the_email_not_of_the_alarm(crew):
+    receive(crew.room, DROWNING)
+    escalation.escalate_items()
+    later = clock.now() + timedelta(hours=13)
+    with clock.at(later):
+        post.send_all_due()
+    assert Escalation.objects.get().sent_at == later
+
+
+def test_a_cancelled_task_is_logged_and_its_unsent_instruction_replaced(crew):
+    signal = receive(crew.room, DROWNING)
+    sorting.give_task(signal=signal, user=crew.mayor, title="Y aller", to="Pompiers")
+    task = tasks.give(task=signal.tasks.get(), by=crew.mayor, to=crew.phone)
+    tasks.drop_task(task=task, by=crew.mayor, reason="Déjà secourue")
+    post.send_all_due()
+    [email] = mail.outbox
+    assert email.subject.startswith("Annulé") and "Déjà secourue" in email.body
+    assert "abandonnée" in crew.room.entries.first().text

@@ -54,6 +54,7 @@ def test_a_situation_report_counts_emergencies_of_every_kind(crew):
     needs = [exchange.need(crew.room.situation.territory, text)[0] for text in ("Un lit", "Du pain")]
     exchange_actions.flag_need(need=needs[0], text="Plus d’insuline")
     counted = {figure.name: figure.value for figure in figures.count_open_items(crew.room)}
+    assert counted.pop("open.request") == Signal.objects.filter(reading="request").count()
     assert counted == {"open.urgent": 2, "open.need": 2, "open.welfare_call": 0}
 
 

@@ -11,6 +11,7 @@ from django.test import Client
 from django.urls import reverse
 from PIL import Image
 
+from boucle.during.watch.checking import actions as checking
 from boucle.during.watch.models import Observation, Signal
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
@@ -20,6 +21,7 @@ from boucle.during.watch.signals.reporting.actions import forget_photos
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.messages.models import Letter
 from boucle.foundation.situations import actions as situations
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories
@@ -193,3 +195,12 @@ def test_a_withdrawn_emergency_stays_until_somebody_has_checked(crew: Crew, verb
     sorting.end_signal(signal=Signal.objects.get(), user=crew.phone, outcome="Rappelé")
     assert (actions.finish_withdrawals(), crew.room.messages.count()) == (1, 0)
     assert Client().get(link).status_code == (410 if verb == "erase" else 200)
+
+
+def test_a_denial_that_has_not_left_is_replaced_by_the_confirmation(crew: Crew) -> None:
+    send(crew, email="odile@example.org")
+    signal, evidence = Signal.objects.get(), checking.Evidence(first_hand="team", note="Patrouille")
+    checking.deny_signal(signal=signal, user=crew.checker, evidence=evidence)
+    checking.take_back(signal=signal, user=crew.checker, reason="Erreur")
+    checking.confirm_signal(signal=signal, user=crew.checker, evidence=evidence)
+    assert [email.context["rung"] for email in Letter.objects.filter(template="signal_checked")] == ["confirmed"]

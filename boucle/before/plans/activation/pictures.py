@@ -23,7 +23,8 @@ def draw_progress(shown: Board) -> Figure:
 
 def draw_outcome(activation_figures: ActivationFigures) -> Figure:
     tally = activation_figures.tally
-    headline = _("%(done)s done out of %(total)s") % {"done": tally.done, "total": tally.total}
+    headline = _("%(done)s done out of %(total)s") % {"done": tally.done, "total": tally.total - tally.dropped}
+    headline += _(", %(dropped)s dropped") % {"dropped": tally.dropped} if tally.dropped else ""
     headline += _(", %(late)s of them late") % {"late": tally.late_done} if tally.late_done else ""
     return draw_roles(
         "outcome", headline, _("One bar for each role, counted when it ended."), activation_figures.by_role
@@ -72,6 +73,7 @@ def name_role(role: str) -> str:
 
 def say_tally(tally: Tally) -> str:
     sentence = _("%(done)s of %(total)s") % {"done": tally.done, "total": tally.total - tally.dropped}
+    sentence += _(", %(dropped)s dropped") % {"dropped": tally.dropped} if tally.dropped else ""
     return sentence + (_(", %(late)s late") % {"late": tally.late_open} if tally.late_open else "")
 
 

@@ -123,6 +123,7 @@ def approve_alert(
     locked.approved_by, locked.sent_at = user, now
     locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     save_alert(locked)
+    approvers.cancel_requests(locked.uid)
     write_sending(locked, user, role)
     situations.show(locked.room.situation)
     live.tell_channel(locked.room.channel, what="alert", id=locked.pk)

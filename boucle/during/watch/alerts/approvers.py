@@ -45,6 +45,11 @@ def notify_approvers(*, room: Room, uid: UUID, writer_id: int, subject: str, pat
         messages.send(template=Template.READY, dedupe=_key(uid, user), user=user, once=once)
 
 
+def cancel_requests(uid: UUID) -> None:
+    """Once approved, a request that waited for the mail server asks for nothing."""
+    messages.cancel_unsent(prefix=f"approval:{uid}:")
+
+
 def clean_reason(reason: str) -> str:
     return texts.clean_line(reason)[:MAX_REASON_LENGTH]
 

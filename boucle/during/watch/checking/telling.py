@@ -18,6 +18,8 @@ def tell_reporters(*, signal: Signal, answer: str = "") -> int:
     if queries.is_exercise(signal.room):
         return 0
     reported = Contribution.objects.filter(messages__signal=signal).select_related("territory", "author").distinct()
+    for contribution in reported:
+        messages.cancel_unsent(prefix=f"signal-checked:{contribution.uid}:")
     letters = [
         messages.tell_of(
             contribution=contribution,

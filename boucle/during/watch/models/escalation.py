@@ -1,5 +1,7 @@
 """Who was notified of an open item that nobody attends to."""
 
+from datetime import datetime
+
 from django.db import models
 
 from boucle.foundation.core.open_items import OpenItem
@@ -31,6 +33,11 @@ class Escalation(models.Model):
     @property
     def has_failures(self) -> bool:
         return any(email.delivery_state == DeliveryState.FAILED for email in self.emails.all())
+
+    @property
+    def sent_at(self) -> datetime | None:
+        """Hours after `notified_at` when the mail server was down."""
+        return max((email.sent_at for email in self.emails.all() if email.sent_at), default=None)
 
     @property
     def sent_count(self) -> int:

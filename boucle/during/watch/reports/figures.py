@@ -14,7 +14,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch import queries
-from boucle.during.watch.enums import EntryKind, Priority, Rung, Topic
+from boucle.during.watch.enums import EntryKind, Priority, Reading, Rung, Topic
 from boucle.during.watch.log.handover import queries as handover
 from boucle.during.watch.models import Room, SituationReport
 from boucle.during.watch.open_items.queries import list_open_items
@@ -140,7 +140,10 @@ def count_open_items(room: Room) -> Iterator[Figure]:
     # Tasks, log entries and alerts answer an emergency: counting them would count it twice.
     urgent = sum(group.urgent_count for kind, group in groups.items() if kind not in ("task", "log_entry", "alert"))
     yield make_figure("open.urgent", _("Open emergencies"), urgent, page)
-    for kind, label in (("need", _("Open requests for help")), ("welfare_call", _("Vulnerable people to reach"))):
+    asking = room.signals.filter(queue.OPEN, reading=Reading.REQUEST).count()
+    signals = f"{reverse('watch:signals', args=[room.pk])}?reading={Reading.REQUEST.value}"
+    yield make_figure("open.request", _("Open signals that ask for help"), asking, signals)
+    for kind, label in (("need", _("Open mutual aid requests")), ("welfare_call", _("Vulnerable people to reach"))):
         yield make_figure(f"open.{kind}", label, groups[kind].count if kind in groups else 0, f"{page}&kind={kind}")
 
 
@@ -174,7 +177,7 @@ def count_tasks(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
     counts = tasks.of_situation(room.situation).aggregate(
         open=Count("pk", filter=is_open),
         late=Count("pk", filter=Q(pk__in=tasks.late(now).values("pk"))),
-        unowned=Count("pk", filter=is_open & Q(owner=None)),
+        unowned=Count("pk", filter=Q(standing=Standing.TO_DO, owner=None)),
         done=Count("pk", filter=Q(standing=Standing.DONE, ended_at__gt=since)),
     )
     page = reverse("watch:report_tasks", args=[room.pk])

@@ -41,7 +41,7 @@ def show_tasks(request: HttpRequest, number: int) -> HttpResponseBase:
     wanted = {
         "open": Q(standing__in=OPEN),
         "late": Q(pk__in=tasks.late().values("pk")),
-        "unowned": Q(standing__in=OPEN, owner=None),
+        "unowned": Q(standing=Standing.TO_DO, owner=None),
         "done": Q(standing=Standing.DONE, ended_at__gt=read_since(request, inside.room.situation.activated_at)),
     }
     found = tasks.of_situation(inside.room.situation).filter(wanted[chosen])[:MOST]

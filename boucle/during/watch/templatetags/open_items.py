@@ -4,9 +4,11 @@ from typing import Any
 
 from django import template
 
+from boucle.during.watch.enums import Urgency
 from boucle.during.watch.open_items import views
 from boucle.during.watch.open_items.queries import ItemGroup
 from boucle.foundation.accounts.models import User
+from boucle.foundation.situations.models import Situation
 
 register = template.Library()
 
@@ -19,3 +21,9 @@ def load_open_items(user: User) -> dict[str, Any]:
 @register.filter
 def has_emergencies(groups: list[ItemGroup]) -> bool:
     return any(group.urgent_rows for group in groups)
+
+
+@register.simple_tag
+def list_rescue_task_ids(situation: Situation) -> set[int]:
+    """Of the tasks given for an emergency."""
+    return set(situation.tasks.filter(signals__urgency=Urgency.HIGH).values_list("pk", flat=True))

@@ -8,11 +8,12 @@ from django.utils import formats, timezone, translation
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.messages.actions.send import send
+from boucle.foundation.messages.actions.send import cancel_unsent, send
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import Letter
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks import engine, queries
+from boucle.foundation.tasks.enums import Standing
 from boucle.foundation.tasks.models import Task
 
 
@@ -30,6 +31,20 @@ def tell_entrusted(*, task: Task, contact: Contact, update: str = "") -> Letter 
     return write_given_letter(
         task, f"given:{task.uid}:to:{contact.pk}{update and f':{update}'}", context, contact=contact
     )
+
+
+def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
+    """Withdraw the instruction if it has not left, and stop whoever may be carrying out a dropped task."""
+    cancel_unsent(prefix=f"given:{task.uid}:")
+    if task.standing != Standing.DROPPED or task.ended_at is None:
+        return
+    key, once = f"dropped:{task.uid}:{task.ended_at.timestamp()}", {"is_dropped": True, "reason_given": task.reason}
+    for entrusted in task.entrusted.exclude(contact__email="").select_related("contact"):
+        link = {"private_path": queries.make_answer_link(entrusted.contact)}
+        write_given_letter(task, f"{key}:{entrusted.contact_id}", once | link, contact=entrusted.contact)
+    if task.owner is not None and task.owner != user:
+        link = {"private_path": reverse("tasks:task", args=[task.uid])}
+        write_given_letter(task, key, once | link, user=task.owner)
 
 
 def write_given_letter(task: Task, dedupe: str, known: dict[str, Any], **to: Any) -> Letter:

@@ -76,6 +76,13 @@ def forget(*, template: str, contacts: QuerySet[Contact]) -> int:
     return Letter.objects.filter(template=Template(template), contact__in=contacts).delete()[0]
 
 
+def cancel_unsent(*, prefix: str) -> int:
+    """Delete queued emails that events have overtaken, by the start of their `dedupe`; returns how many.
+
+    One that a worker is sending at this moment is left alone."""
+    return Letter.objects.filter(dedupe__startswith=prefix, sent_at=None, taken_by="").delete()[0]
+
+
 def author_of(contribution: Contribution, template: str = "") -> tuple[Contact | None, User | None]:
     """Whom a letter to the author goes to: the address that they gave, else their account; neither when there is
     none. Between neighbours, a telephone number will do."""
