@@ -156,6 +156,7 @@ def test_the_address_and_phone_can_be_corrected(place: Territory, staff: Client)
     assert "7 rue des Canaris" in read(Client(), revise)
     assert [Client().post(revise, {**CALM, "phone": phone}).status_code for phone in ("", "04 65")] == [422, 422]
     read(Client(), revise, **CALM, address="9 rue des Essais", phone="04 65 71 20 01")
+    actions.answer_match(match=Match.objects.get(), is_helper=True, agrees=True)
     assert "9 rue des Essais" in read(Client(), f"/neighbours/offer/{helper_secret}/")
     assert Match.objects.get().notifications.filter(event="changed").exists()
     read(Client(), revise, text=GRAVE, address="", phone="?")

@@ -9,7 +9,7 @@ from django.test import Client
 
 from boucle.during.exchange.engine import wording
 from boucle.during.exchange.enums import Stage
-from boucle.during.exchange.matching import actions, jobs
+from boucle.during.exchange.matching import actions, jobs, notes
 from boucle.during.exchange.models import HelpRules, Match, Need, Note
 from boucle.foundation.core.text import fold
 from boucle.foundation.guard.forms import stamp
@@ -127,7 +127,7 @@ def test_an_alarming_message_reaches_staff_even_after_the_match(place: Territory
 
 def test_neighbours_cannot_close_an_urgent_need(place: Territory) -> None:
     match = factory.agreed(factory.need(place)[0], factory.offer(place)[0])
-    actions.write_note(match=match, is_helper=False, text=GRAVE)
+    notes.write_note(match=match, is_helper=False, text=GRAVE)
     actions.say_outcome(match=match, is_helper=False, happened=True)
     assert factory.items("need", unattended=True)[0].is_urgent
 

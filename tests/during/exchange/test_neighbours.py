@@ -12,7 +12,7 @@ from django.core.management import call_command
 from django.test import Client
 
 from boucle.during.exchange.enums import Stage, Standing, Trust
-from boucle.during.exchange.matching import actions, jobs, reports, searching
+from boucle.during.exchange.matching import actions, jobs, notes, reports, searching
 from boucle.during.exchange.models import Match, Need, Note, Offer
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs as lifecycle
@@ -164,7 +164,7 @@ def test_a_report_stops_everything_and_keeps_two_people_apart(place: Territory) 
     match = factory.agreed(need, helper)
     read(Client(), f"/neighbours/need/{secret}/match/", match=match.pk, do="report")
     with pytest.raises(NotPossible):
-        actions.write_note(match=match, is_helper=True, text="Bonjour")
+        notes.write_note(match=match, is_helper=True, text="Bonjour")
     reports.decide_report(match=match, keeps_apart=True)
     with pytest.raises(NotPossible, match="plus mises en contact"):
         actions.propose_match(need=need, offer=helper, user=None)

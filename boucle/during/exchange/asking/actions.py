@@ -19,6 +19,7 @@ from boucle.during.exchange.matching import notifications, people
 from boucle.during.exchange.models import Need
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core import text as texts
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import rules
@@ -78,6 +79,7 @@ def revise_need(
 
     `contact` holds the fields of `ContactDetails` that change."""
     before = lock_need(need)
+    street = _get_street(before)
     lifecycle.revise(contribution=need.contribution, content=content, by=by, seen=None if alarm else seen)
     need = lock_need(need)
     if not need.is_open:
@@ -92,7 +94,11 @@ def revise_need(
         flag_need(need=need, text=alarm)
     if contact:
         _change_contact(lock_need(need), contact)
-    matching.follow_change(need=need)
+    has_moved = _get_street(need) != street
+    if has_moved:
+        update_need(need, are_cares_reviewed=False)
+    is_rescheduled = need.next_due_at != before.next_due_at or (need.is_weekly and not before.is_weekly)
+    matching.follow_change(need=need, has_new_terms=has_moved or is_rescheduled)
 
 
 @transaction.atomic
@@ -107,8 +113,15 @@ def review_cares(*, need: Need, cares: list[str], user: User) -> None:
 
 @transaction.atomic
 def change_deadline(*, need: Need, day: date, at: time | None) -> None:
-    update_need(lock_need(need), due_on=day, due_time=at, due_at=compute_deadline(day, at), next_visit_at=None)
-    matching.follow_change(need=need)
+    need = lock_need(need)
+    before = need.next_due_at
+    update_need(need, due_on=day, due_time=at, due_at=compute_deadline(day, at), next_visit_at=None)
+    matching.follow_change(need=need, has_new_terms=need.next_due_at != before)
+
+
+def _get_street(need: Need) -> str:
+    contact = people.get_contact(need.contribution)
+    return texts.fold(contact.street) if contact else ""
 
 
 def _change_contact(need: Need, changes: dict[str, str]) -> None:

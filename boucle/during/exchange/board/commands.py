@@ -11,7 +11,7 @@ from boucle.during.exchange.actions import claim_need, lock_need, lower_urgency
 from boucle.during.exchange.asking import actions as asking
 from boucle.during.exchange.asking.forms import CaresForm
 from boucle.during.exchange.enums import RUNNING, Stage, Trust
-from boucle.during.exchange.matching import actions, notifications, reports, searching
+from boucle.during.exchange.matching import actions, notes, notifications, reports, searching
 from boucle.during.exchange.models import Match, Need, Offer
 from boucle.during.exchange.volunteers.actions import give_trust
 from boucle.foundation.accounts.models import User
@@ -139,7 +139,7 @@ COMMANDS: dict[str, Callable[[QueryDict, Need, User], object]] = {
     "no": lambda data, need, user: _answer(data, need, agrees=False),
     "happened": lambda data, need, user: _record_outcome(data, need, happened=True),
     "missed": lambda data, need, user: _record_outcome(data, need, happened=False),
-    "write": lambda data, need, user: actions.write_note(
+    "write": lambda data, need, user: notes.write_note(
         match=_get_match(data, need), is_helper=_is_helper(data), text=data.get("text", "")
     ),
     "report": lambda data, need, user: reports.report_match(

@@ -20,7 +20,8 @@ from boucle.during.exchange.board.callbacks import prepare_callbacks
 from boucle.during.exchange.deciding.queries import find_least_trust, find_phone, list_cares
 from boucle.during.exchange.enums import NO_CARE, RUNNING, Stage, Trust
 from boucle.during.exchange.matching import searching
-from boucle.during.exchange.matching.actions import PrivateSummary, WithheldNote
+from boucle.during.exchange.matching.actions import PrivateSummary
+from boucle.during.exchange.matching.notes import WithheldNote
 from boucle.during.exchange.models import Match, Need
 from boucle.during.exchange.queries import annotate_warnings, get_unattended_since
 from boucle.foundation.accounts import rules as accounts

@@ -3,7 +3,7 @@
 from django.db.models import QuerySet
 
 from boucle.during.exchange.engine import wording
-from boucle.during.exchange.enums import CARE_TRUST, THEME_CARES, Care, Stage, Trust
+from boucle.during.exchange.enums import CARE_TRUST, RUNNING, THEME_CARES, Care, Stage, Trust
 from boucle.during.exchange.matching import people
 from boucle.during.exchange.models import HelpRules, Need
 from boucle.during.exchange.queries import select_open_needs
@@ -26,11 +26,20 @@ def list_cares(need: Need) -> list[Care]:
     """What the theme, the answer and the words call for. Only a dispatcher's review overrules the last two."""
     theme, cares = need.contribution.theme, set(need.reviewed_cares)
     if not need.are_cares_reviewed:
-        cares.update(need.cares, wording.infer_cares(texts.fold(need.contribution.text)))
+        cares.update(need.cares, _infer_cares(need))
     while theme is not None:
         cares.update(THEME_CARES.get(theme.slug, ()))
         theme = theme.parent
     return [care for care in Care if care in cares]
+
+
+def _infer_cares(need: Need) -> set[str]:
+    """From every field that the volunteer reads."""
+    contact = people.get_contact(need.contribution)
+    name, street = (contact.name, contact.street) if contact else ("", "")
+    summaries = need.matches.filter(standing__in=RUNNING).values_list("summary", flat=True)
+    cares = wording.infer_cares(texts.fold(street), is_address=True)
+    return cares.union(*(wording.infer_cares(texts.fold(text)) for text in (need.contribution.text, name, *summaries)))
 
 
 def find_least_trust(need: Need) -> Trust:
@@ -39,7 +48,7 @@ def find_least_trust(need: Need) -> Trust:
 
 
 def find_trust_for_text(need: Need, text: str) -> Trust:
-    """The level that a volunteer needs to read this message from the requester."""
+    """The level that a volunteer needs to read this message or summary."""
     return _find_trust(need, [Care(care) for care in wording.infer_cares(texts.fold(text))])
 
 

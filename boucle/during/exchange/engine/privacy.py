@@ -2,21 +2,19 @@
 
 import re
 
-from boucle.during.exchange.engine.wording import ACCESS
+from boucle.during.exchange.engine.access import STREET_TYPES, find_access_detail
 
-_STREET_TYPES = "rue|ruelle|avenue|av|boulevard|bd|impasse|chemin|allee|place|quai|route|chaussee|square|residence|clos"
 _PATTERNS = (
     r"\S+@\S+",
     r"\d(?:[\s./()-]{0,2}\d){8,}",
-    rf"\b\d+\s*(?:bis|ter|[a-z])?[\s,]+(?:{_STREET_TYPES})\b",
+    rf"\b\d+\s*(?:bis|ter|[a-z])?[\s,]+(?:{STREET_TYPES})\b",
     r"\b(?:mme|mlle|madame|monsieur|mrs?)\b\.? \w+",
-    r"\b(?:codes?|\d{3,}(?!h\b)[a-f]|[a-f]\d{3,}|\d+[ab]\d+)\b",
-    ACCESS,
+    r"\bcodes?\b",
 )
 _PRIVATE = re.compile("|".join(_PATTERNS))
 # Parts of a name or an address that identify nobody.
 _COMMON = re.compile(
-    rf"{_STREET_TYPES}|d[eu]s?|l[ae]s?|aux?|e[nt]|une?|sur|sous|pour|chez|bis|ter|van|the|of|m[ae]|mon|etage|er|eme"
+    rf"{STREET_TYPES}|d[eu]s?|l[ae]s?|aux?|e[nt]|une?|sur|sous|pour|chez|bis|ter|van|the|of|m[ae]|mon|etage|er|eme"
 )
 
 
@@ -24,6 +22,8 @@ def find_private_detail(text: str, *, identity: str, public: str) -> str:
     """The first such detail, or "". `identity` is the requester's name and street; `public` is shown anyway."""
     if found := _PRIVATE.search(text):
         return found.group()
+    if detail := find_access_detail(text):
+        return detail
     private = {word for word in _split(identity) if not _COMMON.fullmatch(word)} - set(_split(public))
     return next((word for word in _split(text) if word in private), "")
 

@@ -2,14 +2,12 @@
 
 import re
 
+from boucle.during.exchange.engine.access import STREET_TYPES, find_access_detail
+
 _CHILD = r"(?:enfants?|filles?|fils|bebes?|garcons?|gamins?|petite?s|jumeaux|jumelles|child(?:ren)?|kids?|daughter)"
 _MIND = r"(?:gard\w+|cherch\w+|recuper\w+|emmen\w+|[ra]+men\w+|accompagn\w+|surveill\w+|occuper|look after|pick up)"
 _UNDER_18 = r"(?:1[0-7]|[1-9]|deux|trois|quatre|cinq|six|sept|huit|neuf|dix|onze|douze|treize|quatorze|quinze|seize)"
 _NOT_AN_AGE = r"(?<!depuis )(?<!il y a )(?<!pendant )(?<!dans )(?<!fait )(?<!for )(?<!-)"
-ACCESS = (
-    r"\b(?:digi.?codes?|clefs?|cles?|badges?|vigik|keys?|keypad|door code|paillasson)\b"
-    r"|\bcode\W+(?:\w+\W+){0,3}?(?:[a-z]?\d|porte|portail|entree|immeuble|acces|alarme)"
-)
 _HINTS = {
     "children": (
         rf"\b{_MIND}(?:\W+\w+){{0,2}}\W+{_CHILD}\b|baby.?sit|\b(?:creche|nounou|childcare)\b",
@@ -35,10 +33,10 @@ _HINTS = {
         r"\b(?:chez (?:moi|elle|lui|nous)|a domicile|(?:vi[st]|habite) seule?|my home|lives? alone)\b",
         r"\b(?:cuisine|chambre|salon|salle de bains?|toilettes|wc|cave|grenier|frigo|placards?|kitchen|\w+room)\b",
         r"\bdans (?:l.|(?:mon|ma|son|sa|notre|le|la) )(?:appart\w*|maison|logement)\b",
-        ACCESS,
     ),
 }
 CARE_PATTERNS = {care: re.compile("|".join(patterns)) for care, patterns in _HINTS.items()}
+_STREET_NAME = re.compile(rf"\b(?:{STREET_TYPES})s? (?:d[eu]s? |l[ae] |[dl]\W)*[a-z-]+")
 _TODAY = re.compile(r"\b(?:aujourd.?hui|ce (?:soir|midi|matin)|cet apres.midi|cette nuit|today|tonight)\b")
 _RATE = r"\s*(?:/\s*(?:h|j)|(?:de )?l.heure|par (?:h|jour|seance|trajet)|la (?:seance|journee|course)|(?:per|an) hour)"
 _PRICE = re.compile(
@@ -50,9 +48,11 @@ _PRICE = re.compile(
 _FREE = re.compile(r"\b(?:sans|aucune?|pas|non|ni|jamais|no|not|avancer|donner|preter|offrir)\b[^.,;!]{0,25}$")
 
 
-def infer_cares(text: str) -> set[str]:
+def infer_cares(text: str, *, is_address: bool = False) -> set[str]:
     """Values of `Care` that the requester may not have ticked."""
-    return {care for care, pattern in CARE_PATTERNS.items() if pattern.search(text)}
+    words = _STREET_NAME.sub(" ", text) if is_address else text  # "rue de l'École" involves no child
+    cares = {care for care, pattern in CARE_PATTERNS.items() if pattern.search(words)}
+    return cares | {"home"} if find_access_detail(text) else cares
 
 
 def is_for_today(text: str) -> bool:

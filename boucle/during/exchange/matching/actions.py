@@ -7,20 +7,18 @@ from django.db.models import F
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import flag_need, lock_need, lower_urgency, reset_unanswered, update_need
+from boucle.during.exchange.actions import lock_need, lower_urgency, reset_unanswered, update_need
 from boucle.during.exchange.deciding.queries import find_least_trust, find_trust_for_text
 from boucle.during.exchange.engine import privacy
 from boucle.during.exchange.enums import OPEN, RUNNING, Event, Stage, Standing
 from boucle.during.exchange.matching import notifications, people, searching
-from boucle.during.exchange.models import Match, Need, Note, Offer
+from boucle.during.exchange.models import Match, Need, Offer
 from boucle.during.exchange.models.needs import WEEK
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as texts
-from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotPossible
 
-MAX_NOTE_LENGTH = 1000
 WEEKLY_CHECK = 3 * WEEK  # after the next visit: every fourth one is confirmed
 WEEKLY_REPLACEMENT = timedelta(days=2)  # to find somebody else when the next weekly visit has no date
 BOTH_SIDES = (False, True)
@@ -30,17 +28,13 @@ class PrivateSummary(NotPossible):
     """The dispatcher's summary would disclose something before consent."""
 
 
-class WithheldNote(NotPossible):
-    """The requester's message needs a higher verification level than the volunteer has."""
-
-
 @transaction.atomic
 def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str = "") -> Match:
     """Ask both sides. Every way of matching passes here, so this is where the safeguards are. Raises NotPossible."""
     locked = lock_need(need)
     offer = Offer.objects.select_for_update(of=("self",)).get(pk=offer.pk)  # two dispatchers fill one place once
     _check_proposal(locked, offer, user)
-    _check_summary(locked, summary)
+    _check_summary(locked, offer, summary)
     try:
         with transaction.atomic():
             match = Match.objects.create(
@@ -74,7 +68,7 @@ def _check_proposal(need: Need, offer: Offer, user: User | None) -> None:
         raise NotPossible(_("This neighbour has enough to do, or rests: choose somebody else."))
 
 
-def _check_summary(need: Need, summary: str) -> None:
+def _check_summary(need: Need, offer: Offer, summary: str) -> None:
     contact = people.get_contact(need.contribution)
     detail = privacy.find_private_detail(
         texts.fold(texts.clean_line(summary)),
@@ -84,6 +78,10 @@ def _check_summary(need: Need, summary: str) -> None:
     if detail:
         message = _("Nothing was sent. Remove “%(detail)s” and any other name, address, number, code or key.")
         raise PrivateSummary(message % {"detail": detail})
+    if offer.trust < find_trust_for_text(need, summary):
+        raise PrivateSummary(
+            _("Nothing was sent. What the summary mentions needs a higher verification level than this volunteer has.")
+        )
 
 
 def ask_best_neighbour(need: Need) -> Match | None:
@@ -115,11 +113,13 @@ def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
         return end_match(locked, _("proposal declined"))
     locked.save()
     if locked.helper_agrees and locked.needy_agrees and not end_if_untrusted(locked):
-        locked.standing, locked.agreed_at = Standing.AGREED, clock.now()
+        mark = str(locked.need.notifications.count()) if locked.agreed_at else ""
+        locked.standing, locked.agreed_at = Standing.AGREED, locked.agreed_at or clock.now()
         locked.save()
         update_need(locked.need, stage=Stage.GOING)
         for to_helper in BOTH_SIDES:
-            notifications.notify_match(locked, Event.AGREED, to_helper=to_helper)
+            notifications.dismiss(locked.need, for_helper=to_helper, events=(Event.CHANGED,))
+            notifications.notify_match(locked, Event.AGREED, to_helper=to_helper, mark=mark)
     return locked
 
 
@@ -166,29 +166,6 @@ def _schedule_next_visit(need: Need) -> None:
     update_need(need, next_visit_at=visit, due_at=visit + WEEKLY_CHECK)
 
 
-def write_note(*, match: Match, is_helper: bool, text: str) -> Note:
-    """Relay a message. A possible emergency reaches staff even if the message is then refused."""
-    words = texts.clean(text)
-    if detector.may_be_in_danger(words):
-        flag_need(need=match.need, text=words)
-    with transaction.atomic():
-        locked = lock_match(match)
-        if locked.standing != Standing.AGREED or locked.is_paused:
-            raise NotPossible(_("Your message was not passed on: this match is not active."))
-        if not words or len(words) > MAX_NOTE_LENGTH:
-            raise NotPossible(_("Write up to %(most)d signs.") % {"most": MAX_NOTE_LENGTH})
-        if not is_helper and locked.offer.trust < find_trust_for_text(locked.need, words):
-            raise WithheldNote(
-                _(
-                    "The message was not passed on. It seems to mention a code, a key, entering the home, a child, "
-                    "money or medicines, and this volunteer is not verified enough for that."
-                )
-            )
-        note = Note.objects.create(match=locked, is_of_helper=is_helper, text=words, at=clock.now())
-        notifications.notify_match(locked, Event.NOTE, to_helper=not is_helper, mark=str(note.pk), text=words)
-    return note
-
-
 def end_match(match: Match, reason: str) -> Match:
     """Without help: the need waits again, and staff are notified. The caller holds the lock."""
     match.standing, match.ended_at, match.reason = Standing.ENDED, clock.now(), reason
@@ -196,7 +173,8 @@ def end_match(match: Match, reason: str) -> Match:
     need = match.need
     for side in BOTH_SIDES:
         notifications.dismiss(need, for_helper=side)
-    if match.helper_agrees and match.helper_says is not False:
+    is_committed = match.helper_agrees or (match.agreed_at is not None and match.helper_agrees is None)
+    if is_committed and match.helper_says is not False:
         notifications.notify_match(match, Event.ENDED, to_helper=True)
     if match.needy_agrees and match.needy_says is not False and need.is_open:
         notifications.notify_match(match, Event.ENDED, to_helper=False)
@@ -217,13 +195,16 @@ def end_if_untrusted(match: Match) -> bool:
 
 
 @transaction.atomic
-def follow_change(*, need: Need) -> None:
-    """After its text, theme or deadline changed: check the running match again, and notify its volunteer."""
+def follow_change(*, need: Need, has_new_terms: bool) -> None:
+    """Check the running match again and notify its volunteer, who must agree again to a new time or place."""
     match = need.matches.filter(standing__in=RUNNING).first()
     if match is None:
         return
     locked = lock_match(match)
     if end_if_untrusted(locked):
+        return
+    if has_new_terms:
+        _reset_consent(locked)
         return
     if locked.checked_at and clock.now() < locked.check_at:
         locked.checked_at = None
@@ -232,6 +213,19 @@ def follow_change(*, need: Need) -> None:
             notifications.dismiss(need, for_helper=side, events=(Event.CHECK,))
     if locked.helper_agrees and not locked.is_paused:
         notifications.notify_match(locked, Event.CHANGED, to_helper=True, mark=str(need.notifications.count()))
+
+
+def _reset_consent(match: Match) -> None:
+    """`agreed_at` stays: the two know each other's details, so either can still be reported."""
+    match.standing, match.proposed_at = Standing.ASKED, clock.now()
+    match.helper_agrees = match.helper_says = match.checked_at = None
+    match.save()
+    update_need(match.need, stage=Stage.PROPOSED)
+    outdated = (Event.AGREED, Event.UPCOMING, Event.CHECK, Event.CHANGED)
+    notifications.dismiss(match.need, for_helper=False, events=outdated)
+    notifications.dismiss(match.need, for_helper=True, events=(*outdated, Event.UNANSWERED))
+    if not match.is_paused:
+        notifications.ask_again(match)
 
 
 @transaction.atomic

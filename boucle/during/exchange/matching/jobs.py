@@ -52,8 +52,9 @@ def _chase_answers(match: Match) -> bool:
         actions.end_match(match, _("no answer"))
         return True
     if clock.now() >= match.answer_by - match.answer_delay / 2:
+        mark = str(int(match.proposed_at.timestamp())) if match.agreed_at else ""
         for side in informed:
-            notifications.notify_match(match, Event.UNANSWERED, to_helper=side)
+            notifications.notify_match(match, Event.UNANSWERED, to_helper=side, mark=mark)
     return False
 
 

@@ -34,6 +34,8 @@ def send_receipt(*, contribution: Contribution, path: str) -> None:
         if is_helper
         else _("Your request is recorded, but may not be read at once. If anyone is in danger, call 112.")
     )
+    if is_helper and contribution.offer.suspended_at:
+        words = _("Your offer is on hold: no request is proposed to you.")
     _send(contribution, "received", f"receipt:{contribution.uid}", words=words, private_path=path)
 
 
@@ -43,6 +45,17 @@ def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "",
     with translation.override(recipient.language):
         words = text or (_format_for_helper if to_helper else _format_for_requester)(match, event)
     _notify(match.need, match, recipient, event, f"{match.pk}:{mark}", words)
+
+
+def ask_again(match: Match) -> None:
+    """After a change of time or place. A requester who was expecting the volunteer is told to wait."""
+    mark = str(match.need.notifications.count())
+    with translation.override(match.offer.contribution.language):
+        change = _("The date, time or address has changed. Do not go unless you accept again.")
+        question = f"{change} {_format_for_helper(match, Event.ASKED)}"
+    notify_match(match, Event.ASKED, to_helper=True, mark=mark, text=question)
+    if match.agreed_at:
+        notify_match(match, Event.CHANGED, to_helper=False, mark=mark)
 
 
 def notify_closed(need: Need) -> None:
@@ -177,6 +190,7 @@ def _format_for_requester(match: Match, event: Event) -> str:
         Event.ASKED: question,
         Event.UNANSWERED: question,
         Event.AGREED: _("A volunteer has agreed to help you by %(due)s."),
+        Event.CHANGED: _("The date, time or address has changed. The volunteer has not yet accepted this change."),
         Event.CHECK: _("Did you get the help that you asked for? If not, we will look for somebody else."),
         Event.PAUSED: _("This match is on hold. Do not expect the volunteer, and do not let them in."),
         Event.ENDED: _("The volunteer will not come. Your request stays open, and we are looking for somebody else."),

@@ -1,10 +1,11 @@
 """A problem reported by one side of a match, and the dispatcher's decision on it."""
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import flag_need
-from boucle.during.exchange.enums import RUNNING, Event, Standing
+from boucle.during.exchange.enums import RUNNING, Event
 from boucle.during.exchange.matching import actions, notifications
 from boucle.during.exchange.models import Match
 from boucle.during.exchange.volunteers import actions as volunteers
@@ -24,23 +25,31 @@ def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
     words = texts.clean(text)[:MAX_REPORT_LENGTH]
     if words and detector.may_be_in_danger(words):
         flag_need(need=match.need, text=words)
-    return _save_report(match, is_helper, words)
+    return _save_report(match, is_helper, words, author=_("Volunteer") if is_helper else _("Requester"))
 
 
 @transaction.atomic
-def _save_report(match: Match, is_helper: bool, words: str) -> Match:
+def report_note(*, match: Match, text: str) -> None:
+    """Report a volunteer for a suspicious message, on behalf of the requester, who is warned but never reads it."""
+    locked = _save_report(match, False, text, author=_("Volunteer’s message, not passed on"))
+    is_warning = Q(event=Event.PAUSED, is_for_helper=False, is_obsolete=False)
+    if locked.standing in RUNNING and not locked.notifications.filter(is_warning).exists():
+        notifications.notify_match(locked, Event.PAUSED, to_helper=False, mark=clock.now().isoformat())
+
+
+@transaction.atomic
+def _save_report(match: Match, is_helper: bool, words: str, *, author: str) -> Match:
     locked = actions.lock_match(match)
     if locked.agreed_at is None:
         raise NotPossible(_("This person was never put in touch with you, so cannot be reported."))
     # A report in return never hides the requester's.
     locked.reported_by_helper = is_helper and not (locked.is_reported and locked.reported_by_helper is False)
     if words:
-        author = _("Volunteer") if is_helper else _("Requester")
         locked.report_text = f"{locked.report_text}\n{author} — {words}".strip()
     was_paused = locked.is_paused
     locked.is_reported, locked.reported_at = True, clock.now()
     locked.save()
-    if locked.standing == Standing.AGREED and not was_paused:
+    if locked.standing in RUNNING and not was_paused:
         notifications.dismiss(locked.need, for_helper=is_helper)
         notifications.notify_match(locked, Event.PAUSED, to_helper=not is_helper, mark=clock.now().isoformat())
     if not is_helper:

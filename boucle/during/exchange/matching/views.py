@@ -10,7 +10,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST
 
 from boucle.during.exchange.deciding.queries import find_phone
-from boucle.during.exchange.matching import actions, reports
+from boucle.during.exchange.matching import actions, notes, reports
 from boucle.during.exchange.models import Match
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.views import accepts_help_requests
@@ -25,7 +25,7 @@ PRESSES: dict[str, Press] = {
     "no": lambda request, match, is_helper: actions.answer_match(match=match, is_helper=is_helper, agrees=False),
     "happened": lambda request, match, is_helper: actions.say_outcome(match=match, is_helper=is_helper, happened=True),
     "missed": lambda request, match, is_helper: actions.say_outcome(match=match, is_helper=is_helper, happened=False),
-    "write": lambda request, match, is_helper: actions.write_note(
+    "write": lambda request, match, is_helper: notes.write_note(
         match=match, is_helper=is_helper, text=request.POST.get("text", "")
     ),
     "report": lambda request, match, is_helper: reports.report_match(
@@ -48,7 +48,7 @@ def press_on_match(request: HttpRequest, secret: str, kind: str) -> HttpResponse
     path = request.path.removesuffix("match/")
     try:
         press(request, match, kind == "offer")
-    except actions.WithheldNote as error:
+    except notes.WithheldNote as error:
         standing.dress(request, contribution.territory)
         context = {
             "match": match,

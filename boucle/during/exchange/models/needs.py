@@ -250,6 +250,18 @@ class Match(models.Model):
         return self.agreed_at is not None and self.offer.suspended_at is not None
 
     @property
+    def awaits_new_consent(self) -> bool:
+        """Both had agreed, then the time or the place changed."""
+        return self.standing == Standing.ASKED and self.agreed_at is not None
+
+    @property
+    def status_label(self) -> str:
+        """Without a "no" from either side, nobody knows that an agreed visit did not happen."""
+        if self.standing == Standing.ENDED and self.agreed_at and False not in (self.needy_says, self.helper_says):
+            return str(_("help not confirmed"))
+        return self.get_standing_display()
+
+    @property
     def answer_delay(self) -> timedelta:
         """Half the time left, so that somebody else can still be asked."""
         return min(max((self.need.due_at - self.proposed_at) / 2, MIN_ANSWER_DELAY), MAX_ANSWER_DELAY)

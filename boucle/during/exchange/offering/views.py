@@ -35,6 +35,7 @@ class OfferPages(HelpPages):
     templates = {
         "ask": "exchange/matching/confirm.html",
         "propose": "exchange/offering/offer.html",
+        "receipt": "exchange/offering/receipt.html",
         "follow": "exchange/offering/follow.html",
     }
     mine, yours = gettext_lazy("my offer"), gettext_lazy("your offer")

@@ -88,6 +88,9 @@ def resume_match(match: Match) -> None:
     """After a hold, the delays start again. The caller holds the lock."""
     if match.standing == Standing.ASKED:
         Match.objects.filter(pk=match.pk).update(proposed_at=clock.now())
+        if match.agreed_at:
+            notifications.lift_warnings(match)
+            notifications.ask_again(match)
     elif match.standing == Standing.AGREED:
         Match.objects.filter(pk=match.pk).update(checked_at=None)
         notifications.lift_warnings(match)

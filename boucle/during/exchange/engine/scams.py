@@ -1,0 +1,47 @@
+"""What a volunteer must never ask of a requester. Every function takes folded text."""
+
+import re
+
+MAX_REFUND = 100  # euros: more than ordinary shopping
+_CARD = re.compile(
+    r"\b(?:cartes? (?:bancaires?|bleues?|de (?:credit|paiement|retrait|banque)|visa)|cb|bancontact|chequier"
+    r"|(?:bank|credit|debit|your) card|cheque en blanc|procuration|cryptogramme|bankkaart|pincode"
+    r"|(?:votre|ta) carte(?! (?:vitale|d.identite|de |grise|sim|handicap|mutuelle))|carte (?:et|avec) (?:son|le) code"
+    r"|code (?:pin|secret|confidentiel|bancaire|(?:de )?(?:(?:votre|ta|la) )?carte)|(?:votre|ton|your) (?:pin|rib|iban)"
+    r"|(?:coordonnees|identifiants) bancaires|numero de (?:(?:votre|ta|la) )?carte(?! vitale))\b"
+)
+# The volunteer's own card, or a refusal of the requester's.
+_HARMLESS = re.compile(
+    r"\b(?:ma|mon|my|paye (?:par|en)|(?:pas besoin|ne (?:me )?donnez (?:pas|jamais))(?: de)?(?: votre| la)?) $"
+)
+_SECRECY = re.compile(
+    r"\b(?:n.?en (?:parle[rz]?|dites|dis)|ne (?:le |leur |lui )?(?:dites|dis|dire))"
+    r"(?: surtout)? (?:pas|rien|a personne)\b(?! (?:merci|de betises|ca)\b)"
+    r"|\b(?:ne (?:pas|rien)|sans (?:rien|en|le)|(?:inutile|pas besoin|pas la peine) d.)\W*(?:en |le )?(?:parler|dire) a"
+    r"|\bne (?:prevenez|previens|parlez|parle) (?:surtout )?"
+    r"(?:personne|a personne|pas (?:de \w+ )?(?:a|la|votre|vos)\b)"
+    r"|\b(?:reste\w*|garde\w*|c.est)(?: \w+)? (?:entre nous|secret)\b|\bgardez (?:ca|cela|le) pour vous\b"
+    r"|\b(?:notre (?:petit )?|en )secret\b|\b(?:personne ne doit|ne doit (?:pas|rien)) (?:le )?savoir"
+    r"|\b(?:don.?t|do not) tell\b|\bbetween us\b"
+)
+_CASH = re.compile(
+    r"\b(?:(?:en|du|argent) liquide(?! vaisselle)|(?:en|des) especes|cash|(?:vos|des) billets(?! d)"
+    r"|(?:votre|de l.) ?argent|(?:vos|tes) (?:economies|bijoux)|transcash|coupons? pcs)\b"
+)
+_DEMAND = re.compile(r"\b(?:prepare[rz]?|prevoyez|donne[rz]?|prete[rz]|retire[rz]|avancez|virez|faudra|faut|give)\b")
+_REFUND = re.compile(r"\b(?:rembours\w+|tickets?|monnaie|j.ai (?:paye|avance)|receipt|pay me back)\b")
+_AMOUNT = re.compile(r"(\d+(?:[ .]\d{3})*)(?:[,.]\d\d?)? ?(?:€|eur(?:os?)?\b|balles\b)")
+
+
+def is_suspicious(text: str) -> bool:
+    """Whether it asks for a bank card, a PIN, secrecy, or cash other than a refund of shopping."""
+    has_card = any(not _HARMLESS.search(text[: found.start()]) for found in _CARD.finditer(text))
+    return has_card or bool(_SECRECY.search(text)) or _asks_for_cash(text)
+
+
+def _asks_for_cash(text: str) -> bool:
+    amounts = [int(re.sub(r"\D", "", amount)) for amount in _AMOUNT.findall(text)]
+    if _REFUND.search(text) and max(amounts, default=0) <= MAX_REFUND:
+        return False
+    has_cash = any(not _HARMLESS.search(text[: found.start()]) for found in _CASH.finditer(text))
+    return has_cash or bool(amounts and _DEMAND.search(text))
