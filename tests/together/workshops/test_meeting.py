@@ -161,7 +161,7 @@ def test_whoever_it_is_handed_to_runs_it_without_coordinating(led: tuple[Worksho
     task = Task.objects.get()
     assert (task.owner, task.role) == (other, "Sports")
     project = Card.objects.get(task=task)
-    device.post(address.replace(str(card.pk), str(project.pk)), {**sheet, "carrier": "Écoles"})
+    device.post(address.replace(f"/{card.pk}/", f"/{project.pk}/"), {**sheet, "carrier": "Écoles"})
     task.refresh_from_db()
     assert task.role == "Écoles"
 
