@@ -14,7 +14,7 @@ from boucle.during.exchange.models import CallAttempt, Callee, Campaign, CircleN
 from boucle.during.exchange.models.calls import MAX_UNANSWERED
 from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
 from boucle.foundation.core import clock
-from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages.models import MAX_PENDING
 
@@ -198,7 +198,7 @@ def _build_report_item(match: Match) -> OpenItem:
         status=_("somebody reports a problem"),
         since=since,
         is_urgent=True,
-        unattended_since=_if_past(acknowledged + SNOOZE) if acknowledged and acknowledged > since else since,
+        unattended_since=if_past(acknowledged + SNOOZE) if acknowledged and acknowledged > since else since,
     )
 
 
@@ -214,7 +214,7 @@ def _callback_source() -> ItemSource:
             is_urgent=callback.needs_visit or callback.is_warning,
             since=callback.created_at,
             due_at=callback.due_at,
-            unattended_since=_if_past(callback.due_at),
+            unattended_since=if_past(callback.due_at),
         ),
         territory_field="need__contribution__territory",
         situation_field="need__contribution__situation",
@@ -246,7 +246,7 @@ def _welfare_call_source() -> ItemSource:
             due_at=callee.attention_at or callee.due_at + MAX_CAMPAIGN_IDLE,
             is_urgent=callee.is_urgent,
             owner=str(callee.owner or ""),
-            unattended_since=_if_past(callee.attention_at),
+            unattended_since=if_past(callee.attention_at),
         ),
         territory_field="campaign__territory",
         situation_field="campaign__situation",
@@ -281,7 +281,3 @@ def _idle_campaign_source() -> ItemSource:
         situation_field="situation",
         unattended=EVERY_ROW,
     )
-
-
-def _if_past(at: datetime | None) -> datetime | None:
-    return at if at and at <= clock.now() else None

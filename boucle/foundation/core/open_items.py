@@ -7,6 +7,8 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
+from boucle.foundation.core import clock
+
 
 @dataclass(frozen=True, kw_only=True)
 class OpenItem:
@@ -39,3 +41,8 @@ class ItemSource:
     situation_field: str
     urgent: Q | None = None  # the rows whose item is urgent
     unattended: Q | None = None  # at least the rows whose `unattended_since` has passed; None: never notified
+
+
+def if_past(at: datetime | None) -> datetime | None:
+    """For `unattended_since`: a deadline counts once it has passed."""
+    return at if at and at <= clock.now() else None

@@ -60,13 +60,13 @@ def test_the_wall_shows_what_nobody_does_and_what_happened_last(client: Client, 
 
 @pytest.mark.parametrize("count", [1, 40])
 def test_the_wall_asks_as_much_for_one_signal_as_for_forty(
-    client: Client, crew: Crew, count: int, django_assert_max_num_queries: object
+    client: Client, crew: Crew, count: int, django_assert_max_num_queries
 ) -> None:
     drafts = [
         MessageDraft(f"Arbre tombé au numéro {n}", Origin.PHONE, lat=45.73, lon=4.9 + n / 1000) for n in range(count)
     ]
     receive_messages(room=crew.room, drafts=drafts)
-    with django_assert_max_num_queries(60):  # type: ignore[operator]  # a fixture of pytest-django
+    with django_assert_max_num_queries(60):
         read_board(client, crew)
 
 

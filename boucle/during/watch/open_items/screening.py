@@ -55,4 +55,4 @@ def _flag_message(pk: int) -> None:
     room = actions.lock_room(Room(pk=message.room_id))
     if (message := unread.first()) is not None:  # somebody may have read it while the lock was awaited
         message.signal.room = room
-        attention.flag_message(message, message.signal, first.read_texts([message.text])[0].as_emergency())
+        attention.flag_message(message, message.signal, first.classify_texts([message.text])[0].as_emergency())

@@ -1,6 +1,6 @@
 """The open items of the crisis room itself: signals, tasks and log entries."""
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 from typing import Any
 
 from django.db.models import Exists, F, OuterRef, Q
@@ -14,7 +14,7 @@ from boucle.during.watch.enums import STAY_OPEN, Priority, Reading, Urgency
 from boucle.during.watch.models import LogEntry, Message, Signal
 from boucle.during.watch.signals import queue
 from boucle.foundation.core import clock
-from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.tasks import engine as tasks
 from boucle.foundation.tasks.enums import OPEN, Standing
@@ -72,7 +72,7 @@ def _build_signal_item(signal: Any) -> OpenItem:
         due_at=None if is_urgent else due_at,
         is_urgent=is_urgent,
         owner=str(signal.holder) if checking.is_held(signal) else "",
-        unattended_since=_if_past(due_at),
+        unattended_since=if_past(due_at),
     )
 
 
@@ -99,7 +99,7 @@ def _build_task_item(task: Any) -> OpenItem:
     due_at = task.due_at and max(task.due_at, task.created_at + tasks.AT_ONCE)
     if due_at is None and (task.has_signal or not is_started):  # no task waits unseen for lack of a deadline
         due_at = task.created_at + DEFAULT_TASK_DELAY
-    late_since = _if_past(due_at)
+    late_since = if_past(due_at)
     status = task.get_standing_display() if is_started or task.owner else pgettext("task", "not started")
     return OpenItem(
         key=f"task:{task.pk}",
@@ -138,14 +138,10 @@ def _log_entry_source() -> ItemSource:
             due_at=entry.due_at,
             is_urgent=entry.priority == Priority.URGENT,
             owner=entry.role,
-            unattended_since=_if_past(entry.due_at),
+            unattended_since=if_past(entry.due_at),
         ),
         territory_field="room__situation__territory",
         situation_field="room__situation",
         urgent=Q(priority=Priority.URGENT),
         unattended=Q(due_at__lte=clock.now()),
     )
-
-
-def _if_past(at: datetime | None) -> datetime | None:
-    return at if at and at <= clock.now() else None

@@ -47,11 +47,12 @@ class FoundPlace:
 
 def read_texts(messages: Sequence[str]) -> list[FirstReading]:
     """In the same order. The highest urgency comes from the danger detector alone."""
-    pairs = zip(_classify(messages), detector.detect_danger(messages), strict=True)
+    pairs = zip(classify_texts(messages), detector.detect_danger(messages), strict=True)
     return [reading.as_emergency() if is_flagged else reading for reading, is_flagged in pairs]
 
 
-def _classify(messages: Sequence[str]) -> list[FirstReading]:
+def classify_texts(messages: Sequence[str]) -> list[FirstReading]:
+    """Without the danger detector, which takes most of the time."""
     weights = load_shipped()
     told = weights.suggest(messages)
     column = {question: place for place, question in enumerate(weights.questions)}

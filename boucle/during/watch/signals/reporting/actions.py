@@ -55,7 +55,7 @@ def take_observation(
         made = lifecycle.propose(
             kind="observation",
             territory=territory,
-            content={**content, "topic": first.read_texts([content["text"]])[0].topic},
+            content={**content, "topic": first.classify_texts([content["text"]])[0].topic},
             by=rules.By(user=user),
             situation=None if situation.is_closed else situation,
             contact=contact,
