@@ -50,18 +50,42 @@ def flag_need(*, need: Need, text: str) -> None:
 
 @transaction.atomic
 def flag_circle_note(*, note: CircleNote) -> None:
-    """Staff cannot read circles, so an alarming note is copied into an urgent need."""
+    """Staff cannot read circles, so an alarming note is copied into an urgent need with the rest of its thread.
+
+    The address or the phone number is often in another note than the alarm."""
     if not queries.select_calm_circle_notes().filter(pk=note.pk).update(is_urgent=True):
         return
-    note.is_urgent, place = True, note.circle.territory
-    names = {"nickname": note.member.nickname, "circle": note.circle.name}
+    note.is_urgent = True
+    first = CircleNote.objects.select_for_update().get(pk=note.answers_id or note.pk)
+    if first.need is None:
+        first.need = _create_circle_need(note)
+        first.save(update_fields=["need"])
+    known = lock_need(first.need).danger_text
+    others = [_quote(each) for each in (first, *first.replies.all()) if each != note and _quote(each) not in known]
+    flag_need(need=first.need, text="\n\n".join([*others, _quote(note)]))
+
+
+@transaction.atomic
+def forward_circle_reply(*, note: CircleNote) -> None:
+    """Add a reply to the open need of its thread, if there is one, and notify staff again."""
+    need = Need.objects.filter(circle_notes__replies=note, stage__in=OPEN).first()
+    if need is not None:
+        update_need(need, attention_at=clock.now(), danger_text=f"{lock_need(need).danger_text}\n{_quote(note)}")
+
+
+def _create_circle_need(note: CircleNote) -> Need:
+    place, names = note.circle.territory, {"nickname": note.member.nickname, "circle": note.circle.name}
     source = _("Written by %(nickname)s in the neighbours’ circle “%(circle)s”.") % names
     title = _("Message from a neighbours’ circle")
     content = {"title": title, "text": f"{note.text}\n\n{source}", "lat": place.lat, "lon": place.lon}
     made = lifecycle.propose(
         kind="need", territory=place, content=content, by=rules.SYSTEM, situation=situations.current(place)
     )
-    flag_need(need=made.contribution.need, text=note.text)
+    return made.contribution.need
+
+
+def _quote(note: CircleNote) -> str:
+    return f"{note.text} ({note.member.nickname})"
 
 
 @transaction.atomic

@@ -7,10 +7,11 @@ from django.test import Client
 
 from boucle.during.exchange import actions, queries
 from boucle.during.exchange.matching import jobs
-from boucle.during.exchange.models import Circle, CircleNote, Member
+from boucle.during.exchange.models import Circle, CircleNote, Member, Need
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from tests import scenes
+from tests.factories import accounts
 from tests.factories import exchange as factory
 
 
@@ -100,3 +101,28 @@ def test_an_alarming_note_reaches_staff(place: Territory, alarms: list[str]) -> 
     [(key, _text)] = queries.list_recent_texts(clock.now() - timedelta(days=1))
     actions.flag_danger(key)
     assert len(factory.items("need")) == 2
+
+
+def test_staff_read_the_whole_thread_of_an_emergency_and_the_circle_reads_their_answer(place: Territory) -> None:
+    odile, sami, address = open_with_sami(place)
+    odile.post(f"{address}write/", {"text": "Qui porte du pain à M. Brun, 22 rue du Bief ?"})
+    first = CircleNote.objects.latest("pk")
+    for text in ("Il est par terre, inconscient", "Mon numéro : 06 39 98 00 02", "Il ne respire plus"):
+        sami.post(f"{address}write/", {"text": text, "answers": first.pk})
+    need, staff = Need.objects.get(), Client()
+    staff.force_login(accounts.coordinator(place))
+    page = factory.read(staff, factory.staff_path(need))
+    assert "22 rue du Bief" in page and "06 39 98 00 02" in page and "vacances" not in page
+    assert "membres du cercle" in page
+    answer = {"do": "refer", "service": "SAMU", "outcome": "Ouvrez la porte du hall"}
+    factory.read(staff, f"{factory.staff_path(need)}do/?seen={len(need.danger_text)}", **answer)
+    assert "Ouvrez la porte du hall" in factory.read(odile, address)
+    odile.post(f"{address}write/", {"text": "Merci à tous", "answers": first.pk})
+    assert factory.items("need") == []
+
+
+def test_a_note_is_carried_into_the_request_form(place: Territory) -> None:
+    odile, _sami, address = open_with_sami(place)
+    assert 'name="draft" value="Je pars en vacances en août"' in factory.read(odile, address)
+    page = factory.read(odile, f"/t/{place.slug}/neighbours/ask/", draft="Qui a une échelle ?")
+    assert "Qui a une échelle ?</textarea>" in page and not Need.objects.exists()

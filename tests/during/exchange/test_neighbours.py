@@ -179,6 +179,7 @@ def test_whoever_takes_back_their_offer_or_need_leaves_nobody_waiting(place: Ter
     read(Client(), f"/neighbours/offer/{helper_secret}/erase/", sure="1")
     need.refresh_from_db()
     assert need.stage == Stage.WAITING and Offer.objects.get().erasure_requested_at
+    letters.send_due()
     other, _ = factory.offer(place)
     match = actions.propose_match(need=need, offer=other, user=None)
     actions.answer_match(match=match, is_helper=True, agrees=True)

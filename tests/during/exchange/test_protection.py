@@ -1,5 +1,7 @@
 """Nothing is disclosed before consent, the theme sets the trust level, and a report suspends the volunteer."""
 
+from datetime import timedelta
+
 import pytest
 from django.core import mail
 from django.test import Client
@@ -13,6 +15,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.messages import jobs as emails
+from boucle.foundation.messages.models import Letter
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -44,6 +47,7 @@ def test_no_free_text_crosses_before_both_consents(place: Territory, staff: Clie
     read(staff, record_path(helper), do="trust", trust=Trust.REACHED)
     read(staff, f"{staff_path(need)}do/", do="propose", offer=helper.pk, summary="Deux sacs à monter")
     match = Match.objects.get()
+    emails.send_due()
     page = read(Client(), f"/neighbours/offer/{secret}/match/", match=match.pk, do="yes")
     emails.send_due()
     sent = [f"{each.subject} {each.body}" for each in mail.outbox if each.to != ["odile@exemple.fr"]]
@@ -206,3 +210,20 @@ def test_a_summary_with_private_details_is_refused_and_kept(place: Territory, st
     assert not Notification.objects.exists()
     read(staff, path, **data, summary="Des courses à Bron, 2 sacs, le 15/01/2027 vers 10h30, au bout de la rue")
     assert Match.objects.exists()
+
+
+def test_a_confirmation_that_is_still_queued_never_follows_a_warning(place: Territory) -> None:
+    match = factory.agreed(factory.need(place)[0], factory.offer(place)[0])
+    reports.report_note(match=match, text="Préparez votre carte bleue")
+    reports.decide_report(match=match, keeps_apart=True)
+    queued = set(Notification.objects.exclude(letter=None).values_list("event", "is_for_helper"))
+    assert ("paused", False) in queued and not queued & {("agreed", False), ("agreed", True)}
+
+
+def test_a_requester_is_emailed_once_when_the_deadline_passes_without_a_volunteer(place: Territory) -> None:
+    need, _secret = factory.need(place)
+    with clock.at(need.due_at + timedelta(minutes=1)):
+        jobs.look_after_matches()
+        jobs.look_after_matches()
+    [email] = Letter.objects.filter(context__event="overdue")
+    assert "échéance est passée" in email.once["words"]

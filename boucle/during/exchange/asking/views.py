@@ -96,7 +96,11 @@ def show_start(request: HttpRequest, slug: str) -> HttpResponseBase:
 def ask_for_help(request: HttpRequest, slug: str) -> HttpResponseBase:
     """One page, no account."""
     place, visitor = standing.enter_territory(request, slug), guard.visitor(request)
-    form = AskForm(attempts.typed(request), territory=place, visitor=visitor)
+    draft = request.POST.get("draft")  # a note from a circle; posted, to keep it out of the URL
+    if draft is None:
+        form = AskForm(attempts.typed(request), territory=place, visitor=visitor)
+    else:
+        form = AskForm(territory=place, visitor=visitor, initial={"text": draft})
 
     def write() -> Proposed:
         return actions.take_need(

@@ -5,7 +5,7 @@ import secrets
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import flag_circle_note
+from boucle.during.exchange.actions import flag_circle_note, forward_circle_reply
 from boucle.during.exchange.models import Circle, CircleNote, Member
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core import text as texts
@@ -63,6 +63,8 @@ def write_note(*, member: Member, text: str, answers: CircleNote | None = None) 
     )
     if is_alarming:
         flag_circle_note(note=note)
+    elif answers is not None:
+        forward_circle_reply(note=note)
     return note
 
 

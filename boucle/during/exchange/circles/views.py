@@ -134,7 +134,7 @@ def show_circle(request: HttpRequest, code: str) -> HttpResponseBase:
         context["must_prove"] = form.visitor.is_warm
         page = standing.render_page(request, "exchange/circles/join.html", context, status=attempts.status_of(form))
         return ready.private(page)
-    notes = _select_threads(member).select_related("member").prefetch_related("replies__member")
+    notes = _select_threads(member).select_related("member", "need").prefetch_related("replies__member")
     context = {
         "circle": circle,
         "member": member,

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange import queries
 from boucle.during.exchange.deciding.queries import list_unfollowed
-from boucle.during.exchange.enums import RUNNING, Event, Standing
+from boucle.during.exchange.enums import RUNNING, Event, Stage, Standing
 from boucle.during.exchange.matching import actions, notifications
 from boucle.during.exchange.models import CircleNote, Match, Note, Notification, SuspendedContact
 from boucle.foundation.core import clock
@@ -18,6 +18,7 @@ from boucle.foundation.lifecycle.models import Contact
 REMINDER_BEFORE = timedelta(days=1)
 FOLLOW_UP_TIMEOUT = timedelta(days=3)
 NOTES_KEPT, CIRCLE_NOTES_KEPT = timedelta(days=30), timedelta(days=60)
+OVERDUE_NOTICE_WINDOW = timedelta(days=2)
 SUSPENSIONS_KEPT = timedelta(days=3 * 365)
 
 
@@ -27,7 +28,16 @@ def look_after_matches() -> int:
     matches = Match.objects.filter(is_due, is_reported=False, offer__suspended_at=None).select_related("need")
     moved = sum(_advance(match) for match in matches)
     asked = sum(actions.ask_best_neighbour(need) is not None for need in list_unfollowed())
+    _notify_overdue()
     return moved + asked + _hold_contacts() + _purge()
+
+
+def _notify_overdue() -> None:
+    """Not after an alarm, when somebody else may read the requester's messages."""
+    now = clock.now()
+    late = queries.select_open_needs().filter(stage=Stage.WAITING, danger_text="", needs_review=False)
+    for need in late.filter(due_at__range=(now - OVERDUE_NOTICE_WINDOW, now)):
+        notifications.notify_overdue(need)
 
 
 @transaction.atomic

@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
 
@@ -58,6 +58,15 @@ def ask_again(match: Match) -> None:
         notify_match(match, Event.CHANGED, to_helper=False, mark=mark)
 
 
+def notify_overdue(need: Need) -> None:
+    """By email or SMS only: staff are already reminded of an overdue need, and call its author from there."""
+    row = need.contribution
+    with translation.override(row.language):
+        words = _("Nobody has been found yet, and your deadline has passed. Your request stays open.")
+        words = f"{words} {_('If you cannot wait, do not count on this site: call your town hall, or 112.')}"
+    _send(row, "overdue", f"overdue:{need.pk}:{int(need.due_at.timestamp())}", words=words)
+
+
 def notify_closed(need: Need) -> None:
     with translation.override(need.contribution.language):
         if need.service:
@@ -73,9 +82,11 @@ def dismiss(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(E
     """Take what has been answered or overtaken off the callback list.
 
     Later news never replaces a warning, nor the end of a match that somebody is counting on."""
+    if not for_helper:
+        messages.cancel_unsent(prefix=f"overdue:{need.pk}:")
     is_expected = Q(is_for_helper=True) | Q(match__agreed_at__isnull=False)
     overtaken = need.notifications.filter(is_for_helper=for_helper, event__in=events).exclude(event=Event.PAUSED)
-    overtaken.exclude(is_expected, event=Event.ENDED).update(is_obsolete=True)
+    _supersede(overtaken.exclude(is_expected, event=Event.ENDED))
 
 
 def dismiss_after_closing(need: Need) -> None:
@@ -85,13 +96,20 @@ def dismiss_after_closing(need: Need) -> None:
     with translation.override(need.contribution.language):
         for each in cancellations.select_related("match__offer"):
             is_warning = each.match is not None and each.match.is_helper_unsafe
-            each.is_obsolete = not is_warning and need.stage not in (Stage.REFERRED, Stage.UNMET)
             each.text = _("Do not let this volunteer in.") if is_warning else _("The volunteer will not come.")
-            each.save(update_fields=["is_obsolete", "text"])
+            each.save(update_fields=["text"])
+            if not is_warning and need.stage not in (Stage.REFERRED, Stage.UNMET):
+                _supersede(cancellations.filter(pk=each.pk))
 
 
 def lift_warnings(match: Match) -> None:
-    match.notifications.filter(event=Event.PAUSED).update(is_obsolete=True)
+    _supersede(match.notifications.filter(event=Event.PAUSED))
+
+
+def _supersede(notifications: QuerySet[Notification]) -> None:
+    """Queued emails go too: after a mail outage, a confirmation must not arrive behind the warning that ended it."""
+    messages.cancel_emails(Letter.objects.filter(pk__in=notifications.values("letter")))
+    notifications.update(is_obsolete=True)
 
 
 @transaction.atomic

@@ -53,6 +53,8 @@ class CircleNote(models.Model):
     text = models.CharField(max_length=1000)
     at = models.DateTimeField()
     is_urgent = models.BooleanField(default=False)
+    # On the first note of a thread: the request under which staff read the thread, and answer it.
+    need = models.ForeignKey("exchange.Need", models.SET_NULL, null=True, blank=True, related_name="circle_notes")
     is_settled = models.BooleanField(default=False)  # whoever asked has what they need
 
     class Meta:

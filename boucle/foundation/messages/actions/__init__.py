@@ -5,6 +5,7 @@ from boucle.foundation.messages.actions.given import task_words, tell_entrusted,
 from boucle.foundation.messages.actions.late import remind_late
 from boucle.foundation.messages.actions.outcome import PostClosed, bring_back, try_again
 from boucle.foundation.messages.actions.send import (
+    cancel_emails,
     cancel_unsent,
     facts,
     forget,
@@ -23,6 +24,7 @@ __all__ = [
     "PostClosed",
     "bring_back",
     "bring_back_digests",
+    "cancel_emails",
     "cancel_unsent",
     "claim_next",
     "confirm",

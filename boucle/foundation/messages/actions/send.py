@@ -77,10 +77,13 @@ def forget(*, template: str, contacts: QuerySet[Contact]) -> int:
 
 
 def cancel_unsent(*, prefix: str) -> int:
-    """Delete queued emails that events have overtaken, by the start of their `dedupe`; returns how many.
+    """Delete queued emails that events have overtaken, by the start of their `dedupe`; returns how many."""
+    return cancel_emails(Letter.objects.filter(dedupe__startswith=prefix))
 
-    One that a worker is sending at this moment is left alone."""
-    return Letter.objects.filter(dedupe__startswith=prefix, sent_at=None, taken_by="").delete()[0]
+
+def cancel_emails(emails: QuerySet[Letter]) -> int:
+    """Delete those that are still queued. One that a worker is sending at this moment is left alone."""
+    return emails.filter(sent_at=None, taken_by="").delete()[0]
 
 
 def author_of(contribution: Contribution, template: str = "") -> tuple[Contact | None, User | None]:
