@@ -119,6 +119,11 @@ class Situation(models.Model):
         return self.name
 
     @property
+    def label(self) -> str:
+        """For lists of choices: an exercise often has the name of the real crisis that it rehearses."""
+        return self.name if self.nature == Nature.REAL else f"{self.name} ({self.get_nature_display()})"
+
+    @property
     def is_closed(self) -> bool:
         return self.closed_at is not None
 

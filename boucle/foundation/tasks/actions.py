@@ -38,6 +38,7 @@ class Draft:
     means: str = ""
     origin: Contribution | None = None  # what it comes from: a section, a lesson, a proposal
     form_key: UUID | None = None
+    is_rescue: bool = False
 
 
 def make(*, territory: Territory, draft: Draft, by: User | None, situation: Situation | None = None) -> Task:
@@ -88,6 +89,7 @@ def row_of(draft: Draft, place: Territory, situation: Situation | None, by: User
         territory=place,
         situation=situation,
         origin=draft.origin,
+        is_rescue=draft.is_rescue,
         title=title,
         detail=text.clean(draft.detail)[: LONGEST["detail"]],
         role=role,

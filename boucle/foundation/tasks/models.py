@@ -24,6 +24,7 @@ class Task(models.Model):
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="tasks")
     means = models.CharField(max_length=300, blank=True)  # money, people, equipment that it needs
     due_at = models.DateTimeField(null=True, blank=True)
+    is_rescue = models.BooleanField(default=False)  # given for an emergency: listed before any deadline
     standing = models.CharField(max_length=9, choices=Standing.choices, default=Standing.TO_DO)
     evidence = models.CharField(max_length=1000, blank=True)  # what shows that it is done: words, or an address
     reason = models.CharField(max_length=500, blank=True)  # why it was dropped

@@ -7,7 +7,7 @@ from datetime import datetime
 from uuid import UUID
 
 from django.core import signing
-from django.db.models import F, Q, QuerySet
+from django.db.models import Case, F, Q, QuerySet, When
 from django.urls import reverse
 
 from boucle.foundation.accounts import queries as accounts
@@ -15,13 +15,15 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine
 from boucle.foundation.tasks.enums import OPEN
 from boucle.foundation.tasks.models import Step, Task
 
 SALT = "boucle.tasks.entrusted"
-SOON_FIRST = (F("due_at").asc(nulls_last=True), "id")
+IS_EXERCISE = Case(When(Q(situation=None) | Q(situation__nature__in=PUBLIC_NATURES), then=0), default=1)
+SOON_FIRST = (IS_EXERCISE, "-is_rescue", F("due_at").asc(nulls_last=True), "id")
 
 
 @dataclass(frozen=True)

@@ -100,7 +100,10 @@ def entrusted(request: HttpRequest, token: str) -> HttpResponseBase:
         return _answer_task(request, contact)
     tasks = list(queries.entrusted_to(contact)[:SHOWN])
     if tasks:
-        standing.stand(request, tasks[0].territory, tasks[0].situation)
+        # The exercise ribbon says that nothing on the page is real, so any real task decides the layout.
+        real = (task for task in tasks if task.situation is None or not standing.is_trial(task.situation.nature))
+        first = next(real, tasks[0])
+        standing.stand(request, first.territory, first.situation)
     context = {"tasks": tasks, "open": sum(task.is_open for task in tasks), "now": clock.now()}
     return ready.private(standing.render_page(request, "tasks/entrusted.html", context))
 

@@ -13,8 +13,10 @@ from boucle.during.watch.alerts import actions, lists, reminding
 from boucle.during.watch.alerts.actions import AlertDraft, Outdated
 from boucle.during.watch.enums import CapMessageType, CapStatus, EntryKind
 from boucle.during.watch.models import PublicAlert
+from boucle.during.watch.open_items import escalation
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.messages.models import Letter
 from tests import scenes
 from tests.factories import contributions, watch
 from tests.factories.watch import Crew
@@ -112,7 +114,7 @@ def test_an_alert_has_an_end_and_the_log_asks_who_renews_it(crew: Crew) -> None:
     with clock.at(alert.expires_at + timedelta(minutes=1)):
         assert lists.list_going_on(place) == []
         assert (reminding.watch_alerts(), reminding.watch_alerts()) == (1, 0)
-    assert question.settled_by.count() == 1
+    assert not question.settled_by.exists()
     assert type(place).objects.get(pk=place.pk).revision > revision
 
 
@@ -145,3 +147,15 @@ def test_the_public_of_a_commune_reads_what_concerns_it(crew: Crew) -> None:
     assert lists.list_going_on(bron) == [only_bron, everywhere]
     assert lists.list_going_on(around) == [only_bron, everywhere]
     assert lists.list_going_on(oullins) == []
+
+
+@pytest.mark.parametrize("delay", [timedelta(minutes=-25), timedelta(days=3)])
+def test_staff_are_emailed_about_an_expiry_until_a_person_decides(crew: Crew, delay: timedelta) -> None:
+    alert = send(crew)
+    with clock.at(alert.expires_at + delay):
+        reminding.watch_alerts()
+        assert escalation.escalate_emergencies() == 1
+    assert "alerte" in Letter.objects.latest("pk").context["items"][0]["status"]
+    with clock.at(alert.expires_at + timedelta(days=4)):
+        reminding.watch_alerts()
+        assert escalation.escalate_items() == 1

@@ -6,6 +6,7 @@ import pytest
 from django.core.cache import cache
 from django.test import Client
 
+from boucle.before.plans.models import Person
 from boucle.during.watch.checking import actions as checking
 from boucle.during.watch.enums import Origin, Rung, Urgency
 from boucle.during.watch.models import Signal
@@ -17,7 +18,7 @@ from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact
 from tests import scenes
 from tests.conftest import SHARED
-from tests.factories import watch
+from tests.factories import plans, watch
 
 CELLAR = "La cave est inondée au 12 rue des Tanneurs"
 TRAPPED = f"{CELLAR}, mon mari est coincé dedans"
@@ -171,6 +172,12 @@ def test_a_task_reaches_its_role_and_follows_a_corrected_address(crew, agent, mo
     sorting.give_task(signal=signal, user=crew.mayor, title="Barque", to="Logistique")
     url = f"/room/{crew.room.pk}/signals/{signal.pk}/"
     assert "prévenez vous-même" not in agent.get(url).text
+    section = plans.section(plans.plan(crew.room.situation.territory))
+    Person.objects.create(
+        section=section, function="Logistique", public_phone="04 65 71 00 02", contact=contact, checked_on=clock.today()
+    )
+    contact.letters.update(next_at=None)
+    assert "tel:0465710002" in agent.get(url).text
     message = signal.messages.get()
     belonging.correct_message(message=message, text=message.text, place="33 chemin des Oliviers", lat=None, lon=None)
     assert ["33 chemin" in email.once["detail"] for email in contact.letters.all()] == [False, True]

@@ -3,12 +3,17 @@
 import pytest
 from django.test import Client
 
+from boucle.commons.moderation.queries import situation_facts
 from boucle.during.exchange import actions as exchange_actions
 from boucle.during.watch.models import Signal
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
 from boucle.during.watch.signals import sorting
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.tasks import actions as tasks
+from boucle.foundation.tasks.queries import make_answer_link
 from boucle.foundation.territories import actions as territories
 from tests import scenes
 from tests.factories import accounts, contributions, exchange, situations, watch
@@ -62,3 +67,40 @@ def test_an_emergency_is_not_ended_without_saying_what_was_done(crew):
     report("bron")
     with pytest.raises(NotPossible, match="ce qui a été fait"):
         sorting.end_signal(signal=Signal.objects.get(), user=crew.phone)
+
+
+def test_the_pages_of_an_exercise_warn_of_a_real_emergency(crew, client):
+    place = crew.room.situation.territory
+    exercise = situations.exercise(place, by=crew.mayor)
+    report(place.slug)
+    client.force_login(crew.mayor)
+    for page in ("?part=1", "log/"):
+        text = " ".join(client.get(f"/room/{exercise.pk}/{page}").text.split())
+        assert "Ceci est réel" in text and "1 urgence" in text
+    assert "Ceci est réel" not in client.get(f"/room/{crew.room.pk}/log/").text
+
+
+def test_a_rescue_comes_first_and_never_under_the_exercise_ribbon(crew, client):
+    real, now = crew.room.situation, clock.now()
+    contact = Contact.objects.create(purpose="directory", email="a@example.org", consent_at=now, keep_until=now.date())
+    exercise = situations.exercise(real.territory, by=crew.mayor)
+    for situation, title in ((exercise, "Simuler"), (real, "Barrer")):
+        draft = tasks.Draft(title=title, role="Travaux", due_at=now)
+        tasks.entrust(
+            tasks=[tasks.make(territory=real.territory, draft=draft, by=crew.mayor, situation=situation)],
+            contact=contact,
+        )
+    report(real.territory.slug)
+    sorting.give_task(signal=Signal.objects.get(), user=crew.mayor, title="Évacuer", to="Travaux")
+    tasks.entrust(tasks=list(Signal.objects.get().tasks.all()), contact=contact)
+    page = client.get(make_answer_link(contact))
+    assert [task.title for task in page.context["tasks"]] == ["Évacuer", "Barrer", "Simuler"]
+    assert 'class="ribbon"' not in page.text and ">Urgence<" in page.text
+
+
+def test_reports_and_requests_are_not_counted_as_fiches(crew):
+    situation = crew.room.situation
+    report(situation.territory.slug)
+    exchange.need(situation.territory)
+    contributions.proposed(situation.territory, situation=situation)
+    assert situation_facts.count_situation(situation).proposed == 1

@@ -26,8 +26,13 @@ def not_to_come(day: date) -> None:
         raise forms.ValidationError(_("This day is still to come: check the date."))
 
 
+class EventField(forms.ModelChoiceField):  # type: ignore[type-arg]  # generic only in the stubs
+    def label_from_instance(self, obj: Situation) -> str:
+        return obj.label
+
+
 def event_field(label: Any) -> Any:
-    return forms.ModelChoiceField(
+    return EventField(
         label=label, queryset=Situation.objects.none(), required=False, empty_label=gettext_lazy("None of these")
     )
 

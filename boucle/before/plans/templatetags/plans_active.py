@@ -1,8 +1,11 @@
-"""Delays from the beginning of an activation, as people say them."""
+"""Template helpers for activations: delays from the start, and office phone numbers."""
 
 from django import template
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
+
+from boucle.before.plans.models import Person
+from boucle.foundation.lifecycle.models import Contact
 
 register = template.Library()
 
@@ -28,3 +31,10 @@ def say_span(minutes: int) -> str:
     if not hours:
         return f"{rest}\u00a0min"
     return f"{hours}\u00a0h" + (f"\u00a0{rest:02}" if rest else "")
+
+
+@register.simple_tag
+def find_service_phone(contact: Contact | None) -> str:
+    """The office number of a person in a plan's directory, for those who have no personal one."""
+    person = contact and Person.objects.filter(contact=contact).first()
+    return person.public_phone if person else ""

@@ -57,7 +57,7 @@ class Amount:
 
 def amounts(scope: figures.Scope, places: QuerySet[Territory]) -> list[Amount]:
     """What came from these places, by place and theme; one query, along an index that holds all that it counts."""
-    contributions = figures.from_place(scope, places.order_by().values("pk"))
+    contributions = figures.from_place(scope, places.order_by().values("pk")).filter(figures.match_fiches())
     grouped = contributions.values_list("territory", "theme")
     counted = grouped.annotate(total=Count("id"), public=Count("id", filter=Q(state=State.PUBLISHED)))
     return [Amount(*row) for row in counted]

@@ -13,6 +13,7 @@ from django.db.models.lookups import Exact
 from django.utils import timezone
 
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.actions.route import STANDING_HOURS
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
@@ -48,7 +49,17 @@ def inside(territory: Territory) -> QuerySet[Within, Any]:
     return Within.objects.filter(outside=territory).values("inside")
 
 
+def match_fiches(path: str = "") -> Q:
+    """Leave out residents' reports, needs and offers: they are private, and nobody moderates them."""
+    private = [code for code, kind in registry.KINDS.items() if not kind.is_moderated and not kind.url_name]
+    return ~Q(**{f"{path}kind__in": private})
+
+
 def match_scope(scope: Scope, path: str = "") -> Q:
+    return match_fiches(path) & match_place(scope, path)
+
+
+def match_place(scope: Scope, path: str = "") -> Q:
     """The filter of a scope on rows whose path to the contribution is `path` (`"contribution__"`); something else must
     leave few of them, see `territories.lies_in`."""
     here = Q(**{f"{path}territory__in": inside(scope.territory)})

@@ -107,7 +107,7 @@ def preview(situation: Situation, hand_over: HandOver) -> Preview:
 def report(situation: Situation) -> dict[str, Any]:
     """The figures that the closing page keeps: plain values, seconds for delays."""
     scope = Scope(situation.territory, situation)
-    contributions = figures.contributions(scope).exclude(kind__in=("observation", "need", "offer"))  # no fiches
+    contributions = figures.contributions(scope)
     counted = contributions.aggregate(
         proposed=Count("id"),
         published=Count("id", filter=Q(published_at__isnull=False)),

@@ -11,7 +11,7 @@ from boucle.commons.moderation.queries import dashboard, delays, figures
 from boucle.commons.moderation.queries.dashboard import Delay
 from boucle.commons.moderation.queries.figures import Scope, Waiting
 from boucle.foundation.lifecycle.enums import State, Verb
-from boucle.foundation.lifecycle.models import Transition
+from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.enums import Level
@@ -37,7 +37,8 @@ def count_situation(situation: Situation) -> Counted | None:
     """Five queries of one row or of a few, whatever the situation holds; None, after one, where it holds nothing."""
     scope = Scope(situation.territory, situation)
     heard = Count("territory", distinct=True, filter=Q(territory__level=Level.COMMUNE))
-    brought = figures.contributions(scope).aggregate(proposed=Count("id"), heard=heard)
+    rows = Contribution.objects.filter(figures.match_place(scope))
+    brought = rows.aggregate(proposed=Count("id", filter=figures.match_fiches()), heard=heard)
     if not brought["proposed"]:
         return None
     communes = Territory.objects.filter(level=Level.COMMUNE, pk__in=figures.inside(scope.territory)).count()

@@ -81,7 +81,7 @@ def burden(board: Dashboard) -> str:
             ngettext("one search finds nothing", "%(count)d searches find nothing", searched) % {"count": searched}
         )
     if not parts:
-        return _("Nothing is stuck, and every commune has spoken.")
+        return _("No fiche is overdue for moderation, and no commune is silent.")
     sentence = get_text_list(parts, _("and"))
     return sentence[0].upper() + sentence[1:] + "."
 

@@ -16,7 +16,6 @@ from boucle.foundation.live import actions as live
 from boucle.foundation.situations.actions import situation as situations
 
 BEFORE = timedelta(minutes=30)
-LOOKED_BACK = timedelta(days=1)  # the worker may have been away
 
 
 def watch_alerts() -> int:
@@ -25,7 +24,7 @@ def watch_alerts() -> int:
     alerts = PublicAlert.objects.filter(
         ~Exists(lists.FOLLOWERS),
         sent_at__isnull=False,
-        expires_at__range=(now - LOOKED_BACK, now + BEFORE),
+        expires_at__lte=now + BEFORE,
         room__situation__closed_at=None,
     )
     alerts = alerts.exclude(type=CapMessageType.CANCEL).select_related("room__situation__territory").order_by("pk")
@@ -37,9 +36,9 @@ def ask_renewal(alert: PublicAlert) -> bool:
     if LogEntry.objects.filter(uid=uid).exists():
         return False
     end = timezone.localtime(alert.expires_at)
-    text = _("The alert “%(what)s” ends at %(hour)s. Who renews it, or lets it end?") % {
+    text = _("Expiry of the alert “%(what)s”: %(time)s. Renew it, or record here that it may end.") % {
         "what": alert.texts[0]["headline"],
-        "hour": f"{end:%H:%M}",
+        "time": f"{end:%d/%m %H:%M}",
     }
     draft = lines.LineDraft(
         text, uid=uid, kind=EntryKind.QUESTION, priority=Priority.URGENT, due_at=alert.expires_at, sender="Boucle"
@@ -49,12 +48,13 @@ def ask_renewal(alert: PublicAlert) -> bool:
 
 
 def note_end(alert: PublicAlert) -> bool:
-    """Pages that show it are made again."""
+    """Refresh the pages that show it. The renewal question stays open until a person settles it."""
     uid = uuid5(alert.uid, "end")
     if LogEntry.objects.filter(uid=uid).exists():
         return False
+    ask_renewal(alert)  # the worker may have been down until now
     text = _("The alert “%(what)s” is over: nobody renewed it.") % {"what": alert.texts[0]["headline"]}
-    draft = lines.LineDraft(text, uid=uid, sender="Boucle", settles=lists.find_reminder(alert))
+    draft = lines.LineDraft(text, uid=uid, sender="Boucle")
     lines.write_line(room=alert.room, draft=draft)
     situations.show(alert.room.situation)
     live.tell_channel(alert.room.channel, what="alert", id=alert.pk)

@@ -13,6 +13,8 @@ from boucle.during.watch import queries
 from boucle.during.watch.board import overview, places
 from boucle.during.watch.models import Room
 from boucle.during.watch.open_items.queries import list_open_items
+from boucle.during.watch.open_items.views import load_real_crisis
+from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.views import enter_room, for_members, render_room
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.registry import Shortage
@@ -28,7 +30,10 @@ def show_board(request: HttpRequest, number: int) -> HttpResponseBase:
     room = inside.room
     needs = tuple(queries.list_unmet_needs(room, inside.user))
     if "part" in request.GET:
-        return HttpResponse(render_changes(room, needs, get_language(), clock.now().timestamp() // SHARED_FOR))
+        html = render_changes(room, needs, get_language(), clock.now().timestamp() // SHARED_FOR)
+        if is_exercise(room):  # depends on the reader's rights, so it is not in the shared part
+            html = render_to_string("watch/open_items/real_crisis.html", load_real_crisis(inside.user)) + html
+        return HttpResponse(html)
     return render_room(request, inside, "watch/board/board.html", read_board(room, list(needs)))
 
 

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.during.watch.checking import rules as checking
-from boucle.during.watch.enums import STAY_OPEN, Priority, Reading, Urgency
+from boucle.during.watch.enums import STAY_OPEN, EntryKind, Priority, Reading, Urgency
 from boucle.during.watch.models import LogEntry, Message, Signal
 from boucle.during.watch.signals import queue
 from boucle.foundation.core import clock
@@ -127,21 +127,27 @@ def _log_entry_source() -> ItemSource:
         rows=entries.filter(room__situation__closed_at=None)
         .select_related("room__situation")
         .order_by("-priority", F("due_at").asc(nulls_last=True), "number"),
-        build=lambda entry: OpenItem(
-            key=f"log_entry:{entry.pk}",
-            title=Truncator(entry.text).chars(MAX_TITLE),
-            status=entry.get_kind_display(),
-            url=reverse("watch:line", args=[entry.room_id, entry.number]),
-            territory_id=entry.room.situation.territory_id,
-            situation_id=entry.room_id,
-            since=entry.happened_at,
-            due_at=entry.due_at,
-            is_urgent=entry.priority == Priority.URGENT,
-            owner=entry.role,
-            unattended_since=if_past(entry.due_at),
-        ),
+        build=_build_log_entry_item,
         territory_field="room__situation__territory",
         situation_field="room__situation",
         urgent=Q(priority=Priority.URGENT),
-        unattended=Q(due_at__lte=clock.now()),
+        unattended=Q(due_at__lte=clock.now()) | Q(written_by=None, kind=EntryKind.QUESTION),
+    )
+
+
+def _build_log_entry_item(entry: LogEntry) -> OpenItem:
+    # The only question that the site asks by itself. Staff must hear of it before its deadline, not after.
+    is_renewal = entry.written_by_id is None and entry.kind == EntryKind.QUESTION
+    return OpenItem(
+        key=f"log_entry:{entry.pk}",
+        title=Truncator(entry.text).chars(MAX_TITLE),
+        status=_("expiry of a public alert, to renew or confirm") if is_renewal else entry.get_kind_display(),
+        url=reverse("watch:line", args=[entry.room_id, entry.number]),
+        territory_id=entry.room.situation.territory_id,
+        situation_id=entry.room_id,
+        since=entry.happened_at,
+        due_at=entry.due_at,
+        is_urgent=entry.priority == Priority.URGENT,
+        owner=entry.role,
+        unattended_since=if_past(entry.due_at) or (entry.written_at if is_renewal else None),
     )

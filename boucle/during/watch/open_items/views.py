@@ -15,6 +15,7 @@ from boucle.during.watch.views import enter_room, for_members
 from boucle.foundation.accounts import queries as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.rules import REFUSALS
+from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import standing
 from boucle.foundation.territories import queries as territories
@@ -54,4 +55,13 @@ def load_summary(user: accounts.Somebody) -> dict[str, Any]:
         "situations": sorted(situations, key=lambda situation: standing.is_trial(situation.nature)),
         "groups": queries.list_open_items(user=user, limit=3),
         "sees_everything": bool(visible),
+    }
+
+
+def load_real_crisis(user: accounts.Somebody) -> dict[str, Any]:
+    """For the warning on the staff pages of an exercise, which list nothing real."""
+    summary = load_summary(user)
+    return {
+        "situations": [each for each in summary["situations"] if each.nature == Nature.REAL],
+        "urgent_count": sum(group.urgent_count for group in summary["groups"]),
     }

@@ -21,8 +21,9 @@ URGENT_DELAY, DELAY = timedelta(minutes=30), timedelta(hours=4)
 def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
     """Whoever fills the role in the directory of a plan is emailed a link to answer."""
     situation = signal.room.situation
-    due_at = clock.now() + (URGENT_DELAY if signal.urgency == Urgency.HIGH else DELAY)
-    draft = tasks.Draft(title=title, role=role, detail=signal.place, due_at=due_at)
+    is_rescue = signal.urgency == Urgency.HIGH
+    due_at = clock.now() + (URGENT_DELAY if is_rescue else DELAY)
+    draft = tasks.Draft(title=title, role=role, detail=signal.place, due_at=due_at, is_rescue=is_rescue)
     task = tasks.make(territory=situation.territory, draft=draft, by=user, situation=situation)
     signal.tasks.add(task)
     for contact in find_role_contacts(role, situation.territory):

@@ -27,3 +27,8 @@ def has_emergencies(groups: list[ItemGroup]) -> bool:
 def list_rescue_task_ids(situation: Situation) -> set[int]:
     """Of the tasks given for an emergency."""
     return set(situation.tasks.filter(signals__urgency=Urgency.HIGH).values_list("pk", flat=True))
+
+
+@register.inclusion_tag("watch/open_items/real_crisis.html")
+def real_crisis_warning(user: User) -> dict[str, Any]:
+    return views.load_real_crisis(user)
