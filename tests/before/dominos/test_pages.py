@@ -57,6 +57,7 @@ def every_public_page(made: Inventory, schedule: Schedule) -> list[str]:
         url("inventory", made.slug),
         url("services", made.slug),
         *(url("service", made.slug, code) for code in ("feeder", "mast", "pump", "water")),
+        url("outline", made.slug),
         url("services_csv", made.slug),
         url("needs_csv", made.slug),
         url("measures_csv", made.slug),

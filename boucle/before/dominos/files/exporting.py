@@ -21,6 +21,7 @@ from boucle.before.dominos.runs.moment import Moment
 from boucle.before.dominos.runs.results import has_part
 from boucle.before.dominos.runs.simulation import Run
 from boucle.before.dominos.runs.views import choose_minute
+from boucle.commons.maps.queries import ground
 from boucle.commons.opendata.exports import tables
 
 SERVICES = (*reading.COLUMNS, "lat", "lon", "open", "source", "date", "confidence")
@@ -201,6 +202,13 @@ def download_needs(request: HttpRequest, slug: str, is_whole: bool) -> HttpRespo
     inventory = access.open_for_reading(request, slug, is_whole=is_whole)
     text = write_needs(contents.read_town(inventory, is_whole=is_whole))
     return send_csv(request, inventory, "dependencies", text, is_whole=is_whole)
+
+
+@require_safe
+def download_outline(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Borders of the inventory's communes, as JSON."""
+    inventory = access.open_for_reading(request, slug, is_whole=False)
+    return access.share_response(request, JsonResponse(ground.ground(inventory.territory)), inventory, is_whole=False)
 
 
 @require_safe

@@ -31,6 +31,7 @@ patterns = [
     path("follow-contest/<str:secret>/", challenges_views.follow_challenge, name="follow_challenge"),
     path("dominos/<slug:slug>/contest/<path:code>/", challenges_views.contest_figure, name="contest"),
     path("dominos/<slug:slug>/", inventory_views.show_inventory, name="inventory"),
+    path("dominos/<slug:slug>/outline.json", exporting.download_outline, name="outline"),
     *shown("dominos/<slug:slug>/whole/", "_whole", is_whole=True),
     *shown("dominos/<slug:slug>/", "", is_whole=False),
 ]
