@@ -6,6 +6,7 @@ A path may hold the secret of a private link, and a query may hold a name: neith
 import json
 import logging
 from datetime import UTC, datetime
+from http.client import responses
 from types import TracebackType
 
 KEPT = ("method", "route", "status", "milliseconds", "job", "transition", "attempts", "round", "error", "letter")
@@ -22,6 +23,11 @@ class JsonFormatter(logging.Formatter):
             "event": self.event(record),
         }
         line |= {name: getattr(record, name) for name in KEPT if hasattr(record, name)}
+        request = getattr(record, "request", None)
+        if hasattr(request, "resolver_match") and request is not None:
+            match = request.resolver_match
+            route = match.view_name or match.route if match else "none"
+            line |= {"method": request.method, "route": route, "status": getattr(record, "status_code", None)}
         if record.exc_info and record.exc_info[0]:
             line["error"] = record.exc_info[0].__name__
             line["where"] = self.where(record)
@@ -29,8 +35,10 @@ class JsonFormatter(logging.Formatter):
 
     def event(self, record: logging.LogRecord) -> str:
         """Django's messages about requests hold their path: the template of the message is kept without it."""
-        request = getattr(record, "request", None)
-        if request is not None or record.name.startswith("django"):
+        status = getattr(record, "status_code", None)
+        if status is not None and record.name == "django.request":
+            return responses.get(status, "Request failed")
+        if hasattr(record, "request") or record.name.startswith("django"):
             return str(record.msg).replace("%s", "…")
         return record.getMessage()
 

@@ -65,3 +65,10 @@ def test_at_debug_the_metadata_of_a_photo_reaches_no_log(tmp_path: Path) -> None
     done = subprocess.run(command, input=photo.getvalue(), env=environment, capture_output=True, check=True)
     said = (done.stdout + done.stderr).decode()
     assert "looked at" in said and "zzsecret" not in said
+
+
+def test_a_404_is_logged_with_its_status_and_route(client, db, caplog) -> None:
+    client.get("/f/SECRET1/")
+    [entry] = [line(record) for record in caplog.records if record.name == "django.request"]
+    assert (entry["event"], entry["status"], entry["route"]) == ("Not Found", 404, "initiatives:fiche")
+    assert "SECRET1" not in json.dumps(entry)
