@@ -113,3 +113,13 @@ def test_every_silenced_check_has_its_reason_beside_it() -> None:
 def test_nothing_is_left_for_later() -> None:
     words = re.compile(r"\b(TODO|FIXME|XXX|NotImplementedError)\b")
     assert [name(path) for path in CODE + CONFIG if words.search(path.read_text(encoding="utf-8"))] == []
+
+
+def test_migrations_import_no_live_code() -> None:
+    """The exception is `core.ids`: Django writes callable field defaults into migrations by name."""
+    imports = {
+        module
+        for path in (ROOT / "boucle").rglob("migrations/*.py")
+        for module in re.findall(r"^\s*(?:from|import) (boucle\S*)", path.read_text("utf-8"), re.M)
+    }
+    assert imports == {"boucle.foundation.core.ids"}

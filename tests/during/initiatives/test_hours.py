@@ -10,7 +10,7 @@ import pytest
 from django.apps import apps
 from django.utils import translation
 
-from boucle.during.initiatives import exports, queries
+from boucle.during.initiatives import actions, exports, queries
 from boucle.during.initiatives.engine import hours, meaning, timetable
 from boucle.during.initiatives.models import Initiative, OpenSpan
 from boucle.during.initiatives.queries import hours as words
@@ -274,5 +274,7 @@ def test_stretches_that_were_cut_otherwise_are_cut_anew(db: None) -> None:
         Initiative.objects.update(hours=expression)
         OpenSpan.objects.all().delete()
         row.spans.create(opens=480, closes=720)
-        migration.cut_anew(apps, None)
+        migration.flag_hours(apps, None)
+        actions.refresh_spans()
+        assert not Initiative.objects.get().has_varying_hours
         assert list(row.spans.values_list("opens", "closes")) == spans

@@ -58,5 +58,7 @@ def refresh_spans() -> int:
     for initiative in varying.iterator(chunk_size=CHUNK):
         with transaction.atomic():
             cut_spans(initiative)
+            if not meaning.varies(initiative.hours):  # flagged by a migration, for one refresh
+                varying.filter(pk=initiative.pk, hours=initiative.hours).update(has_varying_hours=False)
         count += 1
     return count
