@@ -3,6 +3,9 @@ PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
 PORT ?= 8000
+PIP := $(BIN)/python -m pip install --quiet --disable-pip-version-check
+COMPILE := $(BIN)/pip-compile --quiet --strip-extras --allow-unsafe --generate-hashes --no-emit-index-url \
+	--no-emit-trusted-host --no-emit-find-links --extra checkout
 
 # Some machines ask Python to keep nothing that it compiled: each of the hundred processes that the suite starts would
 # compile everything again.
@@ -10,19 +13,28 @@ unexport PYTHONDONTWRITEBYTECODE
 
 .PHONY: demo test test-all check install lock translations screenshots
 
+# $(1) is a lock file. pip installs uv, which installs the rest; pip takes over where uv fails.
+define install_from
+@test -x $(BIN)/python || $(PYTHON) -m venv $(VENV)
+@awk '/^[a-z]/ {is_uv = /^uv==/} is_uv' $(1) > $(VENV)/uv.lock
+@$(PIP) --require-hashes -r $(VENV)/uv.lock
+@$(BIN)/uv pip install --quiet --python $(BIN)/python --require-hashes -r $(1) || $(PIP) --require-hashes -r $(1)
+@PYTHONWARNINGS=ignore $(PIP) --no-deps --no-build-isolation -e .
+endef
+
 install: $(VENV)/installed
 	@$(BIN)/python -m config.translations
 
 $(VENV)/installed: requirements.lock pyproject.toml
-	@test -x $(BIN)/python || $(PYTHON) -m venv $(VENV)
-	@awk '/^[a-z]/ {is_kept = /^uv==/} is_kept' requirements.lock > $(VENV)/uv.lock
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r $(VENV)/uv.lock
-	@$(BIN)/uv pip install --quiet --python $(BIN)/python --require-hashes -r requirements.lock \
-		|| $(BIN)/python -m pip install --quiet --disable-pip-version-check --require-hashes -r requirements.lock
-	@PYTHONWARNINGS=ignore $(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation -e .
+	$(call install_from,requirements.lock)
+	@touch $@ $(VENV)/installed-runtime
+
+$(VENV)/installed-runtime: requirements-runtime.lock pyproject.toml
+	$(call install_from,requirements-runtime.lock)
 	@touch $@
 
-demo: install
+demo: $(VENV)/installed-runtime
+	@$(BIN)/python -m config.translations
 	@BOUCLE_DEMO=1 BOUCLE_DATA=$${BOUCLE_DATA:-var/demo} BOUCLE_ORIGIN=http://127.0.0.1:$(PORT) $(BIN)/boucle demo --port $(PORT)
 
 test: install
@@ -35,7 +47,8 @@ check: install
 	@BIN=$(BIN) sh tests/check.sh
 
 lock:
-	@$(BIN)/pip-compile --quiet --strip-extras --allow-unsafe --generate-hashes --no-emit-index-url --no-emit-trusted-host --no-emit-find-links --extra dev --output-file requirements.lock pyproject.toml
+	@$(COMPILE) --extra dev --output-file requirements.lock pyproject.toml
+	@$(COMPILE) --constraint requirements.lock --output-file requirements-runtime.lock pyproject.toml
 
 # What has no French yet, file by file.
 translations:

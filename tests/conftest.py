@@ -4,6 +4,7 @@ import gc
 import os
 import shutil
 import socket
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -184,7 +185,9 @@ def emptied_tables() -> Iterator[None]:
 def browser() -> Iterator[Browser]:
     """One Chromium for the run."""
     with sync_playwright() as playwright:
-        program = shutil.which("chromium-headless-shell") or shutil.which("chromium")
+        # Without either program, Playwright runs the one that it downloaded: see browser.sh.
+        path = os.pathsep.join([*os.get_exec_path(), str(Path(sys.executable).parent)])
+        program = shutil.which("chromium-headless-shell", path=path) or shutil.which("chromium")
         chromium = playwright.chromium.launch(executable_path=program, args=CHROMIUM)
         yield chromium
         chromium.close()

@@ -11,19 +11,8 @@ if [ -n "${CHANGED:-}" ]; then
     # shellcheck disable=SC2086  # one path a word
     set -- $chosen "$@"
 fi
-has() { command -v "$1" >/dev/null 2>&1; }
-find_browser() {
-    # Without a window: pages are drawn in two thirds of the time. Systems that have no such package use Chromium itself.
-    if ! has chromium-headless-shell && [ "$(id -u)" = 0 ] && has apt-get; then
-        (apt-get update -qq && apt-get install -y -qq chromium-headless-shell) >/dev/null || true
-    fi
-    if ! has chromium-headless-shell && ! has chromium; then
-        echo "The browser tests need Chromium: install it with 'apt install chromium-headless-shell'." >&2
-        return 1
-    fi
-}
 # Side by side: the browser, and both migrated databases where the migrations are new.
-find_browser &
+sh tests/browser.sh &
 browser=$!
 "$BIN/python" -m tests.databases &
 database=$!

@@ -46,12 +46,13 @@ def kappa(
         raise Refusal(gettext_noop("Each answer has its place in every column: the columns have different lengths."))
     if len(first) == 0 or len({*map(int, first), *map(int, second)}) == 1:
         return None
-    from statsmodels.stats import inter_rater  # when it is needed: a second of every command
-
     size = int(max(*first, *second)) + 1
-    table = np.zeros((size, size))
-    np.add.at(table, (np.asarray(first), np.asarray(second)), 1)
-    return min(1.0, max(-1.0, float(inter_rater.cohens_kappa(table, wt=weights, return_results=False))))
+    observed = np.zeros((size, size))
+    np.add.at(observed, (np.asarray(first), np.asarray(second)), 1)
+    expected = np.outer(observed.sum(axis=1), observed.sum(axis=0)) / len(first)
+    distance = np.abs(np.subtract.outer(np.arange(size), np.arange(size)))
+    cost = {None: distance > 0, "linear": distance, "quadratic": distance**2}[weights]
+    return max(-1.0, float(1 - (cost * observed).sum() / (cost * expected).sum()))
 
 
 def percent(units: Iterable[Sequence[Hashable | None]]) -> float | None:

@@ -108,12 +108,10 @@ def mcnemar(first: Column, second: Column, threshold: float | None) -> float | N
     if threshold is None:
         return None
     was, now = (column >= threshold - delphi_summary.TOLERANCE for column in (first, second))
-    table = [[int((was & now).sum()), int((was & ~now).sum())], [int((~was & now).sum()), int((~was & ~now).sum())]]
-    if table[0][1] + table[1][0] == 0:
+    left, joined = int((was & ~now).sum()), int((~was & now).sum())
+    if left + joined == 0:
         return None
-    from statsmodels.stats import contingency_tables  # when it is needed: a second of every command
-
-    return float(contingency_tables.mcnemar(np.array(table), exact=True).pvalue)
+    return min(1.0, 2 * float(scipy.stats.binom.cdf(min(left, joined), left + joined, 0.5)))
 
 
 def agreement_from(rule: Rule) -> float | None:

@@ -4,6 +4,7 @@ import numpy as np
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from sklearn.metrics import cohen_kappa_score
 
 from boucle.together.consultations.engine import agreement
 
@@ -139,3 +140,10 @@ def test_alpha_follows_the_definition_with_its_matrix_of_coincidences(units) -> 
         assert found is None
     else:
         assert found == pytest.approx(1 - (total - 1) * observed / expected)
+
+
+@pytest.mark.parametrize("weights", [None, "linear", "quadratic"])
+def test_kappa_matches_scikit_learn(weights) -> None:
+    for first, second in np.random.default_rng(1).choice([0, 1, 2, 5], size=(20, 2, 30)):
+        expected = cohen_kappa_score(first, second, labels=range(6), weights=weights)
+        assert agreement.kappa(first, second, weights) == pytest.approx(expected, abs=1e-12)

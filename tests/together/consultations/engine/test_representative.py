@@ -1,4 +1,4 @@
-"""What speaks for a group, what bridges groups: by hand, by a slow computation of its own, and against statsmodels."""
+"""What speaks for a group, what bridges groups: by hand, by a slow computation of its own, and against scipy."""
 
 import math
 
@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from statsmodels.stats import proportion
+from scipy.stats import binomtest
 
 from boucle.together.consultations.engine import bridges, representative, votes
 from boucle.together.consultations.engine.votes import Counts, Id
@@ -93,10 +93,10 @@ def test_who_is_in_no_group_is_not_counted() -> None:
 
 @given(st.integers(0, 5000), st.integers(1, 5000), st.sampled_from([0.8, 0.9, 0.95, 0.99]))
 @settings(max_examples=50)
-def test_intervals_are_those_of_statsmodels(said: int, seen: int, level: float) -> None:
+def test_intervals_are_those_of_scipy(said: int, seen: int, level: float) -> None:
     said = min(said, seen)
     low, high = representative.interval(np.array([said]), np.array([seen]), level)
-    expected = proportion.proportion_confint(said, seen, alpha=1 - level, method="wilson")
+    expected = tuple(binomtest(said, seen).proportion_ci(level, method="wilson"))
     assert (low[0], high[0]) == pytest.approx(expected, abs=1e-9)
 
 
