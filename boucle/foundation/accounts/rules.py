@@ -4,14 +4,13 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from django.core import signing
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.accounts import queries
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, tokens
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
@@ -119,15 +118,12 @@ def link_secret(user: User) -> str:
     return link_signer(user).sign(str(user.pk))
 
 
-def link_signer(user: User) -> signing.TimestampSigner:
-    return signing.TimestampSigner(salt=f"boucle.accounts.link {user.last_login} {user.password}")
+def link_signer(user: User) -> tokens.TokenSigner:
+    return tokens.TokenSigner(f"boucle.accounts.link {user.last_login} {user.password}", LINK_LASTS)
 
 
 def user_of_link(secret: str) -> User | None:
     """Whom a link signs in; None when it is not whole, used, or older than a day."""
     number = secret.partition(":")[0]
     user = User.objects.filter(pk=number, is_active=True).first() if number.isdecimal() and len(number) < 18 else None
-    try:
-        return user if user and link_signer(user).unsign(secret, max_age=LINK_LASTS) else None
-    except signing.BadSignature:
-        return None
+    return user if user and link_signer(user).unsign(secret) else None

@@ -10,22 +10,20 @@ from typing import Any
 import orjson
 import typst
 
+BASE_TEMPLATE = Path(__file__).parent / "templates" / "documents" / "base.typ"
+
 
 def pdf(template: Path, content: Mapping[str, Any], files: Mapping[str, bytes] | None = None) -> bytes:
-    """`content` reaches the template as JSON in `sys.inputs.content`: what people typed is data there, never markup.
-    The template may import those that stand beside it, and reads nothing else but `files`: pictures, by name."""
-    if not files:
-        return compiled(template, content)
+    """Render a Typst template. `content` reaches it as JSON, so users' text is never markup.
+
+    The template can read only `base.typ`, the templates in its own folder, and `files` (images, by name)."""
     with tempfile.TemporaryDirectory(prefix="boucle-") as folder:
-        beside = Path(shutil.copytree(template.parent, folder, dirs_exist_ok=True))
-        for name, data in files.items():
-            (beside / name).write_bytes(data)
-        return compiled(beside / template.name, content)
-
-
-def compiled(template: Path, content: Mapping[str, Any]) -> bytes:
-    inputs = {"content": orjson.dumps(content).decode()}
-    return bytes(typst.compile(template, root=template.parent, font_paths=fonts(), sys_inputs=inputs))
+        for source in (BASE_TEMPLATE, *template.parent.glob("*.typ")):
+            shutil.copy(source, folder)
+        for name, data in (files or {}).items():
+            Path(folder, name).write_bytes(data)
+        inputs = {"content": orjson.dumps(content).decode()}
+        return bytes(typst.compile(f"{folder}/{template.name}", root=folder, font_paths=fonts(), sys_inputs=inputs))
 
 
 @lru_cache(maxsize=1)

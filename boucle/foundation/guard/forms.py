@@ -5,18 +5,17 @@ from collections.abc import Mapping
 from typing import Any
 
 from django import forms
-from django.core import signing
 from django.core.exceptions import NON_FIELD_ERRORS
 from django.http import QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, tokens
 from boucle.foundation.guard import actions, rules
 
 FASTEST = 3  # seconds: nobody reads a form in less
 OLDEST = 24 * 60 * 60  # seconds
-STAMP = signing.Signer(salt="boucle.guard.stamp")
+STAMP = tokens.TokenSigner("boucle.guard.stamp")
 
 
 def stamp() -> str:
@@ -28,7 +27,7 @@ def age(stamped: str) -> int | None:
     """Seconds since a form was given out; None when the stamp is not ours."""
     try:
         return int(clock.now().timestamp()) - int(STAMP.unsign(stamped))
-    except (signing.BadSignature, ValueError):
+    except ValueError:
         return None
 
 

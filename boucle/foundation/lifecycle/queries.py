@@ -8,7 +8,6 @@ from functools import lru_cache
 from typing import Any
 from uuid import UUID
 
-from django.core import signing
 from django.db.models import Prefetch, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
@@ -16,7 +15,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.accounts import queries as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import ids
+from boucle.foundation.core import ids, tokens
 from boucle.foundation.lifecycle import engine, registry
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
@@ -139,8 +138,7 @@ def opens(contribution: Contribution, secret: str) -> bool:
 
 def signed_secret(contribution: Contribution) -> str:
     """For a letter to its author: the secret of the receipt is not kept, and this one opens the same page."""
-    signer = signing.Signer(salt=f"boucle.author.{contribution.secret_hash}")
-    return signer.sign(contribution.uid.hex)
+    return tokens.TokenSigner(f"boucle.author.{contribution.secret_hash}").sign(contribution.uid.hex)
 
 
 def private_path(contribution: Contribution) -> str:

@@ -6,13 +6,12 @@ from collections import OrderedDict, deque
 from dataclasses import dataclass, field
 from functools import lru_cache
 
-from django.core import signing
 from django.db import connection
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, tokens
 from boucle.foundation.live.models import Channel
 
-TICKETS = signing.Signer(salt="boucle.live")
+TICKETS = tokens.TokenSigner("boucle.live")
 READ_EVERY = 0.1  # seconds between two looks at the events of a channel, however many pages ask
 KEPT_EVENTS = 2000  # of each channel, in memory
 KEPT_CHANNELS = 200
@@ -57,11 +56,8 @@ def make_ticket(channel: str, *, is_brief: bool = False) -> str:
 @lru_cache(maxsize=4096)
 def read_ticket(ticket: str) -> Ticket | None:
     """None when it is not ours."""
-    try:
-        channel, _sign, end = TICKETS.unsign(ticket).partition("~")
-    except signing.BadSignature:
-        return None
-    return Ticket(channel, float(end or "inf"))
+    channel, _sign, end = TICKETS.unsign(ticket).partition("~")
+    return Ticket(channel, float(end or "inf")) if channel else None
 
 
 def find_last_number(channel: str) -> int:

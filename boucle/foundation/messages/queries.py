@@ -3,14 +3,13 @@
 import math
 from datetime import datetime, timedelta
 
-from django.core import signing
 from django.db.models import Count, Max, Min, QuerySet
 from django.urls import reverse
 from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, text, tokens
 from boucle.foundation.lifecycle import registry as kinds
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -21,9 +20,8 @@ from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories
 
-LEAVE_SALT = "boucle.messages.leave"
-CONFIRM_SALT = "boucle.messages.confirm"
-CONFIRM_AGE = timedelta(days=7)
+UNSUBSCRIBE_SIGNER = tokens.TokenSigner("boucle.messages.leave")
+CONFIRM_SIGNER = tokens.TokenSigner("boucle.messages.confirm", timedelta(days=7))
 MOST_NEWS = 200
 ASTRAY = timedelta(days=2)  # no letter waits that long: what is due further off was put there by a clock that was wrong
 
@@ -89,15 +87,12 @@ def leave_path(letter: Letter) -> str:
 
 def leave_token(subscription_id: int) -> str:
     """Signed, so that nobody leaves for somebody else; without an end: the link of an old mail must work."""
-    return signing.Signer(salt=LEAVE_SALT).sign(str(subscription_id))
+    return UNSUBSCRIBE_SIGNER.sign(subscription_id)
 
 
 def left_id(token: str) -> str:
     """The id in a leave link, empty when the link is forged."""
-    try:
-        return signing.Signer(salt=LEAVE_SALT).unsign(token)
-    except signing.BadSignature:
-        return ""
+    return UNSUBSCRIBE_SIGNER.unsign(token)
 
 
 def is_leave_token(token: str) -> bool:
@@ -113,14 +108,12 @@ def subscription(token: str) -> Subscription | None:
 
 
 def confirm_token(subscription_id: int) -> str:
-    return signing.TimestampSigner(salt=CONFIRM_SALT).sign(str(subscription_id))
+    return CONFIRM_SIGNER.sign(subscription_id)
 
 
 def to_confirm(token: str) -> Subscription | None:
     """The subscription that a confirmation link names, within its week."""
-    try:
-        found = signing.TimestampSigner(salt=CONFIRM_SALT).unsign(token, max_age=CONFIRM_AGE)
-    except signing.BadSignature:
+    if not (found := CONFIRM_SIGNER.unsign(token)):
         return None
     return Subscription.objects.select_related("contact", "territory", "theme").filter(pk=found).first()
 

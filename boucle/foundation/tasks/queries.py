@@ -6,14 +6,13 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from django.core import signing
 from django.db.models import Case, F, Q, QuerySet, When
 from django.urls import reverse
 
 from boucle.foundation.accounts import queries as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, text, tokens
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
@@ -21,7 +20,7 @@ from boucle.foundation.tasks import engine
 from boucle.foundation.tasks.enums import OPEN
 from boucle.foundation.tasks.models import Step, Task
 
-SALT = "boucle.tasks.entrusted"
+SIGNER = tokens.TokenSigner("boucle.tasks.entrusted")
 IS_EXERCISE = Case(When(Q(situation=None) | Q(situation__nature__in=PUBLIC_NATURES), then=0), default=1)
 SOON_FIRST = (IS_EXERCISE, "-is_rescue", F("due_at").asc(nulls_last=True), "id")
 
@@ -104,16 +103,13 @@ def select_possible_owners(task: Task) -> QuerySet[User]:
 def make_answer_link(contact: Contact) -> str:
     """The address by which somebody without an account answers for what was entrusted to them. Signed, without an end:
     it opens nothing once their details are deleted."""
-    return reverse("tasks:entrusted", args=[signing.Signer(salt=SALT).sign(str(contact.pk))])
+    return reverse("tasks:entrusted", args=[SIGNER.sign(contact.pk)])
 
 
 def by_token(token: str) -> Contact | None:
     """None for a token that is forged, or of somebody whose details are gone."""
-    try:
-        number = signing.Signer(salt=SALT).unsign(token)
-    except signing.BadSignature:
-        return None
-    return Contact.objects.filter(pk=number).first()
+    pk = SIGNER.unsign(token)
+    return Contact.objects.filter(pk=pk).first() if pk else None
 
 
 def entrusted_to(contact: Contact) -> QuerySet[Task]:

@@ -10,7 +10,8 @@ from xml.etree import ElementTree as Xml
 import pytest
 from django.test import Client
 
-from boucle.commons.opendata.exports import atom, columns, tables
+from boucle.commons.opendata.exports import atom, columns
+from boucle.foundation.core import csv_writer
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle import jobs, rules
 from boucle.foundation.lifecycle.enums import State
@@ -147,12 +148,14 @@ def test_nothing_changed_is_not_sent_again(bron: Territory, fiches: list[Contrib
         ("Soupe = chaud", "Soupe = chaud"),
         (-0.46, -0.46),
         (["families", "alone"], "families|alone"),
+        (["=1+1", "alone"], "'=1+1|alone"),
+        ("-1e-05", "-1e-05"),
         (True, "true"),
         (None, None),
     ],
 )
 def test_a_spreadsheet_runs_no_cell(value: Any, cell: Any) -> None:
-    assert tables.cell(value) == cell
+    assert csv_writer.format_cell(value) == cell
 
 
 def test_the_second_row_can_hold_hxl_tags(bron: Territory, fiches: list[Contribution], client: Client) -> None:

@@ -16,7 +16,7 @@ from django.views.decorators.http import require_safe
 from boucle.after.lessons import registry, rules
 from boucle.after.lessons.queries import facts, finding
 from boucle.after.lessons.views import frames
-from boucle.foundation.core import clock, ready
+from boucle.foundation.core import clock, downloads, ready
 from boucle.foundation.core.text import spaced
 from boucle.foundation.documents import engine as documents
 from boucle.foundation.documents import exports as paper
@@ -156,8 +156,7 @@ def download_format(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     address = settings.ORIGIN + reverse("lessons:format", args=[slug, name]) + write_event_query(event)
     body = print_format(form, place, event, facts.read_event_facts(event), address)
     answer = HttpResponse(body, content_type="application/pdf")
-    answer["Content-Disposition"] = f'inline; filename="{slug}-{name}.pdf"'
-    return ready.shared(request, answer, place)
+    return ready.shared(request, downloads.as_file(answer, f"{slug}-{name}.pdf", inline=True), place)
 
 
 def find_format(request: HttpRequest, slug: str, name: str) -> tuple[Territory, registry.Format]:

@@ -1,18 +1,18 @@
 """Whose testimony a lesson comes from, and the letter that says what became of it."""
 
-from django.core import signing
 from django.db import transaction
 from django.urls import reverse
 
 from boucle.after.lessons.enums import ENDED, Stage
 from boucle.after.lessons.models import Lesson, Testimony
 from boucle.after.lessons.queries import finding
+from boucle.foundation.core import tokens
 from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.models import Link
 from boucle.foundation.messages import actions as messages
 from boucle.foundation.messages.enums import Template
 
-SALT = "boucle.testimony.became"
+SIGNER = tokens.TokenSigner("boucle.testimony.became")
 
 
 def find_testimonies(lesson: Lesson) -> list[Testimony]:
@@ -25,14 +25,12 @@ def find_testimonies(lesson: Lesson) -> list[Testimony]:
 def sign_outcome_path(testimony: Testimony) -> str:
     """Of the page that says what became of it. The secret of the private link is kept nowhere: this one is signed, and
     changes nothing."""
-    return reverse("lessons:became", args=[signing.Signer(salt=SALT).sign(testimony.contribution.uid.hex)])
+    return reverse("lessons:became", args=[SIGNER.sign(testimony.contribution.uid.hex)])
 
 
 def find_by_token(token: str) -> Testimony | None:
     """None for a token that is forged, or whose testimony was erased."""
-    try:
-        uid = signing.Signer(salt=SALT).unsign(token)
-    except signing.BadSignature:
+    if not (uid := SIGNER.unsign(token)):
         return None
     return finding.select_testimonies().filter(contribution__uid=uid, contribution__erased_at__isnull=True).first()
 

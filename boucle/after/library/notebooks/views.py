@@ -16,6 +16,7 @@ from boucle.after.library.notebooks import notebooks
 from boucle.after.library.publications import documents as publications_documents
 from boucle.foundation.accounts import rules as accounts
 from boucle.foundation.accounts.views import who
+from boucle.foundation.core import downloads
 from boucle.foundation.core.fields import LineField, TextField
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations.views import standing
@@ -97,7 +98,7 @@ def download_notebook(request: HttpRequest, slug: str, name: str) -> HttpRespons
     made = publications_documents.write_document(notebooks.make_notebook_booklet(notebook), name)
     response = HttpResponse(made.body, content_type=made.type)
     if name != "html":
-        response["Content-Disposition"] = f'attachment; filename="{notebook.slug}.{name}"'
+        downloads.as_file(response, f"{notebook.slug}.{name}")
     return standing.share_page(request, response)
 
 

@@ -15,7 +15,7 @@ from boucle.after.library.models import Sheet
 from boucle.after.library.publications import booklets, ebooks, texts
 from boucle.after.library.sheets import pictures as sheets_pictures
 from boucle.after.library.views import frames
-from boucle.foundation.core import pictures
+from boucle.foundation.core import downloads, pictures
 from boucle.foundation.documents import engine as documents
 from boucle.foundation.documents import exports as paper
 from boucle.foundation.situations.views import standing
@@ -103,5 +103,5 @@ def download_session(request: HttpRequest, reference: str, name: str) -> HttpRes
         raise Http404
     response = HttpResponse(made.body, content_type=made.type)
     if name != "html":
-        response["Content-Disposition"] = f'attachment; filename="boucle-{reference.lower()}.{name}"'
+        downloads.as_file(response, f"boucle-{reference.lower()}.{name}")
     return standing.share_page(request, response)

@@ -21,7 +21,7 @@ from boucle.after.library.views import frames
 from boucle.commons.search.lists import paging, reading
 from boucle.foundation.accounts import rules as accounts
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import ready
+from boucle.foundation.core import downloads, ready
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations.views import standing
 from boucle.foundation.territories.models import Territory
@@ -75,8 +75,7 @@ def send_references(sheets: list[Sheet], name: str, called: str) -> HttpResponse
     if form is None:
         raise Http404
     response = HttpResponse(references_items.write_references(sheets, name), content_type=form.type)
-    response["Content-Disposition"] = f'attachment; filename="boucle-{called.lower()}.{form.ending}"'
-    return response
+    return downloads.as_file(response, f"boucle-{called.lower()}.{form.ending}")
 
 
 @never_cache

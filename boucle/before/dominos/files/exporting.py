@@ -3,8 +3,6 @@
 The public ones hold open services only, and are the whole of what the public page is computed from.
 """
 
-import csv
-import io
 from collections.abc import Iterable, Sequence
 from typing import Any
 
@@ -22,7 +20,7 @@ from boucle.before.dominos.runs.results import has_part
 from boucle.before.dominos.runs.simulation import Run
 from boucle.before.dominos.runs.views import choose_minute
 from boucle.commons.maps.queries import ground
-from boucle.commons.opendata.exports import tables
+from boucle.foundation.core import csv_writer, downloads
 
 SERVICES = (*reading.COLUMNS, "lat", "lon", "open", "source", "date", "confidence")
 NEEDS = (
@@ -136,11 +134,7 @@ def list_sources(source: Provenance | None) -> tuple[str, str, str]:
 
 
 def write_table(head: Sequence[str], rows: Iterable[Sequence[Any]]) -> str:
-    text = io.StringIO()
-    writer = csv.writer(text, lineterminator="\n")
-    writer.writerow(head)
-    writer.writerows([tables.cell(cell) for cell in row] for row in rows)
-    return text.getvalue()
+    return csv_writer.format_rows([head, *rows])
 
 
 def write_timeline(run: Run) -> str:
@@ -185,9 +179,10 @@ def write_moment(run: Run, at: Moment) -> dict[str, Any]:
 
 
 def send_csv(request: HttpRequest, inventory: Inventory, name: str, text: str, *, is_whole: bool) -> HttpResponseBase:
-    response = HttpResponse(text, content_type="text/csv; charset=utf-8")
-    response["Content-Disposition"] = f'attachment; filename="{inventory.slug}-{name}.csv"'
-    return access.share_response(request, response, inventory, is_whole=is_whole)
+    response = HttpResponse(text, content_type=csv_writer.CONTENT_TYPE)
+    return access.share_response(
+        request, downloads.as_file(response, f"{inventory.slug}-{name}.csv"), inventory, is_whole=is_whole
+    )
 
 
 @require_safe

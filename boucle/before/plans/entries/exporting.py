@@ -1,8 +1,6 @@
 """Entries as files: GeoJSON for maps, CSV for the crisis staff; and what neighbours can lend."""
 
-import csv
 from collections.abc import Iterable, Iterator
-from io import StringIO
 from typing import Any
 
 import orjson
@@ -16,12 +14,10 @@ from boucle.before.plans import views as plans_views
 from boucle.before.plans.entries import access, views
 from boucle.before.plans.entries import lists as entries_lists
 from boucle.before.plans.models import Entry, Means, Person, Plan, Stake
-from boucle.commons.opendata.exports import tables
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ready
+from boucle.foundation.core import clock, csv_writer, downloads, ready
 
 GEOJSON = "application/geo+json"
-CSV = "text/csv; charset=utf-8"
 
 # Columns of the files, said in docs/how-to: names never change
 STAKE = ("variety", "name", "address", "people", "need", "source")
@@ -87,8 +83,8 @@ def download_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def make_spreadsheet(request: HttpRequest, plan: Plan, name: str, lines: Any) -> HttpResponse:
-    body = write_csv(lines, is_for_excel="tableur" in request.GET)
-    return attach_file(HttpResponse(body, content_type=CSV), plan, name, "csv")
+    body = b"".join(csv_writer.stream_rows(lines, for_excel="tableur" in request.GET))
+    return attach_file(HttpResponse(body, content_type=csv_writer.CONTENT_TYPE), plan, name, "csv")
 
 
 def find_exported_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
@@ -107,8 +103,7 @@ def find_existing_plan(slug: str) -> Plan:
 
 def attach_file(response: HttpResponse, plan: Plan, name: str, suffix: str) -> HttpResponse:
     filename = f"{slugify(plan.slug)}-{name}-{clock.today()}.{suffix}"
-    response["Content-Disposition"] = f'attachment; filename="{filename}"'
-    return ready.private(response)
+    return ready.private(downloads.as_file(response, filename))
 
 
 @require_safe
@@ -180,12 +175,3 @@ def list_cells(entry: Entry, names: Iterable[str]) -> list[Any]:
 def list_contact_cells(row: Person | Means) -> list[str]:
     contact = row.contact
     return [contact.name, contact.phone, contact.email] if contact else ["", "", ""]
-
-
-def write_csv(lines: Iterable[list[Any]], *, is_for_excel: bool) -> bytes:
-    """As the house writes CSV: no cell can run a formula; semicolons and a mark for a French Excel."""
-    buffer = StringIO()
-    buffer.write(tables.BOM if is_for_excel else "")
-    writer = csv.writer(buffer, delimiter=";" if is_for_excel else ",", lineterminator="\r\n")
-    writer.writerows([tables.cell(value) for value in line] for line in lines)
-    return buffer.getvalue().encode()

@@ -21,7 +21,7 @@ from boucle.before.plans.law.forms import ListForm, MilestoneForm, PointsForm
 from boucle.before.plans.models import Plan, Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import who
-from boucle.foundation.core import ready
+from boucle.foundation.core import downloads, ready
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations.views import standing
@@ -81,8 +81,7 @@ def download_calendar(request: HttpRequest, slug: str) -> HttpResponseBase:
     plan = find_readable_plan(request, slug)
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
     response = HttpResponse(clocks.write_calendar(plan, is_staff=is_staff), content_type=CALENDAR)
-    response["Content-Disposition"] = f'inline; filename="{plan.slug}.ics"'
-    return cache_for_reader(response, plan, is_staff=is_staff)
+    return cache_for_reader(downloads.as_file(response, f"{plan.slug}.ics", inline=True), plan, is_staff=is_staff)
 
 
 def cache_for_reader(response: HttpResponse, plan: Plan, *, is_staff: bool) -> HttpResponse:

@@ -22,7 +22,7 @@ from boucle.before.plans.paper.blocks import Paper
 from boucle.before.plans.paper.packs import RolePack
 from boucle.before.plans.paper.whole_plan import PlacedSection, WholePlan
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import ready
+from boucle.foundation.core import downloads, ready
 from boucle.foundation.lifecycle import actions as lifecycle
 from boucle.foundation.lifecycle.models import Contact
 
@@ -206,5 +206,4 @@ def hand_document(document: Paper, plan: Plan, name: str, reader: User, contacts
 
 def attach_document(document: Paper, plan: Plan, name: str) -> HttpResponse:
     response = HttpResponse(paper_blocks.write_pdf(document), content_type="application/pdf")
-    response["Content-Disposition"] = f'inline; filename="{slugify(plan.slug)}-{slugify(name)}.pdf"'
-    return response
+    return downloads.as_file(response, f"{slugify(plan.slug)}-{slugify(name)}.pdf", inline=True)

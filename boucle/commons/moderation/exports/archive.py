@@ -3,19 +3,19 @@
 Read two thousand rows at a time: the memory does not grow with the archive.
 """
 
-import csv
 from collections.abc import Iterable, Iterator
-from io import StringIO
+from itertools import chain
 from typing import Any
 
 import orjson
 from django.db.models import QuerySet
 
-from boucle.commons.opendata.exports import columns, features, tables
+from boucle.commons.opendata.exports import columns, features
+from boucle.foundation.core import csv_writer
 from boucle.foundation.situations.models import ArchiveRow
 
 FORMATS = {
-    "csv": "text/csv; charset=utf-8",
+    "csv": csv_writer.CONTENT_TYPE,
     "geojson": "application/geo+json",
     "json": "application/json",
 }
@@ -30,14 +30,7 @@ def stream(rows: QuerySet[ArchiveRow], extension: str) -> Iterator[bytes]:
 
 def as_csv(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
     names = [column.name for column in columns.every()]
-    buffer = StringIO()
-    writer = csv.writer(buffer, lineterminator="\r\n")
-    writer.writerow(names)
-    for content in contents:
-        writer.writerow([tables.cell(content.get(name)) for name in names])
-        if buffer.tell() > tables.CHUNK:
-            yield tables.take_written(buffer)
-    yield tables.take_written(buffer)
+    return csv_writer.stream_rows(chain([names], ([content.get(name) for name in names] for content in contents)))
 
 
 def as_geojson(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:

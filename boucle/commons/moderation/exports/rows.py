@@ -1,18 +1,16 @@
 """The rows of somebody's scope as CSV, whatever their state; never contacts, private links or who holds what."""
 
-import csv
 import re
 from collections.abc import Iterator, Sequence
-from io import StringIO
 from typing import Any
 
 from django.db import connection
 from django.db.models.expressions import RawSQL
 
 from boucle.commons.moderation.queries import queue
-from boucle.commons.opendata.exports import tables
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import csv_writer
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Column
@@ -50,13 +48,17 @@ SHARED = (
 
 def stream(user: User) -> Iterator[bytes]:
     """The header, then the rows in the order of their creation; the memory does not grow with their number."""
+    return csv_writer.stream_rows(_list_rows(user))
+
+
+def _list_rows(user: User) -> Iterator[Sequence[object]]:
     # What has no page of its own is about people who ask for help: it leaves in no file.
     kinds = sorted((kind for kind in registry.KINDS.values() if kind.url_name), key=lambda kind: kind.number)
     own = {kind.code: kind.columns for kind in kinds}
     names = list(
         dict.fromkeys(column.name for column in [*SHARED, *(column for kind in kinds for column in kind.columns)])
     )
-    yield line(names)
+    yield names
     contributions = (
         queue.in_scope(user, Right.EXPORT).filter(kind__in=own).select_related("territory", "theme", "situation", *own)
     )
@@ -68,7 +70,7 @@ def stream(user: User) -> Iterator[bytes]:
         for code, name in looked_up:
             if code == contribution.kind:
                 setattr(getattr(contribution, code), name, getattr(contribution, f"{code}_{name}"))
-        yield line(cells(contribution, own[contribution.kind], names))
+        yield cells(contribution, own[contribution.kind], names)
 
 
 def lookups(kind: registry.Kind) -> Iterator[tuple[str, RawSQL]]:
@@ -93,10 +95,4 @@ def cells(contribution: Contribution, columns: Sequence[Column], names: list[str
     values = {column.name: column.read(contribution) for column in SHARED} | {
         column.name: column.read(read) for column in columns
     }
-    return [tables.cell(values.get(name)) for name in names]
-
-
-def line(values: list[object] | list[str]) -> bytes:
-    buffer = StringIO()
-    csv.writer(buffer, lineterminator="\r\n").writerow(values)
-    return buffer.getvalue().encode()
+    return [values.get(name) for name in names]

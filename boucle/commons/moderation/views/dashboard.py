@@ -11,7 +11,6 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.commons.moderation.actions import dashboard_unblock as actions
-from boucle.commons.moderation.exports import sheets
 from boucle.commons.moderation.queries import dashboard as queries
 from boucle.commons.moderation.queries import situation_people as people
 from boucle.commons.moderation.queries.figures import Scope
@@ -19,7 +18,7 @@ from boucle.commons.moderation.views import dashboard_pictures as pictures
 from boucle.commons.moderation.views import dashboard_tables as tables
 from boucle.commons.moderation.views import dashboard_words as words
 from boucle.commons.moderation.views import situation_frame as frame
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, csv_writer, downloads
 from boucle.foundation.lifecycle import queries as lifecycle
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import State
@@ -76,9 +75,8 @@ def download_table(request: HttpRequest, slug: str, name: str) -> HttpResponse:
         raise Http404
     situation = choose_situation(request, territory, situations.active(territory))
     head, rows = tables.TABLES[name](queries.dashboard(Scope(territory, situation), is_whole=True))
-    answer = HttpResponse(sheets.sheet(head, rows), content_type="text/csv; charset=utf-8")
-    answer["Content-Disposition"] = f'attachment; filename="{territory.slug}-{name}.csv"'
-    return answer
+    answer = HttpResponse(csv_writer.format_rows([head, *rows], newline="\r\n"), content_type=csv_writer.CONTENT_TYPE)
+    return downloads.as_file(answer, f"{territory.slug}-{name}.csv")
 
 
 @require_safe

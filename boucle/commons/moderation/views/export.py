@@ -8,7 +8,7 @@ from django.views.decorators.http import require_safe
 from boucle.commons.moderation import rules
 from boucle.commons.moderation.exports import rows
 from boucle.foundation.accounts.views import who
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, csv_writer, downloads
 
 
 @never_cache
@@ -17,6 +17,5 @@ from boucle.foundation.core import clock
 def export(request: HttpRequest) -> StreamingHttpResponse:
     user = who.member(request)
     rules.check_export(user)
-    response = StreamingHttpResponse(rows.stream(user), content_type="text/csv; charset=utf-8")
-    response["Content-Disposition"] = f'attachment; filename="boucle-moderation-{clock.today()}.csv"'
-    return response
+    response = StreamingHttpResponse(rows.stream(user), content_type=csv_writer.CONTENT_TYPE)
+    return downloads.as_file(response, f"boucle-moderation-{clock.today()}.csv")

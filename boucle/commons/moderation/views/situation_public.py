@@ -9,7 +9,7 @@ from boucle.commons.moderation.queries import figures
 from boucle.commons.moderation.queries import situation as queries
 from boucle.commons.moderation.queries import situation_public as public
 from boucle.commons.moderation.views import situation_frame as frame
-from boucle.foundation.core import ready
+from boucle.foundation.core import downloads, ready
 from boucle.foundation.situations.views import standing
 from boucle.foundation.territories.models import Territory
 
@@ -40,5 +40,4 @@ def archive(request: HttpRequest, slug: str, name: str, extension: str) -> HttpR
     answer = StreamingHttpResponse(
         exports.stream(queries.archive(situation), extension), content_type=exports.FORMATS[extension]
     )
-    answer["Content-Disposition"] = f'attachment; filename="{situation.slug}.{extension}"'
-    return answer
+    return downloads.as_file(answer, f"{situation.slug}.{extension}")

@@ -17,12 +17,12 @@ from boucle.commons.opendata.queries.records import Record
 from boucle.commons.search.enums import Sort
 from boucle.commons.search.lists import filters
 from boucle.commons.search.lists.filters import Question
-from boucle.foundation.core import clock, ready
+from boucle.foundation.core import clock, csv_writer, downloads, ready
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 
 FORMATS = {
     "json": "application/json",
-    "csv": "text/csv; charset=utf-8",
+    "csv": csv_writer.CONTENT_TYPE,
     "geojson": "application/geo+json",
     "atom": "application/atom+xml; charset=utf-8",
 }
@@ -145,8 +145,7 @@ def title(search_filter: Question) -> str:
 def attached(content: Iterator[bytes], search_filter: Question, suffix: str) -> StreamingHttpResponse:
     response = StreamingHttpResponse(content)
     name = f"boucle-{search_filter.territory.slug}-{clock.today()}.{suffix}"
-    response["Content-Disposition"] = f'attachment; filename="{name}"'
-    return response
+    return downloads.as_file(response, name)
 
 
 WRITERS: dict[str, Callable[[HttpRequest, Question], HttpResponseBase]] = {

@@ -1,6 +1,5 @@
 """A file on its way in: choose it, say what its columns mean, try, import, read the report."""
 
-import csv
 import uuid
 from collections.abc import Iterator
 from typing import Any
@@ -13,10 +12,10 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.commons.opendata import actions, queries, rules
 from boucle.commons.opendata.enums import Outcome, Stage
-from boucle.commons.opendata.exports import tables
 from boucle.commons.opendata.forms import ColumnsForm, FileForm
 from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import csv_writer, downloads
 from boucle.foundation.situations import queries as situations
 from boucle.foundation.situations.views import standing
 from boucle.foundation.territories import queries as territories
@@ -127,25 +126,14 @@ def report(run: ImportRun) -> dict[str, Any]:
 def report_file(request: HttpRequest, slug: str, uid: uuid.UUID) -> StreamingHttpResponse:
     """Every row of the file and what became of it, as CSV."""
     run = entrusted_run(request, slug, uid)
-    response = StreamingHttpResponse(report_lines(run), content_type="text/csv; charset=utf-8")
-    response["Content-Disposition"] = f'attachment; filename="import-{run.pk}.csv"'
-    return response
+    response = StreamingHttpResponse(csv_writer.stream_rows(report_lines(run)), content_type=csv_writer.CONTENT_TYPE)
+    return downloads.as_file(response, f"import-{run.pk}.csv")
 
 
-class Echo:
-    """What csv.writer writes to: it gives the line back."""
-
-    def write(self, line: str) -> str:
-        return line
-
-
-def report_lines(run: ImportRun) -> Iterator[str]:
-    writer = csv.writer(Echo(), lineterminator="\r\n")
-    yield writer.writerow(["row", "outcome", "title", "sentence", "reference"])
+def report_lines(run: ImportRun) -> Iterator[list[object]]:
+    yield ["row", "outcome", "title", "sentence", "reference"]
     for row in queries.report(run):
-        reference = row.contribution.reference if row.contribution else ""
-        line = [row.number, row.outcome, tables.cell(row.title), tables.cell(row.sentence), reference]
-        yield writer.writerow(line)
+        yield [row.number, row.outcome, row.title, row.sentence, row.contribution.reference if row.contribution else ""]
 
 
 @login_required

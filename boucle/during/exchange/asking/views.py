@@ -18,6 +18,7 @@ from boucle.during.exchange.matching.people import get_contact
 from boucle.during.exchange.matching.private_pages import HelpPages
 from boucle.during.exchange.models import Need
 from boucle.foundation.accounts.views import who
+from boucle.foundation.core import downloads
 from boucle.foundation.guard import rules as guard
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries, rules
@@ -133,5 +134,4 @@ def print_slip(request: HttpRequest, slug: str) -> HttpResponse:
     home = standing.enter_territory(request, territories.open_around(place).slug)
     address = request.build_absolute_uri(reverse("exchange:ask", args=[home.slug]))
     response = HttpResponse(paper.write_slip(place, address), content_type="application/pdf")
-    response["Content-Disposition"] = 'inline; filename="neighbours.pdf"'
-    return response
+    return downloads.as_file(response, "neighbours.pdf", inline=True)

@@ -4,7 +4,6 @@ from pathlib import Path
 from typing import Any
 
 from django import forms
-from django.conf import settings
 from django.core.paginator import Paginator
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
@@ -17,7 +16,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.during.exchange.circles import actions
 from boucle.during.exchange.models import Circle, CircleNote, Member
-from boucle.foundation.core import ids, ready
+from boucle.foundation.core import ids, ready, tokens
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.documents import engine as documents
 from boucle.foundation.documents import exports
@@ -27,7 +26,6 @@ from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations.views import standing
 
 NOTES_PER_PAGE = 50
-KEPT = 365 * 24 * 60 * 60  # seconds, on the device of a member
 POSTER = Path(__file__).parents[1] / "templates" / "exchange" / "poster.typ"
 
 
@@ -67,15 +65,7 @@ def remember(circle: Circle, secret: str) -> HttpResponse:
     """Their device opens the circle from then on."""
     address = reverse("exchange:circle", args=[circle.code])
     response = redirect(address)
-    response.set_cookie(
-        f"boucle_circle_{circle.code}",
-        secret,
-        max_age=KEPT,
-        path=address,
-        httponly=True,
-        samesite="Lax",
-        secure=settings.SESSION_COOKIE_SECURE,
-    )
+    tokens.set_device_cookie(response, f"boucle_circle_{circle.code}", secret, path=address)
     return response
 
 

@@ -13,6 +13,7 @@ from boucle.during.watch.alerts.forms import AlertForm
 from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.views import Inside, enter_room, for_members, render_room
+from boucle.foundation.core import downloads
 from boucle.foundation.lifecycle.views import attempts
 
 FORM = ["GET", "HEAD", "POST"]
@@ -126,8 +127,7 @@ def download_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResp
     if alert.sent_at is None:
         raise Http404
     answer = HttpResponse(files.make_cap(alert), content_type=files.CAP)
-    answer["Content-Disposition"] = f'attachment; filename="{alert.status.lower()}-{alert.uid}.xml"'
-    return answer
+    return downloads.as_file(answer, f"{alert.status.lower()}-{alert.uid}.xml")
 
 
 def find_alert(inside: Inside, number: int) -> PublicAlert:

@@ -1,9 +1,8 @@
 """The lines of a filter as files: CSV for a spreadsheet, JSON for a program. Each says when it is an exercise."""
 
-import csv
 from collections.abc import Iterator
 from datetime import datetime
-from io import StringIO
+from itertools import chain
 from typing import Any
 
 import orjson
@@ -12,11 +11,11 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.commons.opendata.exports import tables
 from boucle.during.watch import queries
 from boucle.during.watch.log import lines, showing
 from boucle.during.watch.log.showing import ShownLine
 from boucle.during.watch.models import LogEntry, Room
+from boucle.foundation.core import csv_writer
 
 AT_ONCE = 1000  # lines read from the database
 
@@ -34,16 +33,9 @@ def stream_lines(entries: QuerySet[LogEntry]) -> Iterator[ShownLine]:
 
 def stream_csv(room: Room, entries: QuerySet[LogEntry]) -> Iterator[bytes]:
     """With semicolons and a byte-order mark, which a French spreadsheet needs to open it by a double click."""
-    buffer = StringIO()
-    writer = csv.writer(buffer, delimiter=";", lineterminator="\r\n")
-    buffer.write(tables.BOM)
-    writer.writerow(name_columns())
     mark = _("exercise") if queries.is_exercise(room) else ""
-    for line in stream_lines(entries):
-        writer.writerow([tables.cell(value) for value in [*list_line_cells(line), mark]])
-        if buffer.tell() > tables.CHUNK:
-            yield tables.take_written(buffer)
-    yield tables.take_written(buffer)
+    rows = ([*list_line_cells(line), mark] for line in stream_lines(entries))
+    yield from csv_writer.stream_rows(chain([name_columns()], rows), for_excel=True)
 
 
 def name_columns() -> list[str]:

@@ -4,13 +4,12 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import PurePath
 from typing import Any
-from urllib.parse import quote
 
 from django.http import HttpResponse
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.models import LogEntry, LogFile
-from boucle.foundation.core import pictures
+from boucle.foundation.core import downloads, pictures
 from boucle.foundation.core import text as texts
 from boucle.foundation.core.fields import explain_refused_picture
 from boucle.foundation.lifecycle.rules import NotPossible
@@ -64,7 +63,6 @@ def keep_attachments(entry: LogEntry, attachments: Iterable[Attachment]) -> list
 def answer_with(file: LogFile) -> HttpResponse:
     """A photo that was drawn anew is shown; anything else is saved, and never opened as a page of this site."""
     response = HttpResponse(bytes(file.content), content_type=file.type)
-    way = "inline" if file.type == PHOTO else "attachment"
-    response["Content-Disposition"] = f"{way}; filename*=UTF-8''{quote(file.name)}"
+    downloads.as_file(response, file.name, inline=file.type == PHOTO)
     response["Content-Security-Policy"] = "default-src 'none'; sandbox"
     return response

@@ -1,7 +1,6 @@
 """The page of the log, the same lines as files, and the door by which browsers send the lines that they kept."""
 
 from typing import Any
-from urllib.parse import quote
 
 import orjson
 from django.contrib.messages import get_messages
@@ -16,13 +15,13 @@ from boucle.during.watch.log.entry import submit_entry
 from boucle.during.watch.log.filters import LogFilter
 from boucle.during.watch.log.forms import LineForm
 from boucle.during.watch.views import Inside, enter_room, for_members, render_room
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock, csv_writer, downloads, ids
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.foundation.lifecycle.views import attempts
 
 MOST_SENT = 500  # lines at once
 PRINTED = 1000  # lines on a page
-FILES = {"csv": (exports.stream_csv, "text/csv; charset=utf-8"), "json": (exports.stream_json, "application/json")}
+FILES = {"csv": (exports.stream_csv, csv_writer.CONTENT_TYPE), "json": (exports.stream_json, "application/json")}
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -99,8 +98,7 @@ def give_file(inside: Inside, asked: LogFilter, wanted: str) -> HttpResponseBase
     write, kind = FILES[wanted]
     response = StreamingHttpResponse(write(inside.room, asked.select_lines(inside.room)), content_type=kind)
     name = exports.name_file(inside.room, wanted)
-    response["Content-Disposition"] = f"attachment; filename*=UTF-8''{quote(name)}"
-    return response
+    return downloads.as_file(response, name)
 
 
 @require_POST

@@ -3,7 +3,6 @@
 from dataclasses import dataclass
 from datetime import timedelta
 
-from django.core import signing
 from django.db import transaction
 from django.db.models import QuerySet
 from django.urls import reverse
@@ -13,7 +12,7 @@ from boucle.during.watch.models import Reader, Room, SituationReport
 from boucle.foundation.accounts import rules as accounts
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, tokens
 from boucle.foundation.core import text as texts
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
@@ -22,7 +21,7 @@ from boucle.foundation.territories.models import Territory
 
 KEPT = timedelta(days=400)  # after the last report that was sent to them, or the last check of the list
 MOST = 200
-SIGNER = signing.Signer(salt="boucle.watch.reader")
+SIGNER = tokens.TokenSigner("boucle.watch.reader")
 
 
 @dataclass(frozen=True)
@@ -104,9 +103,8 @@ def make_link(reader: Reader, report: SituationReport) -> str:
 
 def open_link(token: str) -> Opened | None:
     """None for a link that is forged, or of somebody who has left."""
-    try:
-        reader, _sign, report = SIGNER.unsign(token).partition("-")
-    except signing.BadSignature:
+    reader, _sign, report = SIGNER.unsign(token).partition("-")
+    if not reader:
         return None
     found = Reader.objects.select_related("contact", "territory").filter(pk=reader).first()
     shown = SituationReport.objects.exclude(signed_at=None).select_related(

@@ -19,7 +19,7 @@ from boucle.during.watch.models import SituationReport
 from boucle.during.watch.reports import figures, finding, formats, letters, paper, sections, signing, writing
 from boucle.during.watch.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
 from boucle.during.watch.views import Inside, enter_room, for_members, render_room
-from boucle.foundation.core import ready
+from boucle.foundation.core import downloads, ready
 from boucle.foundation.lifecycle.actions import contact as contacts
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.messages.enums import DeliveryState
@@ -212,5 +212,4 @@ def answer_file(report: SituationReport, form: str) -> HttpResponse:
     write, kind = FILES[form]
     response = HttpResponse(write(report), content_type=kind)
     name = f"{report.room.situation.slug}-{report.number or 'draft'}.{form}"
-    response["Content-Disposition"] = f'attachment; filename="{name}"'
-    return ready.private(response)
+    return ready.private(downloads.as_file(response, name))

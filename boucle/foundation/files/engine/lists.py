@@ -1,9 +1,8 @@
 """A list as the text of a CSV file, for what reads or keeps one."""
 
-import csv
-import io
 from typing import BinaryIO
 
+from boucle.foundation.core import csv_writer
 from boucle.foundation.files.engine import encodings
 from boucle.foundation.files.engine.reading import OLE, ZIP, read_table
 
@@ -14,8 +13,5 @@ def read_list_text(file: BinaryIO) -> str:
     if not file.read(8).startswith((ZIP, OLE)):
         return "".join(encodings.decode_lines(file, encodings.detect(file).name))
     table = read_table(file)
-    text = io.StringIO()
-    writer = csv.writer(text, lineterminator="\n")
-    writer.writerow(table.columns)
-    writer.writerows([row.cells.get(name, "") for name in table.columns] for row in table.rows)
-    return text.getvalue()
+    rows = ([row.cells.get(name, "") for name in table.columns] for row in table.rows)
+    return csv_writer.format_rows([table.columns, *rows], escape=False)

@@ -1,7 +1,5 @@
 """The results of dots and budgets: what is kept and what is not, why, and what other rules would have kept."""
 
-import csv
-import io
 from collections.abc import Iterator, Sequence
 from typing import Any
 
@@ -9,12 +7,12 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
+from boucle.foundation.core import csv_writer
 from boucle.together.consultations.budget import ballots as budget_ballots
 from boucle.together.consultations.budget import pictures, results
 from boucle.together.consultations.engine import allocation
 from boucle.together.consultations.enums import BallotType, Method
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.opinions import views
 from boucle.together.consultations.preparing import rule_words
 from boucle.together.consultations.queries import finding, public
 from boucle.together.consultations.results import files
@@ -147,7 +145,7 @@ def list_projects(budget_results: results.BudgetResults) -> Iterator[Sequence[ob
     for line in sorted(budget_results.lines, key=lambda option: option.item.number):
         reason = line.reason
         selected = int(reason.reason in allocation.WINNING)
-        name = views.quote_formula(" ".join(line.item.text.split()))
+        name = " ".join(line.item.text.split())
         yield line.item.number, reason.cost, reason.votes, reason.points, name, selected
 
 
@@ -167,10 +165,10 @@ def write_ballots_table(consultation: Consultation, box: budget_ballots.BallotBo
     """One line per ballot, one column per option, empty where it gives nothing."""
     numbers = [str(item.number) for item in box.options]
     method = find_voting_methods(consultation, box)
-    yield views.write_csv([["ballot", *method, *numbers]])
+    yield csv_writer.format_rows([["ballot", *method, *numbers]])
     for number, ballot in enumerate(box.cast, start=1):
         how = [METHODS[ballot.is_paper]] if method else []
-        yield views.write_csv([[number, *how, *(ballot.given.get(option, "") for option in numbers)]])
+        yield csv_writer.format_rows([[number, *how, *(ballot.given.get(option, "") for option in numbers)]])
 
 
 def write_section(name: str, rows: Sequence[Sequence[object]]) -> str:
@@ -178,6 +176,4 @@ def write_section(name: str, rows: Sequence[Sequence[object]]) -> str:
 
 
 def write_lines(rows: Sequence[Sequence[object]]) -> str:
-    out = io.StringIO()
-    csv.writer(out, delimiter=";", lineterminator="\n").writerows(rows)
-    return out.getvalue()
+    return csv_writer.format_rows(rows, delimiter=";")

@@ -1,13 +1,12 @@
 """The data of a Delphi without names, to be computed again by anybody; the rule of any method."""
 
-import csv
-import io
 from typing import Any
 
 import orjson
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.views.decorators.http import require_safe
 
+from boucle.foundation.core import csv_writer, downloads
 from boucle.together.consultations.delphi import answers as delphi_answers
 from boucle.together.consultations.delphi.answers import DelphiAnswers, SentAnswer
 from boucle.together.consultations.enums import ItemType, Method
@@ -15,23 +14,15 @@ from boucle.together.consultations.models import Consultation, Item, Quote
 from boucle.together.consultations.results import files
 
 COLUMNS = ("participant", "round", "item", "value", "group")
-FORMULAS = ("=", "+", "-", "@", "\t", "\r")  # what a spreadsheet would run
 
 
 def write_answers_csv(answers: DelphiAnswers) -> str:
     """One line for each mark on the scale of the rule; an empty value is "no opinion"."""
-    out = io.StringIO()
-    writer = csv.writer(out, lineterminator="\n")
-    writer.writerow(COLUMNS)
-    for line in answers.lines():
-        value = "" if line.value is None else f"{line.value:.12g}"
-        writer.writerow((line.participant, line.round, line.item, value, quote_group_name(line.group)))
-    return out.getvalue()
-
-
-def quote_group_name(text: str) -> str:
-    """The name of a group never becomes a formula."""
-    return f"'{text}" if text.startswith(FORMULAS) else text
+    rows = (
+        (line.participant, line.round, line.item, "" if line.value is None else f"{line.value:.12g}", line.group)
+        for line in answers.lines()
+    )
+    return csv_writer.format_rows([COLUMNS, *rows])
 
 
 def write_rule_file(consultation: Consultation) -> bytes:
@@ -118,5 +109,4 @@ def download_rule(request: HttpRequest, reference: str) -> HttpResponseBase:
     """The rule to the byte: its SHA-256 is the print on the page."""
     consultation = files.find_published(request, reference, *Method)
     response = HttpResponse(write_rule_file(consultation), content_type="application/json")
-    response["Content-Disposition"] = f'attachment; filename="{reference}-rule.json"'
-    return files.open_to_programs(response)
+    return files.open_to_programs(downloads.as_file(response, f"{reference}-rule.json"))

@@ -1,6 +1,5 @@
 """A panel drawn by lot from two files, and the people drawn as a list that can be invited."""
 
-import csv
 import hashlib
 import io
 from collections.abc import Iterable, Sequence
@@ -11,7 +10,7 @@ from typing import Any, BinaryIO
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, csv_writer
 from boucle.together.consultations.engine import quota_files, quotas, sentences, sortition
 from boucle.together.consultations.enums import DrawState
 from boucle.together.consultations.models import Consultation, Draw
@@ -156,11 +155,7 @@ def describe_draw(draw: Draw) -> DrawResult:
 
 
 def write_people_list(people: Iterable[Sequence[str]]) -> str:
-    out = io.StringIO()
-    writer = csv.writer(out, lineterminator="\n")
-    writer.writerow(("name", "email", "group"))
-    writer.writerows(people)
-    return out.getvalue()
+    return csv_writer.format_rows([("name", "email", "group"), *people])
 
 
 def explain_refusal(draw: Draw) -> str:

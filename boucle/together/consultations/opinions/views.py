@@ -1,8 +1,6 @@
 """The opinion map: its page, the same with the reader's own place, and the files that give it again."""
 
-import csv
-import io
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 import numpy as np
@@ -12,6 +10,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 from numpy.typing import NDArray
 
+from boucle.foundation.core import csv_writer
 from boucle.together.consultations.engine import votes
 from boucle.together.consultations.engine.opinions import Why
 from boucle.together.consultations.enums import Method
@@ -149,7 +148,6 @@ STATEMENT_COLUMNS = (
 )
 MODERATED = {False: 1, True: -1}  # Polis: 1 shown, -1 set aside
 LINES = 5_000  # written at once
-FORMULAS = ("=", "+", "-", "@", "\t", "\r")  # what a spreadsheet would run
 
 
 def write_last_votes(lines: opinions_votes.VoteLines) -> Iterator[str]:
@@ -171,23 +169,23 @@ def write_all_votes(lines: opinions_votes.VoteLines) -> Iterator[str]:
 def write_vote_lines(
     lines: opinions_votes.VoteLines, ranks: NDArray[np.int64], order: NDArray[np.intp]
 ) -> Iterator[str]:
-    yield write_csv([VOTE_COLUMNS])
+    yield csv_writer.format_rows([VOTE_COLUMNS])
     for start in range(0, len(order), LINES):
         at = order[start : start + LINES]
         columns = (ranks[at], lines.what[at], lines.who[at], lines.values[at])
-        yield write_csv(zip(*(column.tolist() for column in columns), strict=True))
+        yield csv_writer.format_rows(zip(*(column.tolist() for column in columns), strict=True), escape=False)
 
 
 def write_statements(items: Sequence[Item], opinion_map: opinions_maps.OpinionMap) -> Iterator[str]:
     """Each statement with both counts: last votes, then every vote. The words of one that was set aside are not
     given."""
     columns = {number: column for column, number in enumerate(opinion_map.statements)}
-    yield write_csv([STATEMENT_COLUMNS])
+    yield csv_writer.format_rows([STATEMENT_COLUMNS])
     for item in items:
         column = columns.get(item.number)
         counted = [*read_column(opinion_map.totals, column), *read_column(opinion_map.events, column)]
-        text = "" if item.is_withdrawn else quote_formula(item.text)
-        yield write_csv([(item.number, *counted, MODERATED[item.is_withdrawn], text)])
+        text = "" if item.is_withdrawn else item.text
+        yield csv_writer.format_rows([(item.number, *counted, MODERATED[item.is_withdrawn], text)])
 
 
 def read_column(counts: votes.Counts, column: int | None) -> tuple[int, int, int]:
@@ -230,14 +228,3 @@ def export_statement(item: Item, column: int | None, opinion_map: opinions_maps.
         "pass": passed,
         "consensus": float(opinions_maps.compute_consensus(opinion_map)[column]) if has_groups else None,
     }
-
-
-def quote_formula(text: str) -> str:
-    """A statement never becomes a formula in a spreadsheet."""
-    return f"'{text}" if text.startswith(FORMULAS) else text
-
-
-def write_csv(rows: Iterable[Sequence[object]]) -> str:
-    out = io.StringIO()
-    csv.writer(out, lineterminator="\n").writerows(rows)
-    return out.getvalue()

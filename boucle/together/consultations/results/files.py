@@ -7,7 +7,7 @@ import orjson
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import ready
+from boucle.foundation.core import csv_writer, downloads, ready
 from boucle.foundation.lifecycle.rules import NotAllowed
 from boucle.together.consultations import rules
 from boucle.together.consultations.enums import Method
@@ -16,7 +16,7 @@ from boucle.together.consultations.queries import finding
 from boucle.together.consultations.views import frames
 
 INDENTED = orjson.OPT_INDENT_2 | orjson.OPT_NON_STR_KEYS | orjson.OPT_SERIALIZE_NUMPY
-CSV, PABULIB = "text/csv; charset=utf-8", "text/plain; charset=utf-8"
+CSV, PABULIB = csv_writer.CONTENT_TYPE, "text/plain; charset=utf-8"
 
 
 def are_shown(consultation: Consultation) -> bool:
@@ -77,8 +77,7 @@ def check_enough(consultation: Consultation, people: int) -> None:
 
 def stream_file(name: str, pieces: Iterator[str], kind: str = CSV) -> HttpResponseBase:
     answer = StreamingHttpResponse((piece.encode() for piece in pieces), content_type=kind)
-    answer["Content-Disposition"] = f'attachment; filename="{name}"'
-    return open_to_programs(answer)
+    return open_to_programs(downloads.as_file(answer, name))
 
 
 def send_json(content: Any) -> HttpResponseBase:

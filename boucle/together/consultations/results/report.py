@@ -112,7 +112,6 @@ def gather_report_words() -> dict[str, str]:
         "topic": _("What a report should say"),
         "said": _("What the data say"),
         "unsaid": say_missing(),
-        "page": _("page"),
     }
 
 

@@ -6,7 +6,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
-from boucle.foundation.core import ready
+from boucle.foundation.core import downloads, ready
 from boucle.together.consultations.budget import report as budget_report
 from boucle.together.consultations.budget import views as budget_views
 from boucle.together.consultations.consent import report as consent_report
@@ -87,8 +87,7 @@ def download_report_pdf(request: HttpRequest, reference: str) -> HttpResponseBas
     except report.NotReady:
         return files.ask_to_wait()
     response = HttpResponse(made, content_type="application/pdf")
-    response["Content-Disposition"] = f'inline; filename="{reference}-report.pdf"'
-    return response
+    return downloads.as_file(response, f"{reference}-report.pdf", inline=True)
 
 
 @require_safe

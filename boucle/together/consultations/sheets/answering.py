@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
+from boucle.foundation.core import downloads
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.together.consultations.delphi import feedback as delphi_feedback
 from boucle.together.consultations.delphi import pictures
@@ -128,8 +129,7 @@ def download_receipt(request: HttpRequest, voice: Voice, code: str, number: int)
     )
     name = _("receipt-%(reference)s-round-%(number)s.txt")
     name %= {"reference": voice.consultation.contribution.reference, "number": number}
-    answer["Content-Disposition"] = f'attachment; filename="{name}"'
-    return answer
+    return downloads.as_file(answer, name)
 
 
 @never_cache

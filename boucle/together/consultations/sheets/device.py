@@ -4,17 +4,16 @@ It spares people their codes: a new letter finds their earlier answers, and who 
 no proof: whoever erases it, or takes another device, is somebody new; the results say so.
 """
 
-from django.conf import settings
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 
+from boucle.foundation.core import tokens
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.queries import finding
 from boucle.together.consultations.sheets import codes
 
 PART, JOINED = "boucle_part", "boucle_joined"
-A_YEAR = 365 * 24 * 60 * 60
 
 
 def find_former_code(request: HttpRequest, code: str) -> str:
@@ -38,19 +37,14 @@ def remember_code(request: HttpRequest, response: HttpResponseBase, consultation
     shown = codes.group_signs(codes.read_code(code))
     if request.COOKIES.get(name_cookie(PART, consultation)) == shown:
         return
-    set_cookie(response, name_cookie(PART, consultation), shown, reverse("consultations:type_code"))
+    tokens.set_device_cookie(response, name_cookie(PART, consultation), shown, path=reverse("consultations:type_code"))
     if consultation.access == Access.PUBLIC:
-        set_cookie(
+        tokens.set_device_cookie(
             response,
             name_cookie(JOINED, consultation),
             shown,
-            reverse("consultations:join", args=[consultation.contribution.reference]),
+            path=reverse("consultations:join", args=[consultation.contribution.reference]),
         )
-
-
-def set_cookie(response: HttpResponseBase, name: str, value: str, path: str) -> None:
-    secure = settings.SESSION_COOKIE_SECURE
-    response.set_cookie(name, value, max_age=A_YEAR, path=path, httponly=True, samesite="Lax", secure=secure)
 
 
 def name_cookie(kind: str, consultation: Consultation) -> str:

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from typing import Any
 
 from django import forms
-from django.core import signing
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -13,7 +12,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.foundation.core import ready
+from boucle.foundation.core import ready, tokens
 from boucle.foundation.lifecycle.rules import NotPossible
 from boucle.together.consultations import rules
 from boucle.together.consultations.enums import Access, Method
@@ -26,7 +25,7 @@ from boucle.together.consultations.sheets import codes, device, holding, reading
 from boucle.together.consultations.sheets import voices as sheets_voices
 from boucle.together.consultations.views import frames
 
-DRAWN = signing.Signer(salt="boucle.consultations.join")
+DRAWN = tokens.TokenSigner("boucle.consultations.join")
 
 
 def draw_signed_code() -> str:
@@ -36,10 +35,7 @@ def draw_signed_code() -> str:
 
 def read_signed_code(signed: str) -> str:
     """Empty when the form was not ours: another code is drawn."""
-    try:
-        return DRAWN.unsign(signed)
-    except signing.BadSignature:
-        return ""
+    return DRAWN.unsign(signed)
 
 
 class JoinForm(forms.Form):

@@ -6,8 +6,8 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 
+from boucle.foundation.core import csv_writer
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.opinions import views
 from boucle.together.consultations.preparing import rule_words
 from boucle.together.consultations.queries import finding, public
 from boucle.together.consultations.results import files
@@ -41,9 +41,9 @@ def gather_context(consultation: Consultation) -> dict[str, Any]:
 def write_votes_table(cast: list[CastVote]) -> Iterator[str]:
     """1 yes, 0 neither, -1 no; of a choice, the places of what was chosen, from 0, between spaces."""
     numbers = sorted({number for cast_vote in cast for number in cast_vote.answers})
-    yield views.write_csv([["ballot", *numbers]])
+    yield csv_writer.format_rows([["ballot", *numbers]])
     for line, cast_vote in enumerate(cast, start=1):
-        yield views.write_csv([[line, *(write_vote_cell(cast_vote.answers.get(number)) for number in numbers)]])
+        yield csv_writer.format_rows([[line, *(write_vote_cell(cast_vote.answers.get(number)) for number in numbers)]])
 
 
 def write_vote_cell(value: Any) -> str:
@@ -51,4 +51,4 @@ def write_vote_cell(value: Any) -> str:
         return ""
     if isinstance(value, list):
         return " ".join(str(one) for one in value)
-    return views.quote_formula(value) if isinstance(value, str) else str(int(value))
+    return value if isinstance(value, str) else str(int(value))

@@ -13,6 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import downloads
 from boucle.foundation.lifecycle.views import attempts
 from boucle.together.workshops.enums import Suits
 from boucle.together.workshops.forms import read_typed_number
@@ -110,5 +111,4 @@ def give_calendar(request: HttpRequest, code: str) -> HttpResponse:
         raise Http404
     address = request.build_absolute_uri(reverse("workshops:take_part", args=[workshop.code]))
     response = HttpResponse(dates.write_meeting(workshop, address), content_type="text/calendar; charset=utf-8")
-    response["Content-Disposition"] = 'attachment; filename="meeting.ics"'
-    return response
+    return downloads.as_file(response, "meeting.ics")

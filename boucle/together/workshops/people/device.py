@@ -1,9 +1,9 @@
 """What the device of a participant keeps: the secret that they joined with."""
 
-from django.conf import settings
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 
+from boucle.foundation.core import tokens
 from boucle.together.workshops.models import Participant, Workshop
 from boucle.together.workshops.people import joining
 
@@ -15,15 +15,8 @@ def find_own(request: HttpRequest, workshop: Workshop) -> Participant | None:
 
 
 def remember(response: HttpResponseBase, workshop: Workshop, secret: str) -> None:
-    response.set_cookie(
-        name_cookie(workshop),
-        secret,
-        max_age=KEPT,
-        path=reverse("workshops:take_part", args=[workshop.code]),
-        httponly=True,
-        samesite="Lax",
-        secure=settings.SESSION_COOKIE_SECURE,
-    )
+    path = reverse("workshops:take_part", args=[workshop.code])
+    tokens.set_device_cookie(response, name_cookie(workshop), secret, path=path, max_age=KEPT)
 
 
 def name_cookie(workshop: Workshop) -> str:

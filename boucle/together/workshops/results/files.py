@@ -1,16 +1,14 @@
 """The cards of a workshop as CSV and JSON: all that was written, with its step, column, group and origins."""
 
-import csv
-import io
 from typing import Any
 
 import orjson
 
+from boucle.foundation.core import csv_writer
 from boucle.together.workshops.models import Card
 from boucle.together.workshops.steps.board import Board
 
 COLUMNS = ("card", "step", "column", "text", "author", "group", "origins", "dots", "aside", "written_at")
-FORMULA = ("=", "+", "-", "@", "\t")  # a spreadsheet would run a cell that begins so
 
 
 def list_records(whole: Board) -> list[dict[str, Any]]:
@@ -47,18 +45,10 @@ def write_cards_json(whole: Board) -> bytes:
 
 
 def write_cards_csv(whole: Board) -> bytes:
-    file = io.StringIO()
-    writer = csv.writer(file, lineterminator="\r\n")
-    writer.writerow(COLUMNS)
-    for record in list_records(whole):
-        writer.writerow([write_cell(record[name]) for name in COLUMNS])
-    return file.getvalue().encode()
+    rows = ([write_cell(record[name]) for name in COLUMNS] for record in list_records(whole))
+    return b"".join(csv_writer.stream_rows([COLUMNS, *rows]))
 
 
-def write_cell(value: Any) -> str:
-    if value is None:
-        return ""
-    if isinstance(value, list):
-        return "|".join(map(str, value))
-    text = value.isoformat() if hasattr(value, "isoformat") else str(value)
-    return f"'{text}" if text.startswith(FORMULA) else text
+def write_cell(value: Any) -> Any:
+    # This export was released with full timestamps and with "True" and "False".
+    return value.isoformat() if hasattr(value, "isoformat") else str(value) if isinstance(value, bool) else value

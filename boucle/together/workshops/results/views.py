@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.foundation.core import ready
+from boucle.foundation.core import csv_writer, downloads, ready
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import attempts
 from boucle.foundation.situations import queries as situations
@@ -90,15 +90,12 @@ def read_own_board(request: HttpRequest, reference: str) -> Board:
 
 def answer_file(content: bytes, kind: str, name: str) -> HttpResponse:
     response = HttpResponse(content, content_type=kind)
-    response["Content-Disposition"] = f'attachment; filename="{name}"'
-    return ready.private(response)
+    return ready.private(downloads.as_file(response, name))
 
 
 @require_safe
 def give_csv(request: HttpRequest, reference: str) -> HttpResponse:
-    return answer_file(
-        files.write_cards_csv(read_own_board(request, reference)), "text/csv; charset=utf-8", "cards.csv"
-    )
+    return answer_file(files.write_cards_csv(read_own_board(request, reference)), csv_writer.CONTENT_TYPE, "cards.csv")
 
 
 @require_safe

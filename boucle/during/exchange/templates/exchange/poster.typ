@@ -1,7 +1,7 @@
 // For a stairwell: how to join the circle of a building, a street, a village.
-#let content = json(bytes(sys.inputs.content))
+#import "base.typ": *
 #set page(paper: "a4", margin: 20mm)
-#set text(font: "Libertinus Serif", size: 16pt, lang: content.language)
+#show: base.with(language: content.language, size: 16pt)
 #align(center)[
   #text(size: 38pt, weight: "bold", content.words.title)
   #v(4mm)

@@ -1,8 +1,8 @@
 // A5: a need written by hand, for whoever has no telephone or no wish to use it.
-#let content = json(bytes(sys.inputs.content))
+#import "base.typ": *
 #let words = content.words
 #set page(paper: "a5", margin: 11mm)
-#set text(font: "Libertinus Serif", size: 11pt, lang: content.language)
+#show: base.with(language: content.language, size: 11pt)
 #let blank(label, height) = block(above: 4mm, width: 100%)[
   #text(weight: "bold", label)
   #v(height)

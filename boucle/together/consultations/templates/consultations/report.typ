@@ -1,17 +1,14 @@
-// The report of a consultation. Its content comes as JSON in `sys.inputs.content`; see exports/report.py.
-#let content = json(bytes(sys.inputs.content))
+// The report of a consultation. Its content comes as JSON in `sys.inputs.content`.
+#import "base.typ": *
 #let report = content.report
 #let words = content.words
 #set document(title: report.title)
-#set text(lang: words.language, font: "Libertinus Serif", size: 10.5pt)
+#show: base.with(language: words.language)
 #set par(leading: 0.65em)
 #set page(
   paper: "a4",
   margin: (x: 2.2cm, y: 2.4cm),
-  footer: context [
-    #set text(size: 8.5pt, fill: luma(90))
-    #report.reference #h(1fr) #words.page #counter(page).display("1 / 1", both: true)
-  ],
+  footer: page-footer(report.reference),
 )
 #show heading: set block(above: 1.5em, below: 0.8em)
 #show link: underline

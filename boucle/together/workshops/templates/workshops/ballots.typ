@@ -1,7 +1,7 @@
 // Ballots to cut, four a sheet: the cards of a step with boxes to mark, and the address for whoever has a telephone.
-#let content = json(bytes(sys.inputs.content))
+#import "base.typ": *
 #set page(paper: "a4", margin: 8mm)
-#set text(font: "Libertinus Serif", size: 9pt, lang: content.language)
+#show: base.with(language: content.language, size: 9pt)
 #let ballot = block(width: 100%, height: 100%, stroke: (dash: "dashed", thickness: 0.5pt), inset: 4mm, clip: true)[
   #grid(columns: (1fr, 18mm), gutter: 3mm,
     [

@@ -1,7 +1,7 @@
 // The board of a step on A3: every card as it stands, over as many pages as it takes, and room to write.
-#let content = json(bytes(sys.inputs.content))
+#import "base.typ": *
 #set page(paper: "a3", flipped: true, margin: 12mm)
-#set text(font: "Libertinus Serif", size: 13pt, lang: content.language)
+#show: base.with(language: content.language, size: 13pt)
 #let show-card(card) = block(width: 100%, inset: 2.5mm, stroke: 0.4pt, radius: 1mm, breakable: false, card)
 #let few = 4
 #text(size: 11pt, content.title)

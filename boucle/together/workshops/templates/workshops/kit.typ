@@ -1,7 +1,7 @@
 // For whoever facilitates: the agenda on one page, then cards to cut, each with the code of the workshop.
-#let content = json(bytes(sys.inputs.content))
+#import "base.typ": *
 #set page(paper: "a4", margin: 14mm)
-#set text(font: "Libertinus Serif", size: 10pt, lang: content.language)
+#show: base.with(language: content.language, size: 10pt)
 #grid(columns: (1fr, 32mm), gutter: 6mm,
   [
     #text(size: 20pt, weight: "bold", content.title)

@@ -1,8 +1,8 @@
 // What came out of a workshop: its projects, then the board of each step.
-#let content = json(bytes(sys.inputs.content))
+#import "base.typ": *
 #set document(title: content.title)
 #set page(paper: "a4", margin: 20mm, numbering: "1")
-#set text(font: "Libertinus Serif", size: 10.5pt, lang: content.language)
+#show: base.with(language: content.language)
 #show heading: set block(above: 6mm, below: 3mm)
 = #content.title
 #content.text

@@ -1,24 +1,19 @@
-// A format of a debrief, to be filled by hand. Its content comes as JSON in `sys.inputs.content`, see exports/formats.py.
-#let content = json(bytes(sys.inputs.content))
+// A format of a debrief, to be filled by hand. Its content comes as JSON in `sys.inputs.content`.
+#import "base.typ": *
 #let words = content.words
-#let grey = luma(70)
-#let hair = 0.4pt + luma(170)
-#let square = box(rect(width: 0.85em, height: 0.85em, stroke: 0.9pt), baseline: 0.1em)
 #let label(it) = text(size: 0.85em, fill: grey, it)
-#let said(parts) = parts.filter(part => part != "").join(" · ")
 
-#set document(title: said((content.title, content.place)))
-#set text(lang: words.language, font: "Libertinus Serif", size: 10.5pt, number-type: "lining")
+#set document(title: dotted(content.title, content.place))
+#show: base.with(language: words.language)
 #set par(leading: 0.62em, spacing: 0.95em)
 #set page(
   paper: "a4", margin: (x: 2.1cm, top: 2.2cm, bottom: 2cm),
-  header: context if counter(page).get().first() > 1 { set text(size: 8.5pt, fill: grey); said((content.title, content.event, content.place)); v(-0.6em); line(length: 100%, stroke: hair) },
-  footer: context { set text(size: 8.5pt, fill: grey); [#words.printed #h(1fr) #counter(page).display("1 / 1", both: true)] },
+  header: page-header(dotted(content.title, content.event, content.place)),
+  footer: page-footer(words.printed),
 )
 #show heading: set block(sticky: true)
 #show heading.where(level: 1): set text(size: 13.5pt)
 #show heading.where(level: 1): set block(above: 1.7em, below: 0.7em)
-#show link: set text(hyphenate: false)
 
 // The lines of a screen are closer than those of a hand: two questions fill a page.
 #let ruled(count) = for _ in range(int(calc.round(count * 1.3))) { block(above: 0.92cm, below: 0pt, line(length: 100%, stroke: hair)) }
@@ -30,13 +25,13 @@
 )
 
 #grid(columns: (1fr, 2.3cm), column-gutter: 1em)[
-  #label(said((content.place, content.event)))
+  #label(dotted(content.place, content.event))
   #if content.is_exercise [#h(0.5em) #box(inset: (x: 4pt, y: 2pt), stroke: 1pt, strong(upper(words.exercise)))]
   #v(-0.3em)
   #text(size: 22pt, weight: "bold", hyphenate: false, content.title)
   #v(-0.3em)
   #block(below: 0.7em, content.purpose)
-  #label(said(content.marks))
+  #label(dotted(..content.marks))
 ][#image(bytes(content.qr), format: "svg", width: 2.3cm, alt: words.scan + " " + content.address)]
 #label[#words.scan #link(content.address, content.address)]
 
@@ -62,7 +57,7 @@
   // The question and room to answer it stay on one page.
   block(breakable: false, width: 100%, below: 1.5em)[
     #heading(level: 1, step.title)
-    #block(above: 0.4em, below: 0.7em, label(said(step.marks)))
+    #block(above: 0.4em, below: 0.7em, label(dotted(..step.marks)))
     #if step.questions.len() > 0 { list(..step.questions.map(emph)) }
     #ruled(step.lines)
   ]

@@ -1,33 +1,8 @@
-// The blocks of exports/paper.py, one function each. Whatever people typed comes as a string, never as markup.
+// The blocks of a printed plan, one function each. Whatever people typed comes as a string, never as markup.
+#import "base.typ": *
 #let rule = 0.6pt + luma(150)
-#let hair = 0.4pt + luma(190)
-#let grey = luma(70)
-#let square = box(rect(width: 0.85em, height: 0.85em, stroke: 0.9pt), baseline: 0.1em)
 #let label(it) = text(size: 0.82em, fill: grey, it)
 
-// Markdown as a tree
-#let inline(nodes) = nodes.map(node => {
-  let inside() = inline(node.children)
-  if node.kind == "text" { node.text }
-  else if node.kind == "code" { raw(node.text) }
-  else if node.kind == "strong" { strong(inside()) }
-  else if node.kind == "em" { emph(inside()) }
-  else if node.kind == "struck" { strike(inside()) }
-  else if node.kind == "link" { link(node.href, underline(inside())) }
-  else if node.kind == "break" { linebreak() }
-  else { inside() }
-}).join()
-
-#let markdown(nodes) = for node in nodes {
-  if node.kind == "paragraph" { par(inline(node.children)) }
-  else if node.kind == "heading" { block(above: 1.3em, below: 0.7em, sticky: true, strong(inline(node.children))) }
-  else if node.kind == "bullets" { list(..node.children.map(item => markdown(item.children))) }
-  else if node.kind == "numbers" { enum(start: node.start, ..node.children.map(item => markdown(item.children))) }
-  else if node.kind == "quote" { block(inset: (left: 1em), stroke: (left: 2pt + luma(180)), markdown(node.children)) }
-  else if node.kind == "pre" { block(inset: 6pt, stroke: hair, width: 100%, raw(node.text)) }
-  else if node.kind == "rule" { line(length: 100%, stroke: hair) }
-  else { inline((node,)) }
-}
 
 #let prose(shown, words) = if shown.is_staff {
   block(width: 100%, inset: (left: 10pt, y: 6pt), stroke: (left: 2.5pt))[
@@ -37,18 +12,18 @@
 } else { markdown(shown.text) }
 
 // Tables: columns of words take room by their length, figures what they and the words above them need
-#let signs(said) = said.clusters().len()
-#let longest(shown, at) = calc.max(0, ..shown.rows.map(row => row.at(at).split("\n").map(signs)).flatten())
+#let characters(value) = value.clusters().len()
+#let longest(shown, at) = calc.max(0, ..shown.rows.map(row => row.at(at).split("\n").map(characters)).flatten())
 #let width(shown, at) = {
   let length = longest(shown, at)
   if at > 0 and length == 0 { 12fr } // to be written by hand
   else if shown.numbers.at(at, default: false) {
-    calc.max(length, ..shown.head.at(at).split(regex("[\\s\u{a0}]")).map(signs)) * 0.58em + 9pt
+    calc.max(length, ..shown.head.at(at).split(regex("[\\s\u{a0}]")).map(characters)) * 0.58em + 9pt
   }
   else if at > 0 and length <= 9 { auto } else { calc.clamp(length, if at == 0 { 24 } else { 14 }, 60) * 1fr }
 }
 #let cell(words) = words.split("\n").join(linebreak())
-// The name of a row is bold, what is said below it is not.
+// The name of a row is bold, the text below it is not.
 #let named(words) = {
   let (first, ..rest) = words.split("\n")
   strong(first)
@@ -67,7 +42,7 @@
     inset: (x: 4pt, y: 5pt),
     table.header(..(if ticked { ([],) } else { () }), ..shown.head.map(name => text(weight: "bold", size: 0.9em, hyphenate: false, name))),
     ..shown.rows.map(row => {
-      let cells = row.enumerate().map(((at, said)) => if at == 0 { named(said) } else { cell(said) })
+      let cells = row.enumerate().map(((at, value)) => if at == 0 { named(value) } else { cell(value) })
       if ticked { (square,) + cells } else { cells }
     }).flatten(),
   )

@@ -1,28 +1,23 @@
-// A plan on paper. Its content comes as JSON in `sys.inputs.content`, see exports/paper.py.
+// A plan on paper. Its content comes as JSON in `sys.inputs.content`.
 #import "blocks.typ" as blocks
-#let content = json(bytes(sys.inputs.content))
+#import "base.typ": *
 #let paper = content.paper
 #let words = content.words
 #let has-cover = paper.layout == "plan"
 #let qr(side) = image(bytes(paper.qr), format: "svg", width: side, alt: words.scan + " " + paper.address)
-#let said(..parts) = parts.pos().filter(part => part != "").join(" · ")
 
-#set document(title: said(paper.title, paper.place), description: paper.audience)
-#set text(lang: words.language, font: "Libertinus Serif", size: 10.5pt, number-type: "lining")
+#set document(title: dotted(paper.title, paper.place), description: paper.audience)
+#show: base.with(language: words.language)
 #set par(leading: 0.62em, spacing: 0.95em, justify: true, linebreaks: "optimized")
 #set list(spacing: 0.65em, indent: 0.4em)
 #set enum(spacing: 0.65em, indent: 0.4em)
-#show link: set text(hyphenate: false)
 
 #let head = [
   #set text(size: 8.5pt, fill: blocks.grey)
   #paper.plan #h(1fr) #if paper.is_staff { strong(text(fill: black, paper.audience)) } else { paper.audience }
   #v(-0.6em) #line(length: 100%, stroke: blocks.hair)
 ]
-#let foot = context [
-  #set text(size: 8.5pt, fill: blocks.grey)
-  #said(paper.state, words.printed) #h(1fr) #counter(page).display("1 / 1", both: true)
-]
+#let foot = page-footer(dotted(paper.state, words.printed))
 // Room to bind: the inner margin is the wider one, page after page.
 #set page(
   paper: "a4", binding: left, margin: (inside: 2.6cm, outside: 1.9cm, top: 2.4cm, bottom: 2.1cm),
@@ -47,7 +42,7 @@
 #let set-part(part) = {
   if part.begins_page { pagebreak(weak: true) }
   titled(part)
-  let told = said(part.marks, part.facts)
+  let told = dotted(part.marks, part.facts)
   if part.is_draft { block(below: 0.7em, sticky: true, box(inset: 4pt, stroke: 1.2pt, strong(words.draft))) }
   if told != "" { block(below: 1em, sticky: true, par(justify: false, blocks.label(told))) }
   for shown in part.blocks { blocks.any(shown, words) }
@@ -86,7 +81,7 @@
 
 #let opening = block(below: 1.6em, grid(columns: (1fr, 2.4cm), column-gutter: 1em)[
   #set par(justify: false)
-  #blocks.label(said(paper.place, paper.state))
+  #blocks.label(dotted(paper.place, paper.state))
   #v(-0.3em)
   #text(size: 23pt, weight: "bold", hyphenate: false, paper.title)
   #if paper.lede != "" [#v(-0.4em) #paper.lede]
@@ -101,7 +96,7 @@
     set text(size: size)
     set par(justify: false)
     block(text(size: 1.5em, weight: "bold", hyphenate: false, shown.title))
-    block(below: 1em, strong(said(shown.role, part.number)))
+    block(below: 1em, strong(dotted(shown.role, part.number)))
     if shown.trigger != "" { block(width: 100%, inset: 0.6em, stroke: 1.5pt, blocks.begins(shown, words)) }
     v(0.4em)
     blocks.steps(shown)

@@ -1,0 +1,53 @@
+// Shared by every PDF template; `exports.py` puts it beside the template. Users' text is data here, never markup.
+#let content = json(bytes(sys.inputs.content))
+#let grey = luma(70)
+#let hair = 0.4pt + luma(190)
+#let square = box(rect(width: 0.85em, height: 0.85em, stroke: 0.9pt), baseline: 0.1em)
+#let dotted(..parts) = parts.pos().filter(part => part != "").join(" · ")
+
+// `#show: base.with(language: …)` at the top of a template.
+#let base(language: "fr", size: 10.5pt, body) = {
+  set text(lang: language, font: "Libertinus Serif", size: size, number-type: "lining")
+  show link: set text(hyphenate: false)
+  body
+}
+
+#let page-footer(note) = context {
+  set text(size: 8.5pt, fill: grey)
+  [#note #h(1fr) #counter(page).display("1 / 1", both: true)]
+}
+
+// On every page but the first.
+#let page-header(note) = context if counter(page).get().first() > 1 {
+  set text(size: 8.5pt, fill: grey)
+  note
+  v(-0.6em)
+  line(length: 100%, stroke: hair)
+}
+
+// Markdown, parsed into a tree of nodes.
+#let inline(nodes) = nodes.map(node => {
+  let inside() = inline(node.children)
+  if node.kind == "text" { node.text }
+  else if node.kind == "code" { raw(node.text) }
+  else if node.kind == "strong" { strong(inside()) }
+  else if node.kind == "em" { emph(inside()) }
+  else if node.kind == "struck" { strike(inside()) }
+  else if node.kind == "link" { link(node.href, underline(inside())) }
+  else if node.kind == "break" { linebreak() }
+  else { inside() }
+}).join()
+
+// `custom` maps a kind of node to the function that renders it instead.
+#let markdown(nodes, custom: (:)) = for node in nodes {
+  let nested(parent) = markdown(parent.children, custom: custom)
+  if node.kind in custom { custom.at(node.kind)(node) }
+  else if node.kind == "paragraph" { par(inline(node.children)) }
+  else if node.kind == "heading" { block(above: 1.3em, below: 0.7em, sticky: true, strong(inline(node.children))) }
+  else if node.kind == "bullets" { list(..node.children.map(nested)) }
+  else if node.kind == "numbers" { enum(start: node.start, ..node.children.map(nested)) }
+  else if node.kind == "quote" { block(inset: (left: 1em), stroke: (left: 2pt + luma(180)), nested(node)) }
+  else if node.kind == "pre" { block(inset: 6pt, stroke: hair, width: 100%, raw(node.text)) }
+  else if node.kind == "rule" { line(length: 100%, stroke: hair) }
+  else { inline((node,)) }
+}
