@@ -1,1 +1,1 @@
-"""Measures of the hot paths. Each is read beside a limit taken on the same machine in the same run: see README.md."""
+"""Benchmarks of the hot paths, each compared with a baseline from the same machine and run: see README.md."""

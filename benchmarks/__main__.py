@@ -1,4 +1,4 @@
-"""What writers, coordinators and whoever starts a site wait for, one measure after the other.
+"""Run the main benchmarks in sequence.
 
 python -m benchmarks [number of fiches]
 """
@@ -6,17 +6,17 @@ python -m benchmarks [number of fiches]
 import subprocess
 import sys
 
-MEASURES = ("start", "propose", "lists", "datasette", "export", "coordinators")
-ALONE = ("start", "propose")  # on a database of their own
+BENCHMARKS = ("start", "propose", "lists", "datasette", "export", "coordinators")
+STANDALONE = ("start", "propose")  # these use their own database
 
 
 def main() -> None:
-    """Each in a process of its own: its limit is measured in the same run. Ends with an error when one is missed."""
+    """Run each benchmark in its own process; exit with an error if any misses its target."""
     number = sys.argv[1] if sys.argv[1:] else "100000"
     missed = []
-    for name in MEASURES:
+    for name in BENCHMARKS:
         print(f"== {name}", flush=True)
-        command = [sys.executable, "-m", f"benchmarks.{name}", *([] if name in ALONE else [number])]
+        command = [sys.executable, "-m", f"benchmarks.{name}", *([] if name in STANDALONE else [number])]
         if subprocess.run(command, check=False).returncode:
             missed.append(name)
     if missed:

@@ -1,10 +1,10 @@
-"""Whom an actor should meet, among 10,000 and 100,000 actors of one département, beside the counting that it rests on.
+"""Benchmark actor suggestions among 10,000 and 100,000 actors of one département.
 
 python -m benchmarks.actors [smaller] [larger]
 
-The limit is the statement that counts what each of the others answers to one actor, run bare by the driver on the same
-rows in the same run. A suggestion also finds what lies around, compares two hundred exactly, leaves out those already
-written to, and says its reasons: a fixed time, so that the ratio is held at the larger size.
+The baseline is the scoring statement alone, run by the driver on the same rows. A suggestion also finds nearby
+territories, compares two hundred candidates exactly, excludes those already contacted and builds its reasons. That cost
+is fixed, so the ratio is checked at the larger size.
 """
 
 import random
@@ -16,63 +16,63 @@ from typing import Any
 
 from benchmarks import ground
 
-MOST_TIMES = 1.5
-MOST_GROWTH = 1.5  # times the growth of the rows
-ASKERS = 12
+MAX_RATIO = 1.5
+MAX_GROWTH = 1.5  # relative to the growth in rows
+SAMPLE_SIZE = 12
 SEED, DEPARTMENT = 20260119, "69"
-BATCH = 2000
+BATCH_SIZE = 2000
 SIDES = ("knows", "knows", "seeks", "offers")
 
 
 def main() -> None:
-    smaller, larger = (int(typed) for typed in sys.argv[1:3]) if len(sys.argv) > 2 else (10_000, 100_000)
-    ground.start("actors")
+    smaller, larger = (int(argument) for argument in sys.argv[1:3]) if len(sys.argv) > 2 else (10_000, 100_000)
+    ground.setup_database("actors")
     seconds: dict[int, float] = {}
     for number in (smaller, larger):
-        fill(number)
-        seconds[number], times = measure(number)
-    if times > MOST_TIMES:
+        _seed_actors(number)
+        seconds[number], ratio = measure(number)
+    if ratio > MAX_RATIO:
         raise SystemExit("A suggestion is slower than it may be.")
     growth = seconds[larger] / seconds[smaller] / (larger / smaller)
-    print(f"{larger // smaller} times the actors: ×{growth:.2f} of that in time (≤ ×{MOST_GROWTH})")
-    if growth > MOST_GROWTH:
+    print(f"{larger // smaller} times the actors: ×{growth:.2f} of that in time (≤ ×{MAX_GROWTH})")
+    if growth > MAX_GROWTH:
         raise SystemExit("Suggestions grow faster than the directory.")
 
 
 def measure(number: int) -> tuple[float, float]:
-    """Median seconds of a suggestion, and how many times those of the bare statement."""
+    """Return the median seconds of a suggestion, and its ratio to the baseline."""
     from boucle.foundation.actors.models import Actor
     from boucle.foundation.actors.queries import suggestions
 
-    chosen = random.Random(1).sample(range(number), ASKERS)
+    chosen = random.Random(1).sample(range(number), SAMPLE_SIZE)
     ids = list(Actor.objects.order_by("pk").values_list("pk", flat=True))
-    askers = [Actor.objects.select_related("contribution__territory").get(pk=ids[place]) for place in chosen]
-    assert all(suggestions.suggested(one) for one in askers), "somebody has nobody to meet"
-    statements = [recorded(lambda one=one: suggestions.suggested(one)) for one in askers]
-    ours = median([timed(lambda one=one: suggestions.suggested(one)) for one in askers])
-    bare = median([timed(lambda one=one: run(one)) for one in statements])
-    said = f"a suggestion {ours:.3f} s, its counting alone {bare:.3f} s"
-    print(f"{number} actors: {said}, ×{ours / bare:.2f} (≤ ×{MOST_TIMES})")
-    return ours, ours / bare
+    actors = [Actor.objects.select_related("contribution__territory").get(pk=ids[index]) for index in chosen]
+    assert all(suggestions.list_suggestions(item) for item in actors), "somebody has nobody to meet"
+    statements = [_capture_statement(lambda item=item: suggestions.list_suggestions(item)) for item in actors]
+    ours = _median([_time_call(lambda item=item: suggestions.list_suggestions(item)) for item in actors])
+    baseline = _median([_time_call(lambda item=item: _execute_statement(item)) for item in statements])
+    summary = f"a suggestion {ours:.3f} s, its counting alone {baseline:.3f} s"
+    print(f"{number} actors: {summary}, ×{ours / baseline:.2f} (≤ ×{MAX_RATIO})")
+    return ours, ours / baseline
 
 
-def recorded(ask: Callable[[], object]) -> tuple[str, list[Any]]:
-    """The statement that counts: the one that sums points."""
+def _capture_statement(call: Callable[[], object]) -> tuple[str, list[Any]]:
+    """Return the statement that sums the scores."""
     from django.db import connection
 
     found: list[tuple[str, list[Any]]] = []
 
-    def note(execute: Callable[..., Any], sql: str, params: Any, many: bool, context: Any) -> Any:
+    def capture(execute: Callable[..., Any], sql: str, params: Any, many: bool, context: Any) -> Any:
         if "SUM(" in sql:
             found.append((sql, list(params or [])))
         return execute(sql, params, many, context)
 
-    with connection.execute_wrapper(note):
-        ask()
+    with connection.execute_wrapper(capture):
+        call()
     return found[0]
 
 
-def run(statement: tuple[str, list[Any]]) -> None:
+def _execute_statement(statement: tuple[str, list[Any]]) -> None:
     from django.db import connection
 
     with connection.cursor() as cursor:
@@ -80,69 +80,69 @@ def run(statement: tuple[str, list[Any]]) -> None:
         cursor.fetchall()
 
 
-def timed(work: Callable[[], object]) -> float:
-    begun = time.perf_counter()
+def _time_call(work: Callable[[], object]) -> float:
+    started = time.perf_counter()
     work()
-    return time.perf_counter() - begun
+    return time.perf_counter() - started
 
 
-def median(values: list[float]) -> float:
+def _median(values: list[float]) -> float:
     return sorted(values)[len(values) // 2]
 
 
-def fill(number: int) -> None:
-    """So many published actors, spread like the people of the département; straight to the tables."""
+def _seed_actors(number: int) -> None:
+    """Bulk-insert published actors, distributed like the département's population."""
     from django.db import connection, transaction
 
     from boucle.foundation.actors.models import Actor, Subject
     from boucle.foundation.lifecycle.models import Contribution
-    from boucle.foundation.situations import actions as situations
+    from boucle.foundation.situations import actions as situations_actions
     from boucle.foundation.situations.models import Theme
     from boucle.foundation.territories import actions, data
     from boucle.foundation.territories.models import Territory
 
     if not Territory.objects.exists():
-        actions.load(places=data.places(countries=["FR"], departments=[DEPARTMENT]))
-        situations.load_themes()
+        actions.load_territories(places=data.list_places(countries=["FR"], departments=[DEPARTMENT]))
+        situations_actions.load_themes()
     missing = number - Actor.objects.count()
     if missing < 0:
         Contribution.objects.all().delete()
         missing = number
-    chance = random.Random(SEED + missing)
+    rng = random.Random(SEED + missing)
     themes = list(Theme.objects.order_by("slug").values_list("pk", flat=True))
     communes = list(Territory.objects.filter(level="commune", code__startswith=DEPARTMENT).order_by("code"))
-    rows = people(chance, communes, missing)
+    rows = _build_contributions(rng, communes, missing)
     with transaction.atomic():
-        while some := list(islice(rows, BATCH)):
-            made = Contribution.objects.bulk_create(some)
+        while batch := list(islice(rows, BATCH_SIZE)):
+            created = Contribution.objects.bulk_create(batch)
             roles = ["researcher", "practitioner", "association", "authority"]
             Actor.objects.bulk_create(
-                Actor(contribution=row, role=chance.choice(roles), knows="De l’eau.") for row in made
+                Actor(contribution=row, role=rng.choice(roles), knows="De l’eau.") for row in created
             )
             Subject.objects.bulk_create(
                 Subject(actor_id=row.pk, theme_id=theme, side=side)
-                for row in made
-                for side, theme in set(zip(SIDES, chance.choices(themes, k=len(SIDES)), strict=True))
+                for row in created
+                for side, theme in set(zip(SIDES, rng.choices(themes, k=len(SIDES)), strict=True))
             )
     with connection.cursor() as cursor:
         cursor.execute("ANALYZE")
 
 
-def people(chance: random.Random, communes: list[Any], number: int) -> Any:
+def _build_contributions(rng: random.Random, communes: list[Any], number: int) -> Any:
     from boucle.foundation.core import clock
     from boucle.foundation.lifecycle.enums import State
     from boucle.foundation.lifecycle.models import Contribution
 
     weights = [commune.population or 100 for commune in communes]
     now = clock.now()
-    for commune in chance.choices(communes, weights, k=number):
+    for commune in rng.choices(communes, weights, k=number):
         yield Contribution(
-            reference="".join(chance.choices("0123456789ABCDEFGHJKMNPQRSTVWXYZ", k=8)),
+            reference="".join(rng.choices("0123456789ABCDEFGHJKMNPQRSTVWXYZ", k=8)),
             kind="actor",
             territory_id=commune.pk,
             state=State.PUBLISHED,
-            title=f"{chance.choice(ground.HOLDERS)} {chance.randrange(number)}",
-            text=chance.choice(ground.PHRASES),
+            title=f"{rng.choice(ground.ORGANISATIONS)} {rng.randrange(number)}",
+            text=rng.choice(ground.PHRASES),
             created_at=now,
             published_at=now,
             verified_at=now,

@@ -1,8 +1,8 @@
-"""A file of a million addresses made of real names of streets, and what people type for some of them.
+"""Generate a million addresses from real street names, and test queries for some of them.
 
-The communes are those of eight départements, sized by their people. The questions are of two kinds: the public ones of
-geocoder-tester, whose streets are put among the others; and, model-labelled, real addresses of Bondy and Saint-Gilles
-written the ways people type.
+The communes are those of eight départements, sized by population. Queries are either the public ones of
+geocoder-tester, whose streets are added to the file, or model-labelled: real addresses of Bondy and Saint-Gilles,
+altered as people type them.
 """
 
 import csv
@@ -14,171 +14,184 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from boucle.foundation.territories.addresses import words
+from boucle.foundation.territories.addresses import tokens
 
 SHARED = Path(__file__).parents[2] / "shared/data"
 BONDY = SHARED / "adresses-bondy-ban/adresses-93010.csv"
 BRUSSELS = SHARED / "adresses-bruxelles/openaddress-bebru-extrait.csv"
-ASKED = SHARED / "adresses-questions/rhone-alpes.csv"
+PUBLIC_QUERIES = SHARED / "adresses-questions/rhone-alpes.csv"
 DEPARTMENTS = ("01", "07", "26", "38", "42", "69", "73", "74")
 HEADER = "id;numero;rep;nom_voie;code_postal;code_insee;nom_commune;nom_ancienne_commune;lon;lat".split(";")
-SHORTER = {"Avenue": "av", "Boulevard": "bd", "Rue": "r", "Allee": "all", "Place": "pl", "Impasse": "imp",
+ABBREVIATIONS = {"Avenue": "av", "Boulevard": "bd", "Rue": "r", "Allee": "all", "Place": "pl", "Impasse": "imp",
            "Chemin": "ch", "Route": "rte", "Square": "sq", "Maréchal": "mal", "Général": "gal", "Docteur": "dr",
            "Saint": "st", "Sainte": "ste", "Président": "pdt"}  # fmt: skip
 
 
 @dataclass(frozen=True)
-class Question:
+class Query:
     text: str
-    street: str  # words of its name
-    commune: str  # its code
+    street: str  # normalised name
+    commune: str  # commune code
     number: str
-    inside: str  # code of the territory where it is asked; empty for everywhere
-    way: str
+    inside: str  # code of the territory searched; empty for everywhere
+    variant: str
 
 
-def real_names() -> list[str]:
+def _load_street_names() -> list[str]:
     with BONDY.open(encoding="utf-8-sig") as file:
         found = {row["nom_voie"] for row in csv.DictReader(file, delimiter=";")}
     for folder in ("rues-lyon-villeurbanne-osm", "rues-saint-germain-en-laye-osm"):
         content = json.loads((SHARED / folder / "rues.geojson").read_text(encoding="utf-8"))
-        found |= {str(one["properties"].get("nom") or one["properties"].get("name")) for one in content["features"]}
+        found |= {
+            str(feature["properties"].get("nom") or feature["properties"].get("name"))
+            for feature in content["features"]
+        }
     return sorted(name for name in found if name[:1].isalpha() and len(name) < 60 and name != "None")
 
 
-def write_million(path: Path, *, size: int = 1_000_000) -> list[Question]:
-    """Writes the file, compressed as it is published; gives the public questions whose communes are known."""
+def write_address_file(path: Path, *, size: int = 1_000_000) -> list[Query]:
+    """Write the file, gzipped as published, and return the public queries whose commune is known."""
     from boucle.foundation.territories.models import PostalName, Territory
 
-    chance = random.Random(16)
+    rng = random.Random(16)
     communes = list(
         Territory.objects.filter(level="commune", outward__outside__code__in=[f"FR-{code}" for code in DEPARTMENTS])
         .exclude(lat=None)
         .order_by("code")
     )
     codes = dict(PostalName.objects.exclude(postal_code="").values_list("territory", "postal_code"))
-    questions, wanted = public_questions(communes, codes)
-    people = sum(commune.population or 50 for commune in communes)
-    known = real_names()
+    cases, wanted = _load_public_queries(communes, codes)
+    population = sum(commune.population or 50 for commune in communes)
+    known = _load_street_names()
     hamlets = [commune.name for commune in communes]
     with gzip.open(path, "wt", encoding="utf-8", compresslevel=1, newline="") as file:
         writer = csv.writer(file, delimiter=";")
         writer.writerow(HEADER)
         for commune in communes:
-            left = round(size * (commune.population or 50) / people)
+            remaining = round(size * (commune.population or 50) / population)
             streets = [(name, number) for name, number in wanted.get(commune.code, {}).items()]
-            while left > 0 or streets:
-                name, least = streets.pop() if streets else (make_name(chance, known, hamlets), "")
-                houses = min(max(1, round(chance.expovariate(1 / 13))), 300)
-                left -= houses
-                for row in street_rows(chance, name, houses, least):
+            while remaining > 0 or streets:
+                name, required_number = streets.pop() if streets else (_generate_street_name(rng, known, hamlets), "")
+                houses = min(max(1, round(rng.expovariate(1 / 13))), 300)
+                remaining -= houses
+                for row in _generate_street_rows(rng, name, houses, required_number):
                     place = codes.get(commune.pk, ""), commune.code, commune.name, ""
                     point = f"{(commune.lon or 0) + row[3]:.6f}", f"{(commune.lat or 0) + row[4]:.6f}"
                     writer.writerow(["", *row[:3], *place, *point])
-    return questions
+    return cases
 
 
-def make_name(chance: random.Random, known: list[str], hamlets: list[str]) -> str:
-    """In the country many roads are called after where they lead."""
-    if chance.random() < 0.35:
-        return f"{chance.choice(['Route', 'Chemin', 'Impasse', 'Montée'])} de {chance.choice(hamlets)}"
-    return chance.choice(known)
+def _generate_street_name(rng: random.Random, known: list[str], hamlets: list[str]) -> str:
+    """Many rural roads are named after their destination."""
+    if rng.random() < 0.35:
+        return f"{rng.choice(['Route', 'Chemin', 'Impasse', 'Montée'])} de {rng.choice(hamlets)}"
+    return rng.choice(known)
 
 
-def street_rows(
-    chance: random.Random, name: str, houses: int, least: str
+def _generate_street_rows(
+    rng: random.Random, name: str, houses: int, required_number: str
 ) -> Iterator[tuple[str, str, str, float, float]]:
-    lon, lat = chance.uniform(-0.02, 0.02), chance.uniform(-0.015, 0.015)
-    digits = "".join(sign for sign in least if sign.isdigit())
-    if least:
-        yield digits, least[len(digits) :].lower(), name, lon, lat
+    lon, lat = rng.uniform(-0.02, 0.02), rng.uniform(-0.015, 0.015)
+    digits = "".join(character for character in required_number if character.isdigit())
+    if required_number:
+        yield digits, required_number[len(digits) :].lower(), name, lon, lat
     for number in range(1, houses + 1):
         if str(number) != digits:
-            yield str(number), "bis" if chance.random() < 0.03 else "", name, lon + number * 1e-4, lat + number * 5e-5
+            yield str(number), "bis" if rng.random() < 0.03 else "", name, lon + number * 1e-4, lat + number * 5e-5
 
 
-def public_questions(communes: list[Any], codes: dict[int, str]) -> tuple[list[Question], dict[str, dict[str, str]]]:
-    """The questions, and the streets that must exist for them: commune → name → number."""
+def _load_public_queries(communes: list[Any], codes: dict[int, str]) -> tuple[list[Query], dict[str, dict[str, str]]]:
+    """Return the queries, and the streets they need as commune → name → number."""
     from boucle.foundation.territories import queries
 
-    with ASKED.open(encoding="utf-8") as file:
+    with PUBLIC_QUERIES.open(encoding="utf-8") as file:
         rows = [row for row in csv.DictReader(file) if row["voie"]]
-    # Each address is asked in three ways, of which one gives its commune.
+    # Each address has three queries, one of which gives its commune.
     towns = {(row["numero"], row["voie"]): row["commune"] for row in rows if row["commune"]}
     known = {commune.pk: commune.code for commune in communes}
-    questions: list[Question] = []
+    cases: list[Query] = []
     wanted: dict[str, dict[str, str]] = {}
     for row in rows:
         town = row["commune"] or towns.get((row["numero"], row["voie"]), "")
-        commune = queries.find(f"{row['code_postal']} {town}".strip()).only if town else None
+        commune = queries.search_places(f"{row['code_postal']} {town}".strip()).only if town else None
         if commune is None or commune.pk not in known:
             continue
         wanted.setdefault(commune.code, {})[row["voie"]] = row["numero"]
-        inside, way = "", "public, with the commune"
+        inside, variant = "", "public, with the commune"
         if row["lon_autour"]:
-            inside, way = commune.code, "public, in the commune's form"
+            inside, variant = commune.code, "public, in the commune's form"
         elif row["question"].strip()[-5:].isdigit():
-            way = "public, with the postal code"
+            variant = "public, with the postal code"
         elif not row["question"][:1].isdigit():
-            way = "public, from logs"
-        questions.append(Question(row["question"], words_of(row["voie"]), commune.code, row["numero"], inside, way))
-    return questions, wanted
+            variant = "public, from logs"
+        cases.append(
+            Query(row["question"], normalize_street(row["voie"]), commune.code, row["numero"], inside, variant)
+        )
+    return cases, wanted
 
 
-def words_of(street: str) -> str:
-    return " ".join(words.read_words(street))
+def normalize_street(street: str) -> str:
+    return " ".join(tokens.tokenize_street(street))
 
 
-def typed_questions(seed: int, number: int) -> list[Question]:
-    """Model-labelled: addresses of the two real files, as people type them."""
-    chance = random.Random(seed)
+def generate_queries(seed: int, number: int) -> list[Query]:
+    """Return model-labelled queries: addresses from the two real files, as people type them."""
+    rng = random.Random(seed)
     with BONDY.open(encoding="utf-8-sig") as file:
         bondy = [(row["numero"], row["rep"], row["nom_voie"]) for row in csv.DictReader(file, delimiter=";")]
     with BRUSSELS.open(encoding="utf-8-sig") as file:
         rows = [row for row in csv.DictReader(file) if row["streetname_fr"]]
-    questions = []
+    cases = []
     for _ in range(number):
-        if chance.random() < 0.8:
-            house, suffix, street = chance.choice(bondy)
+        if rng.random() < 0.8:
+            house, suffix, street = rng.choice(bondy)
             place = ("93010", "93140", "Bondy")
         else:
-            row = chance.choice(rows)
+            row = rng.choice(rows)
             house, suffix = row["house_number"], ""
-            street = row[chance.choice(["streetname_fr", "streetname_nl"])]
+            street = row[rng.choice(["streetname_fr", "streetname_nl"])]
             place = ("BE-21013", "1060", "Saint-Gilles")
-        questions.append(type_address(chance, house, suffix, street, place))
-    return questions
+        cases.append(_generate_query(rng, house, suffix, street, place))
+    return cases
 
 
-def type_address(chance: random.Random, house: str, suffix: str, street: str, place: tuple[str, str, str]) -> Question:
+def _generate_query(rng: random.Random, house: str, suffix: str, street: str, place: tuple[str, str, str]) -> Query:
     code, postal_code, commune = place
-    way = chance.choice(["as it is", "abbreviated", "one typo", "one typo", "without the kind", "without number"])
-    said = street
-    if way == "abbreviated":
-        said = " ".join(SHORTER.get(word, word) for word in street.split())
-    elif way == "one typo":
-        said = mistype(chance, street)
-    elif way == "without the kind" and len(words.choose_telling(words.read_words(street))) > 1:
-        said = street.partition(" ")[2]
-    number = "" if way == "without number" else f"{house}{chance.choice(['', ' ']) if suffix else ''}{suffix}"
-    is_last = code.startswith("BE") and chance.random() < 0.7
-    line = f"{said} {number}" if is_last else f"{number}{chance.choice([' ', ' ', ', '])}{said}" if number else said
-    where = chance.choice(["", f", {postal_code} {commune}", f" {commune.lower()}", f" {postal_code}"])
-    line = chance.choice([str, str.lower, str.lower, str.upper])(line + where)
-    inside = "" if where and chance.random() < 0.3 else code
-    return Question(line.strip(), words_of(street), code, number and f"{house}{suffix}", inside, f"labelled, {way}")
+    variant = rng.choice(["as it is", "abbreviated", "one typo", "one typo", "without the kind", "without number"])
+    street_text = street
+    if variant == "abbreviated":
+        street_text = " ".join(ABBREVIATIONS.get(word, word) for word in street.split())
+    elif variant == "one typo":
+        street_text = _add_typo(rng, street)
+    elif variant == "without the kind" and len(tokens.select_keywords(tokens.tokenize_street(street))) > 1:
+        street_text = street.partition(" ")[2]
+    number = "" if variant == "without number" else f"{house}{rng.choice(['', ' ']) if suffix else ''}{suffix}"
+    is_last = code.startswith("BE") and rng.random() < 0.7
+    line = (
+        f"{street_text} {number}"
+        if is_last
+        else f"{number}{rng.choice([' ', ' ', ', '])}{street_text}"
+        if number
+        else street_text
+    )
+    where = rng.choice(["", f", {postal_code} {commune}", f" {commune.lower()}", f" {postal_code}"])
+    line = rng.choice([str, str.lower, str.lower, str.upper])(line + where)
+    inside = "" if where and rng.random() < 0.3 else code
+    return Query(
+        line.strip(), normalize_street(street), code, number and f"{house}{suffix}", inside, f"labelled, {variant}"
+    )
 
 
-def mistype(chance: random.Random, street: str) -> str:
-    """A letter lost, doubled, changed or swapped with the next, in the longest word."""
+def _add_typo(rng: random.Random, street: str) -> str:
+    """Drop, double, replace or transpose a letter in the longest word."""
     word = max(street.replace("-", " ").split(), key=len)
     if len(word) < 5:
         return street
-    at = chance.randrange(1, len(word) - 1)
-    changed = chance.choice([
+    at = rng.randrange(1, len(word) - 1)
+    changed = rng.choice([
         word[:at] + word[at + 1 :],
         word[:at] + word[at] + word[at:],
-        word[:at] + chance.choice("aeinorst") + word[at + 1 :],
+        word[:at] + rng.choice("aeinorst") + word[at + 1 :],
         word[:at] + word[at + 1] + word[at] + word[at + 2 :],
     ])  # fmt: skip
     return street.replace(word, changed, 1)

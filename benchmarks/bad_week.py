@@ -1,9 +1,9 @@
-"""A bad week for whoever runs the site: people write all along while mail, processes, disk and clock fail in turn.
+"""Chaos test: clients keep writing while mail, processes, disk and clock fail in turn.
 
-    python -m benchmarks.bad_week [--postgresql]
+python -m benchmarks.bad_week [--postgresql]
 
-Everything is on this machine: the site, its mail server and those who write. It says what was acknowledged, lost,
-doubled and late. BENCH_SECONDS is the length of each trouble.
+The site, its mail server and the clients all run on this machine. Reports what was acknowledged, lost, duplicated and
+late. BENCH_SECONDS is the duration of each fault.
 """
 
 import contextlib
@@ -29,15 +29,15 @@ from tests import postgresql
 from tests.journeys import serving
 from tests.journeys.test_kill import connected, propose
 
-SECONDS = float(os.environ.get("BENCH_SECONDS", "25"))
-EVERY = 0.2  # seconds between two people who write
-LONGEST_WRITE = 2.0  # seconds, when the database and the web processes are well
-HANGS = 0.0  # seconds that mail hangs for at least
-PATIENCE = 180.0  # seconds that somebody tries to send one fiche
-LONGEST_PAUSE = 8.0  # seconds between two tries
-LONGEST_ARRIVAL = 180.0  # seconds that letters get at the end, once the mail server is well again
-SENDERS = 3  # letters that a killed worker may have had in hand
-WRONG_CLOCK = """
+FAULT_SECONDS = float(os.environ.get("BENCH_SECONDS", "25"))
+WRITE_INTERVAL_SECONDS = 0.2
+MAX_WRITE_SECONDS = 2.0  # while the database and web processes are healthy
+MIN_HANG_SECONDS = 0.0
+RETRY_TIMEOUT_SECONDS = 180.0  # per fiche
+MAX_RETRY_DELAY_SECONDS = 8.0
+MAX_DELIVERY_SECONDS = 180.0  # at the end, once the mail server has recovered
+MAX_EMAILS_IN_FLIGHT = 3  # when a worker is killed
+WRONG_CLOCK_SCRIPT = """
 import sys, datetime, django
 from django.utils import timezone
 right = timezone.now
@@ -46,122 +46,122 @@ django.setup()
 from django.core.management import call_command
 call_command("work", once=True)
 """
-KEPT = (
+ROW_COUNTS_SQL = (
     "SELECT (SELECT count(*) FROM lifecycle_contact), (SELECT count(*) FROM lifecycle_contribution), "
     "(SELECT count(*) FROM lifecycle_contribution WHERE state = 'archived')"
 )
 
 
 @dataclass
-class People:
-    """They write one fiche each, send it again with the same key until it is acknowledged, and await one letter."""
+class Clients:
+    """Each client submits one fiche, retries with the same key until acknowledged, and expects one email."""
 
     key: str
     address: str
-    trouble: str = "nothing"
-    is_database_ill: bool = False  # or the web processes: a write may wait then
-    acknowledged: dict[str, float] = field(default_factory=dict)  # who → when
-    slow: Counter[str] = field(default_factory=Counter)  # trouble → writes that waited for something else
+    fault: str = "nothing"
+    is_degraded: bool = False  # database or web processes are down, so writes may wait
+    acknowledged: dict[str, float] = field(default_factory=dict)  # client → time
+    slow: Counter[str] = field(default_factory=Counter)  # fault → unexpectedly slow writes
     longest: dict[str, float] = field(default_factory=dict)
-    is_over: threading.Event = field(default_factory=threading.Event)
+    stopped: threading.Event = field(default_factory=threading.Event)
     threads: list[threading.Thread] = field(default_factory=list)
 
-    def write_all_along(self) -> None:
+    def write_until_stopped(self) -> None:
         for number in itertools.count():
-            if self.is_over.wait(EVERY):
+            if self.stopped.wait(WRITE_INTERVAL_SECONDS):
                 return
             thread = threading.Thread(target=self.write, args=[f"personne-{number}"])
             self.threads.append(thread)
             thread.start()
 
     def write(self, who: str) -> None:
-        """Waits twice as long after each failure, as programs do: all at once, they would keep a tired server down."""
-        gives_up, pause = time.monotonic() + PATIENCE, 0.5
-        while time.monotonic() < gives_up:
-            trouble, may_wait, began = self.trouble, self.is_database_ill, time.monotonic()
+        """Retry with exponential backoff: retrying all at once would keep a struggling server down."""
+        deadline, pause = time.monotonic() + RETRY_TIMEOUT_SECONDS, 0.5
+        while time.monotonic() < deadline:
+            fault, may_wait, started = self.fault, self.is_degraded, time.monotonic()
             with (
                 contextlib.suppress(OSError, http.client.HTTPException, ValueError),
-                connected(urlsplit(self.address)) as link,
+                connected(urlsplit(self.address)) as connection,
             ):
-                if propose(link, self.key, f"Soupe de {who}", f"{who}@example.org")[0] == 201:
-                    self.note(who, trouble, time.monotonic() - began, may_wait or self.is_database_ill)
+                if propose(connection, self.key, f"Soupe de {who}", f"{who}@example.org")[0] == 201:
+                    self.note(who, fault, time.monotonic() - started, may_wait or self.is_degraded)
                     return
             time.sleep(pause)
-            pause = min(LONGEST_PAUSE, 2 * pause)
+            pause = min(MAX_RETRY_DELAY_SECONDS, 2 * pause)
 
     def note(self, who: str, trouble: str, seconds: float, may_wait: bool) -> None:
         self.acknowledged[who] = time.monotonic()
         self.longest[trouble] = max(seconds, self.longest.get(trouble, 0))
-        if seconds > LONGEST_WRITE and not may_wait:
+        if seconds > MAX_WRITE_SECONDS and not may_wait:
             self.slow[trouble] += 1
 
 
 @dataclass
 class Site:
-    """An installation of its own, its people and its mail."""
+    """A temporary installation, with its clients and mail server."""
 
     environment: dict[str, str]
     mail: MailServer
-    people: People
+    clients: Clients
     server: serving.Server
     kills: int = 0  # of a worker
 
-    def processes(self) -> list[int]:
-        """The server first, then its worker, then its web processes."""
+    def list_pids(self) -> list[int]:
+        """Return the server's pid, then its worker's, then those of its web processes."""
         server = self.server.process.pid
         threads = Path(f"/proc/{server}/task").glob("*/children")
         children = [int(each) for thread in threads for each in thread.read_text().split()]
-        return [server, *sorted(children, key=is_web)]
+        return [server, *sorted(children, key=_is_web_process)]
 
     @contextlib.contextmanager
-    def during(self, trouble: str, *, is_database_ill: bool = False) -> Iterator[None]:
-        self.people.trouble, self.people.is_database_ill = trouble, is_database_ill
+    def mark_fault(self, trouble: str, *, is_database_ill: bool = False) -> Iterator[None]:
+        self.clients.fault, self.clients.is_degraded = trouble, is_database_ill
         print(f"{trouble}…", flush=True)
         yield
         time.sleep(1)
-        self.people.trouble, self.people.is_database_ill = "nothing", False
+        self.clients.fault, self.clients.is_degraded = "nothing", False
 
 
-def is_web(process: int) -> bool:
-    """All are copies of the server, with its name: only those that speak HTTP have threads of the web server's."""
+def _is_web_process(process: int) -> bool:
+    """All are forks with the server's name; only web processes have the HTTP server's threads."""
     with contextlib.suppress(OSError):
         names = [each.read_text().strip() for each in Path(f"/proc/{process}/task").glob("*/comm")]
         return any(name.startswith("tokio") for name in names)
     return False
 
 
-def mail_trouble(site: Site, seconds: float) -> None:
+def disrupt_mail(site: Site, seconds: float) -> None:
     for state in ("hangs", "refuses", "is slow"):
-        with site.during(f"mail {state}"):
+        with site.mark_fault(f"mail {state}"):
             site.mail.state = state
-            time.sleep(max(HANGS, seconds) if state == "hangs" else seconds)
+            time.sleep(max(MIN_HANG_SECONDS, seconds) if state == "hangs" else seconds)
         site.mail.state = "is well"
 
 
 def kill_worker(site: Site, seconds: float) -> None:
-    with site.during("the worker is killed"):
+    with site.mark_fault("the worker is killed"):
         site.kills += 1
-        os.kill(site.processes()[1], signal.SIGKILL)
+        os.kill(site.list_pids()[1], signal.SIGKILL)
         time.sleep(seconds)
 
 
-def kill_others(site: Site, seconds: float) -> None:
-    with site.during("a web process is killed", is_database_ill=True):
-        os.kill(site.processes()[-1], signal.SIGKILL)
+def _kill_web_then_all(site: Site, seconds: float) -> None:
+    with site.mark_fault("a web process is killed", is_database_ill=True):
+        os.kill(site.list_pids()[-1], signal.SIGKILL)
         time.sleep(seconds)
-    with site.during("everything is killed", is_database_ill=True):
+    with site.mark_fault("everything is killed", is_database_ill=True):
         site.kills += 1
         site.server.kill()
         site.server = serving.start(site.environment, "--workers", "2")
-        site.people.address = site.server.address
+        site.clients.address = site.server.address
 
 
-def fill_disk(site: Site, seconds: float) -> None:
-    """No process of the site may write more than the first bytes of a file, as on a disk that is full."""
+def _fill_disk(site: Site, seconds: float) -> None:
+    """Simulate a full disk with a file size limit on the site's processes."""
     if "DATABASE_URL" in site.environment:
         return
-    with site.during("the disk is full", is_database_ill=True):
-        processes = site.processes()
+    with site.mark_fault("the disk is full", is_database_ill=True):
+        processes = site.list_pids()
         for process in processes:
             resource.prlimit(process, resource.RLIMIT_FSIZE, (4096, resource.RLIM_INFINITY))
         time.sleep(seconds)
@@ -170,42 +170,42 @@ def fill_disk(site: Site, seconds: float) -> None:
                 resource.prlimit(process, resource.RLIMIT_FSIZE, (resource.RLIM_INFINITY, resource.RLIM_INFINITY))
 
 
-def restart_database(site: Site, seconds: float) -> None:
+def _restart_database(site: Site, seconds: float) -> None:
     if "DATABASE_URL" not in site.environment:
         return
-    with site.during("the database starts again", is_database_ill=True):
+    with site.mark_fault("the database starts again", is_database_ill=True):
         folder = Path(site.environment["DATABASE_URL"].split("host=")[1])
         control = [str(postgresql.binaries() / "pg_ctl"), "-D", str(folder / "data"), "-w", "-l", str(folder / "log")]
         postgresql.run([*control, "-m", "fast", "restart"], folder)
         time.sleep(seconds / 2)
 
 
-def turn_clock(site: Site, seconds: float) -> None:
-    """A worker whose clock is a day, then four years ahead deletes and archives nothing."""
-    before = rows(site.environment, KEPT)[0]
-    with site.during("the clock is wrong"):
+def _skew_clock(site: Site, seconds: float) -> None:
+    """Check that a worker whose clock is a day, then four years, ahead deletes and archives nothing."""
+    before = _fetch_rows(site.environment, ROW_COUNTS_SQL)[0]
+    with site.mark_fault("the clock is wrong"):
         for days in ("1", "1500"):
-            command = [sys.executable, "-c", WRONG_CLOCK, days]
+            command = [sys.executable, "-c", WRONG_CLOCK_SCRIPT, days]
             subprocess.run(command, env=site.environment, check=True, timeout=300)
-    after = rows(site.environment, KEPT)[0]
+    after = _fetch_rows(site.environment, ROW_COUNTS_SQL)[0]
     if after[0] < before[0] or after[1] < before[1] or after[2] > before[2]:
         raise SystemExit(f"A wrong clock ended something for good: {before} → {after}")
 
 
-def copy(site: Site, seconds: float) -> None:
-    """A copy made while people write is read back elsewhere."""
-    with site.during("a copy is made"), tempfile.TemporaryDirectory() as name:
+def _run_backup(site: Site, seconds: float) -> None:
+    """Make and verify a backup while clients write."""
+    with site.mark_fault("a copy is made"), tempfile.TemporaryDirectory() as name:
         serving.run(site.environment, "backup", f"{name}/copy.tar.gz")
         serving.run(site.environment, "backup", f"{name}/copy.tar.gz", "--prove")
 
 
-TROUBLES: tuple[Callable[[Site, float], None], ...] = (
-    mail_trouble, kill_worker, kill_others, fill_disk, restart_database, turn_clock, copy,
+FAULTS: tuple[Callable[[Site, float], None], ...] = (
+    disrupt_mail, kill_worker, _kill_web_then_all, _fill_disk, _restart_database, _skew_clock, _run_backup,
 )  # fmt: skip
 
 
-def rows(environment: dict[str, str], statement: str) -> list[tuple[Any, ...]]:
-    """Reads the database from outside."""
+def _fetch_rows(environment: dict[str, str], statement: str) -> list[tuple[Any, ...]]:
+    """Query the database directly, outside Django."""
     if "DATABASE_URL" in environment:
         import psycopg
 
@@ -217,65 +217,67 @@ def rows(environment: dict[str, str], statement: str) -> list[tuple[Any, ...]]:
         return plain.execute(statement).fetchall()
 
 
-def play(
-    environment: dict[str, str], key: str, seconds: float, troubles: tuple[Callable[[Site, float], None], ...]
+def run_faults(
+    environment: dict[str, str], key: str, seconds: float, faults: tuple[Callable[[Site, float], None], ...]
 ) -> list[str]:
-    """Plays these troubles on an installation that is ready; returns what went wrong, after printing the figures."""
+    """Inject the faults into a prepared installation, print the results and return the failures."""
     with MailServer() as mail:
         environment = {**environment, **mail.settings}
         server = serving.start(environment, "--workers", "2")
-        people = People(key, server.address)
-        site = Site(environment, mail, people, server)
-        writing = threading.Thread(target=people.write_all_along)
+        clients = Clients(key, server.address)
+        site = Site(environment, mail, clients, server)
+        writing = threading.Thread(target=clients.write_until_stopped)
         try:
             writing.start()
             time.sleep(min(5, seconds))
-            for trouble in troubles:
-                trouble(site, seconds)
-            people.is_over.set()
+            for fault in faults:
+                fault(site, seconds)
+            clients.stopped.set()
             writing.join()
-            for thread in people.threads:
+            for thread in clients.threads:
                 thread.join()
-            wait_for_letters(site)
+            _wait_for_emails(site)
         finally:
-            people.is_over.set()
+            clients.stopped.set()
             site.server.stop()
-        return report(site)
+        return _report_results(site)
 
 
-def wait_for_letters(site: Site) -> None:
-    end = time.monotonic() + LONGEST_ARRIVAL
-    while set(site.people.acknowledged) - set(site.mail.arrived) and time.monotonic() < end:
+def _wait_for_emails(site: Site) -> None:
+    end = time.monotonic() + MAX_DELIVERY_SECONDS
+    while set(site.clients.acknowledged) - set(site.mail.arrived) and time.monotonic() < end:
         time.sleep(0.5)
-    time.sleep(2)  # a second copy would come now
+    time.sleep(2)  # leave time for duplicates to arrive
 
 
-def report(site: Site) -> list[str]:
-    people, mail = site.people, site.mail
-    kept = {title for (title,) in rows(site.environment, "SELECT title FROM lifecycle_contribution")}
-    doubles = rows(site.environment, "SELECT count(*) - count(DISTINCT title) FROM lifecycle_contribution")[0][0]
-    lost = sum(f"Soupe de {who}" not in kept for who in people.acknowledged)
-    unsent = sum(who not in mail.arrived for who in people.acknowledged)
-    twice = sum(len(moments) == 2 for moments in mail.arrived.values())
-    more = sum(len(moments) > 2 for moments in mail.arrived.values())
-    silent = len(people.threads) - len(people.acknowledged)
-    late = sorted(mail.arrived[who][0] - when for who, when in people.acknowledged.items() if who in mail.arrived)
+def _report_results(site: Site) -> list[str]:
+    clients, mail = site.clients, site.mail
+    titles = {title for (title,) in _fetch_rows(site.environment, "SELECT title FROM lifecycle_contribution")}
+    duplicates = _fetch_rows(site.environment, "SELECT count(*) - count(DISTINCT title) FROM lifecycle_contribution")[
+        0
+    ][0]
+    lost = sum(f"Soupe de {who}" not in titles for who in clients.acknowledged)
+    unsent = sum(who not in mail.arrived for who in clients.acknowledged)
+    twice = sum(len(timestamps) == 2 for timestamps in mail.arrived.values())
+    more = sum(len(timestamps) > 2 for timestamps in mail.arrived.values())
+    unacknowledged = len(clients.threads) - len(clients.acknowledged)
+    delays = sorted(mail.arrived[who][0] - when for who, when in clients.acknowledged.items() if who in mail.arrived)
     print(
-        f"fiches: {len(people.acknowledged)} acknowledged, {lost} lost, {doubles} doubled, {silent} never answered\n"
+        f"fiches: {len(clients.acknowledged)} acknowledged, {lost} lost, {duplicates} doubled, {unacknowledged} never answered\n"
         f"letters: {unsent} lost, {twice} came twice after {site.kills} kills, {more} more often; "
-        f"half within {late[len(late) // 2]:.1f} s, the last after {late[-1]:.0f} s\n"
-        + "\n".join(f"longest write while {trouble}: {most:.1f} s" for trouble, most in people.longest.items())
+        f"half within {delays[len(delays) // 2]:.1f} s, the last after {delays[-1]:.0f} s\n"
+        + "\n".join(f"longest write while {fault}: {most:.1f} s" for fault, most in clients.longest.items())
     )
-    wrong = {
-        "fiches lost": lost, "fiches doubled": doubles, "fiches never acknowledged": silent, "letters lost": unsent,
-        "letters twice": max(0, twice - SENDERS * site.kills), "letters three times": more,
-        "writes that waited for something else than the database": people.slow.total(),
+    failures = {
+        "fiches lost": lost, "fiches doubled": duplicates, "fiches never acknowledged": unacknowledged, "letters lost": unsent,
+        "letters twice": max(0, twice - MAX_EMAILS_IN_FLIGHT * site.kills), "letters three times": more,
+        "writes that waited for something else than the database": clients.slow.total(),
     }  # fmt: skip
-    return [f"{count} {what}" for what, count in wrong.items() if count]
+    return [f"{count} {what}" for what, count in failures.items() if count]
 
 
-def prepared(environment: dict[str, str]) -> str:
-    """A small commune, ready to serve; returns the key of a program that may write."""
+def _prepare_site(environment: dict[str, str]) -> str:
+    """Set up a small commune and return an API key that may write."""
     serving.run(environment, "migrate", "--verbosity", "0")
     return serving.small_commune(environment)
 
@@ -291,9 +293,9 @@ def main() -> None:
             host = url.split("host=")[1]
             subprocess.run([postgresql.binaries() / "createdb", "-h", host, "-U", "boucle", "boucle"], check=True)
             environment["DATABASE_URL"] = url
-        wrong = play(environment, prepared(environment), SECONDS, TROUBLES)
-    if wrong:
-        raise SystemExit("; ".join(wrong))
+        failures = run_faults(environment, _prepare_site(environment), FAULT_SECONDS, FAULTS)
+    if failures:
+        raise SystemExit("; ".join(failures))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""A mail server on the loopback that hangs, refuses or is slow when told so, and notes what arrives."""
+"""A loopback SMTP server that hangs, rejects or slows down on demand, and records deliveries."""
 
 import asyncio
 import socket
@@ -9,11 +9,11 @@ from types import TracebackType
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import SMTP, Envelope, Session
 
-SLOW = 2.0  # seconds for each letter
+SLOW_DELAY_SECONDS = 2.0  # per email
 
 
 class MailServer:
-    """`state`: is well, hangs, refuses, is slow. `arrived`: who → the moments of each letter."""
+    """`state` is "is well", "hangs", "refuses" or "is slow". `arrived` maps recipients to delivery times."""
 
     def __init__(self) -> None:
         self.state = "is well"
@@ -56,7 +56,7 @@ class MailServer:
 
     async def handle_DATA(self, server: SMTP, session: Session, envelope: Envelope) -> str:  # noqa: N802
         if self.state == "is slow":
-            await asyncio.sleep(SLOW)
+            await asyncio.sleep(SLOW_DELAY_SECONDS)
         for address in envelope.rcpt_tos:
             self.arrived[address.split("@")[0]].append(time.monotonic())
         return "250 OK"

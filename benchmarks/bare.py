@@ -1,6 +1,6 @@
-"""The limit beside which Boucle is measured: a WSGI application that does nothing else.
+"""The baseline for HTTP benchmarks: a minimal WSGI application.
 
-`BENCH_FILE` names a JSON file: for each address the statements to run, or the answer to give from memory.
+`BENCH_FILE` names a JSON file that gives, for each URL, the statements to run or the response to serve from memory.
 """
 
 import base64
@@ -15,16 +15,16 @@ from typing import Any
 import orjson
 
 DATA = json.loads(Path(os.environ["BENCH_FILE"]).read_text(encoding="utf-8"))
-ANSWERS = {
-    address: (tag, base64.b64decode(body), [tuple(pair) for pair in headers])
-    for address, (tag, body, headers) in DATA.get("answers", {}).items()
+RESPONSES = {
+    address: (etag, base64.b64decode(body), [tuple(pair) for pair in headers])
+    for address, (etag, body, headers) in DATA.get("answers", {}).items()
 }
-KNOWN = {"cache-control", "vary"}
+NOT_MODIFIED_HEADERS = {"cache-control", "vary"}
 STATEMENTS = DATA.get("statements", {})
 local = threading.local()
 
 
-def rows(statement: str, parameters: list[Any]) -> list[Any]:
+def _fetch_rows(statement: str, parameters: list[Any]) -> list[Any]:
     if not hasattr(local, "cursor"):
         url = os.environ.get("DATABASE_URL", "")
         if url:
@@ -42,13 +42,15 @@ def rows(statement: str, parameters: list[Any]) -> list[Any]:
 
 def application(environ: dict[str, Any], start_response: Callable[..., Any]) -> Iterable[bytes]:
     address = environ["PATH_INFO"] + ("?" + environ["QUERY_STRING"] if environ["QUERY_STRING"] else "")
-    if address in ANSWERS:
-        tag, body, headers = ANSWERS[address]
-        if environ.get("HTTP_IF_NONE_MATCH") == tag:
-            start_response("304 Not Modified", [("ETag", tag), *(pair for pair in headers if pair[0] in KNOWN)])
+    if address in RESPONSES:
+        etag, body, headers = RESPONSES[address]
+        if environ.get("HTTP_IF_NONE_MATCH") == etag:
+            start_response(
+                "304 Not Modified", [("ETag", etag), *(pair for pair in headers if pair[0] in NOT_MODIFIED_HEADERS)]
+            )
             return ()
         start_response("200 OK", list(headers))
         return (body,)
-    body = orjson.dumps([rows(*statement) for statement in STATEMENTS[address]], default=str)
+    body = orjson.dumps([_fetch_rows(*statement) for statement in STATEMENTS[address]], default=str)
     start_response("200 OK", [("Content-Type", "application/json"), ("Content-Length", str(len(body)))])
     return (body,)

@@ -1,4 +1,4 @@
-"""The list's 99th percentile while somebody takes everything away, beside the same list on an idle server.
+"""Benchmark the list's p99 latency during a full export, compared with an idle server.
 
 python -m benchmarks.busy [100000]
 """
@@ -11,51 +11,51 @@ from collections.abc import Iterator
 
 from benchmarks import ground, lists, web
 
-MOST_TIMES = 3.0
+MAX_RATIO = 3.0
 FORMATS = ("csv", "geojson")
-TURNS = 3
+REPEATS = 3
 
 
 def main() -> None:
-    ground.fiches(int(sys.argv[1]) if sys.argv[1:] else 100_000)
-    questions = [web.request(address) for address in lists.by_theme(random.Random(1))]
-    held = True
-    with web.server("config.wsgi:application", web.PORT) as port:
-        web.load(port, questions[-50:], 1, 1.0)
-        for form in FORMATS:
-            idle, busy = slowest(port, questions), 0.0
-            with exporting(port, form):
-                busy = slowest(port, questions)
-            held = held and busy <= MOST_TIMES * idle
-            said = f"p99 idle {idle:.2f} ms, during the export {busy:.2f} ms"
-            print(f"list while {form:8} {said}, ×{busy / idle:.2f} (≤ ×{MOST_TIMES:.0f})", flush=True)
-    if not held:
+    ground.setup_with_fiches(int(sys.argv[1]) if sys.argv[1:] else 100_000)
+    requests = [web.build_request(url) for url in lists.build_theme_urls(random.Random(1))]
+    passed = True
+    with web.run_server("config.wsgi:application", web.PORT) as port:
+        web.run_load(port, requests[-50:], 1, 1.0)
+        for export_format in FORMATS:
+            idle, busy = _measure_p99(port, requests), 0.0
+            with _run_background_exports(port, export_format):
+                busy = _measure_p99(port, requests)
+            passed = passed and busy <= MAX_RATIO * idle
+            summary = f"p99 idle {idle:.2f} ms, during the export {busy:.2f} ms"
+            print(f"list while {export_format:8} {summary}, ×{busy / idle:.2f} (≤ ×{MAX_RATIO:.0f})", flush=True)
+    if not passed:
         raise SystemExit("An export keeps readers waiting.")
 
 
-def slowest(port: int, questions: list[bytes]) -> float:
-    """The 99th percentile in milliseconds, on one connection; the best of some turns, for other work only adds."""
-    return min(web.load(port, questions, 1).worst for _ in range(TURNS))
+def _measure_p99(port: int, requests: list[bytes]) -> float:
+    """Return milliseconds on one connection; the best of several runs, since other load only adds time."""
+    return min(web.run_load(port, requests, 1).p99 for _ in range(REPEATS))
 
 
 @contextlib.contextmanager
-def exporting(port: int, form: str) -> Iterator[None]:
-    """Somebody who takes everything away, again and again, until the end."""
-    taker = multiprocessing.get_context("spawn").Process(target=take_away, args=(port, form), daemon=True)
-    taker.start()
+def _run_background_exports(port: int, form: str) -> Iterator[None]:
+    """Download full exports in a loop for the duration of the block."""
+    process = multiprocessing.get_context("spawn").Process(target=_download_forever, args=(port, form), daemon=True)
+    process.start()
     try:
         yield
     finally:
-        taker.terminate()
-        taker.join()
+        process.terminate()
+        process.join()
 
 
-def take_away(port: int, form: str) -> None:
+def _download_forever(port: int, form: str) -> None:
     number = 0
     while True:
-        number += 1  # another address each time: nothing is given from memory
+        number += 1  # a new URL each time bypasses the cache
         connection = web.Connection(port)
-        connection.ask(web.request(f"/t/france/list/?format={form}&n={number}", Connection="close"))
+        connection.send_request(web.build_request(f"/t/france/list/?format={form}&n={number}", Connection="close"))
         while connection.socket.recv(1 << 18):
             pass
 

@@ -1,4 +1,4 @@
-"""What a text is close to, beside the full-text statement that it rests on, run bare by the driver.
+"""Benchmark similar-text search against its full-text statements run by the driver.
 
 python -m benchmarks.close [number of fiches]
 """
@@ -11,56 +11,56 @@ from typing import Any
 
 from benchmarks import ground
 
-FLOOR = 1 / 3
-TEXTS = 200
+MIN_RATIO = 1 / 3
+SAMPLE_SIZE = 200
 SECONDS = 3.0
 
 
 def main() -> None:
     number = int(sys.argv[1]) if sys.argv[1:] else 100_000
-    ground.fiches(number)
+    ground.setup_with_fiches(number)
     from boucle.foundation.lifecycle.models import Contribution
     from boucle.foundation.territories.models import Territory
 
     country = Territory.objects.get(code="FR")
-    chosen = random.Random(1).sample(range(number), TEXTS)
+    chosen = random.Random(1).sample(range(number), SAMPLE_SIZE)
     rows = list(Contribution.objects.order_by("id").values_list("id", "title", "text"))
-    texts = [rows[place] for place in chosen]
-    statements = [recorded(lambda one=one: close(country, one)) for one in texts]
-    bare = rate(lambda place: run(statements[place]))
-    whole = rate(lambda place: close(country, texts[place]))
-    found = sum(bool(close(country, one)) for one in texts)
-    print(f"{number} texts: {whole:.0f} answers a second, raw full text {bare:.0f}, ratio {whole / bare:.2f}")
-    print(f"{found} of {TEXTS} texts have something close to them")
-    if whole < FLOOR * bare:
-        raise SystemExit(f"Under its floor of {FLOOR:.2f}.")
+    texts = [rows[index] for index in chosen]
+    statements = [_capture_statements(lambda item=item: _search_similar(country, item)) for item in texts]
+    baseline = _measure_rate(lambda place: _execute_statements(statements[place]))
+    ours = _measure_rate(lambda place: _search_similar(country, texts[place]))
+    found = sum(bool(_search_similar(country, item)) for item in texts)
+    print(f"{number} texts: {ours:.0f} answers a second, raw full text {baseline:.0f}, ratio {ours / baseline:.2f}")
+    print(f"{found} of {SAMPLE_SIZE} texts have something close to them")
+    if ours < MIN_RATIO * baseline:
+        raise SystemExit(f"Under its floor of {MIN_RATIO:.2f}.")
 
 
-def close(country: Any, one: tuple[int, str, str]) -> Any:
-    from boucle.commons.search.words import closeness
+def _search_similar(country: Any, item: tuple[int, str, str]) -> Any:
+    from boucle.commons.search.fulltext import related
 
-    return closeness.list_close_texts(f"{one[1]} {one[2]}", country, "initiative", exclude=one[0])
+    return related.list_related(f"{item[1]} {item[2]}", country, "initiative", exclude=item[0])
 
 
-def recorded(ask: Callable[[], Any]) -> list[tuple[str, list[Any]]]:
-    """The statements that look words up in the full text."""
+def _capture_statements(call: Callable[[], Any]) -> list[tuple[str, list[Any]]]:
+    """Return the full-text statements that a call runs."""
     from django.db import connection
 
-    from boucle.commons.search.words.vocabulary import choose_dialect
+    from boucle.commons.search.fulltext.vocabulary import get_backend
 
     found: list[tuple[str, list[Any]]] = []
 
-    def note(execute: Callable[..., Any], sql: str, params: Any, many: bool, context: Any) -> Any:
-        if choose_dialect().CONDITION.split()[0] in sql:
+    def capture(execute: Callable[..., Any], sql: str, params: Any, many: bool, context: Any) -> Any:
+        if get_backend().CONDITION.split()[0] in sql:
             found.append((sql, list(params or [])))
         return execute(sql, params, many, context)
 
-    with connection.execute_wrapper(note):
-        ask()
+    with connection.execute_wrapper(capture):
+        call()
     return found
 
 
-def run(statements: list[tuple[str, list[Any]]]) -> None:
+def _execute_statements(statements: list[tuple[str, list[Any]]]) -> None:
     from django.db import connection
 
     with connection.cursor() as cursor:
@@ -69,11 +69,11 @@ def run(statements: list[tuple[str, list[Any]]]) -> None:
             cursor.fetchall()
 
 
-def rate(one: Callable[[int], object]) -> float:
-    """Answers a second, text after text."""
+def _measure_rate(item: Callable[[int], object]) -> float:
+    """Return calls per second, cycling through the texts."""
     done, start = 0, time.perf_counter()
     while time.perf_counter() - start < SECONDS:
-        one(done % TEXTS)
+        item(done % SAMPLE_SIZE)
         done += 1
     return done / (time.perf_counter() - start)
 

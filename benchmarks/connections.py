@@ -13,23 +13,23 @@ import time
 
 from benchmarks import web
 
-PAGE = web.request("/guide/")
-SAMPLE = 100
-FLOOR = 1 / 3
+PAGE = web.build_request("/guide/")
+SAMPLE_SIZE = 100
+MIN_RATIO = 1 / 3
 
 
 def _fetch(connection: web.Connection) -> None:
     connection.socket.settimeout(20)
-    connection.ask(PAGE)
-    while not connection.is_done():
-        if not connection.read:
+    connection.send_request(PAGE)
+    while not connection.poll_response():
+        if not connection.buffer:
             raise SystemExit("The server closed a connection.")
     if connection.status != 200:
         raise SystemExit(f"The server responded {connection.status}.")
 
 
 def _measure(count: int) -> None:
-    web.get(web.PORT, "/guide/")
+    web.fetch(web.PORT, "/guide/")
     connections, waits = [], []
     for _ in range(count):
         start = time.perf_counter()
@@ -38,9 +38,9 @@ def _measure(count: int) -> None:
         waits.append((time.perf_counter() - start) * 1000)
     for connection in connections:  # proves that all were open together
         _fetch(connection)
-    first, last = statistics.median(waits[:SAMPLE]), statistics.median(waits[-SAMPLE:])
+    first, last = statistics.median(waits[:SAMPLE_SIZE]), statistics.median(waits[-SAMPLE_SIZE:])
     print(f"{count} open: first visitors {first:.2f} ms, last {last:.2f} ms, slowest {max(waits):.0f} ms")
-    if first / last < FLOOR:
+    if first / last < MIN_RATIO:
         raise SystemExit("Under the floor.")
 
 
@@ -54,7 +54,7 @@ def main() -> None:
         options = ["--port", str(web.PORT), "--workers", "1", "--without-worker"]
         with subprocess.Popen([*command, "serve", *options], env=environment) as server:
             try:
-                web.wait(web.PORT)
+                web.wait_for_port(web.PORT)
                 _measure(count)
             finally:
                 server.terminate()

@@ -16,7 +16,7 @@ from threadpoolctl import threadpool_limits
 from boucle.foundation.danger.engine import builtin, evaluation, semantic, training
 from boucle.foundation.danger.engine.encoder import Encoder
 
-LONG_TEXT = 20_000  # characters
+LONG_TEXT_CHARACTERS = 20_000
 
 
 def main() -> None:
@@ -26,16 +26,16 @@ def main() -> None:
     options = parser.parse_args()
     corpus = training.load_corpus()
     first = training.train_builtin(corpus)
-    embeddings = embed_passages(corpus, options.folder)
+    embeddings = _embed_passages(corpus, options.package)
     second = training.train_semantic(corpus, embeddings, first.held_out_scores)
-    print_quality(corpus, first.held_out_scores, second.held_out_scores)
+    _print_quality(corpus, first.held_out_scores, second.held_out_scores)
     if options.write:
         training.save_builtin(first, builtin.WEIGHTS)
         training.save_semantic(second, embeddings, semantic.WEIGHTS)
-    print_speed(corpus)
+    _print_speed(corpus)
 
 
-def embed_passages(corpus: training.Corpus, folder: Path) -> np.ndarray:
+def _embed_passages(corpus: training.Corpus, folder: Path) -> np.ndarray:
     encoder = Encoder(folder)
     started = time.process_time()
     embeddings = np.array([encoder.embed(passage) for passage in corpus.passages])
@@ -43,7 +43,7 @@ def embed_passages(corpus: training.Corpus, folder: Path) -> np.ndarray:
     return embeddings
 
 
-def print_quality(corpus: training.Corpus, first: np.ndarray, second: np.ndarray) -> None:
+def _print_quality(corpus: training.Corpus, first: np.ndarray, second: np.ndarray) -> None:
     print(f"{'recall, false alarms, AUC':<26}{'grave':>6}{'calm':>6}{'built-in':>21}{'model':>21}{'union':>21}")
     subsets = {name: corpus.files == name for name in np.unique(corpus.files)}
     for name, rows in {**subsets, "all": np.full(len(first), True)}.items():
@@ -55,10 +55,10 @@ def print_quality(corpus: training.Corpus, first: np.ndarray, second: np.ndarray
         print(line)
 
 
-def print_speed(corpus: training.Corpus) -> None:
+def _print_speed(corpus: training.Corpus) -> None:
     cases = {
         "a passage": corpus.passages,
-        f"{LONG_TEXT} characters": [". ".join(corpus.passages)[:LONG_TEXT]],
+        f"{LONG_TEXT_CHARACTERS} characters": [". ".join(corpus.passages)[:LONG_TEXT_CHARACTERS]],
     }
     for name, texts in cases.items():
         started = time.process_time()

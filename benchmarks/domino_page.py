@@ -1,9 +1,9 @@
-"""The page of a run, for a commune of 500 services, beside the engine's own run.
+"""Benchmark a simulation page for a commune of 500 services.
 
-    python -m benchmarks.domino_page
+python -m benchmarks.domino_page
 
-The page is asked for as a reader asks for it, through Django, without the cached pages: each time another minute. The
-limit is 200 ms; the engine's run of the same schedule is measured in the same turn, so that a slow machine shows.
+The page is requested through Django, for a different minute each time to bypass the page cache. The target is 200 ms;
+the engine's run of the same schedule is timed too, to reveal a slow machine.
 """
 
 import os
@@ -13,8 +13,8 @@ from datetime import date
 from tempfile import TemporaryDirectory
 from typing import Any
 
-SERVICES, TURNS, SECONDS = 500, 15, 0.2
-PEOPLE_AT_ONCE = 20  # services that one feeder holds
+SERVICES, REPEATS, MAX_SECONDS = 500, 15, 0.2
+SERVICES_PER_FEEDER = 20
 
 
 def main() -> None:
@@ -27,84 +27,84 @@ def main() -> None:
         django.setup()
         call_command("migrate", verbosity=0)
         call_command("collectstatic", verbosity=0, interactive=False)
-        measured(made())
+        _measure(_seed_inventory())
 
 
-def made() -> Any:
-    """Feeders, masts on batteries, pumps, reservoirs and homes, written as an import writes them."""
+def _seed_inventory() -> Any:
+    """Import feeders, battery-backed masts, pumps, reservoirs and homes; return a schedule."""
     from io import BytesIO
 
-    from boucle.before.dominos.files import importing, incoming
+    from boucle.before.dominos.files import imports, parser
     from boucle.before.dominos.inventory import actions as inventory_actions
     from boucle.before.dominos.inventory import schedules
-    from boucle.foundation.accounts import actions as accounts
+    from boucle.foundation.accounts import actions as accounts_actions
     from boucle.foundation.accounts import rules
     from boucle.foundation.accounts.enums import Post, Right
-    from boucle.foundation.territories import actions as territories
+    from boucle.foundation.territories import actions as territories_actions
     from boucle.foundation.territories.engine.places import Place
     from boucle.foundation.territories.models import Territory
 
-    territories.load(places=[Place("69029", "Bron", "commune", lat=45.73, lon=4.91, radius=3000)])
-    place = territories.open_territory(territory=Territory.objects.get(code="69029"))
-    user = accounts.create_member(email="b@bron.example", name="B", password="soupe chaude")
-    offer = rules.Offer(place, None, Post.COORDINATOR, frozenset(Right))
-    accounts.give(user=user, offer=offer)
-    town = inventory_actions.create_inventory(territory=place, user=user, name="Commune de 500 services")
-    services, needs = tables()
-    read = incoming.read_files(town, BytesIO(services.encode()), BytesIO(needs.encode()), "bench")
-    importing.import_files(inventory=town, user=user, read=read)
-    schedule = schedules.write_schedule(inventory=town, user=user, name="Un soir", day=date(2026, 11, 18))
+    territories_actions.load_territories(places=[Place("69029", "Bron", "commune", lat=45.73, lon=4.91, radius=3000)])
+    territory = territories_actions.open_territory(territory=Territory.objects.get(code="69029"))
+    user = accounts_actions.create_member(email="b@bron.example", name="B", password="soupe chaude")
+    offer = rules.ScopeOffer(territory, None, Post.COORDINATOR, frozenset(Right))
+    accounts_actions.grant_scope(user=user, offer=offer)
+    inventory = inventory_actions.create_inventory(territory=territory, user=user, name="Commune de 500 services")
+    services, needs = _build_csv_files()
+    parsed = parser.parse_files(inventory, BytesIO(services.encode()), BytesIO(needs.encode()), "bench")
+    imports.import_files(inventory=inventory, user=user, parsed=parsed)
+    schedule = schedules.create_schedule(inventory=inventory, user=user, name="Un soir", day=date(2026, 11, 18))
     schedules.add_cut(schedule=schedule, user=user, tranche="4", start=17 * 60, end=20 * 60)
-    inventory_actions.open_to_public(inventory=town, user=user)
+    inventory_actions.open_to_public(inventory=inventory, user=user)
     return schedule
 
 
-def tables() -> tuple[str, str]:
+def _build_csv_files() -> tuple[str, str]:
     services, needs = ["id,name,kind,people,tranche,lat,lon"], ["service,supplier,autonomy_min,autonomy,autonomy_max"]
     kinds = ("mast", "pump", "reservoir", "care_home", "school", "lift", "shop")
     for number in range(SERVICES):
         at = f"{45.70 + number % 25 / 400},{4.88 + number // 25 / 300}"
-        feeder = f"s{number - number % PEOPLE_AT_ONCE}"
+        feeder = f"s{number - number % SERVICES_PER_FEEDER}"
         if feeder == f"s{number}":
-            tranche = number // PEOPLE_AT_ONCE % 8 + 1
+            tranche = number // SERVICES_PER_FEEDER % 8 + 1
             services.append(f"{feeder},Courant {number},feeder,1500,{tranche},{at}")
             continue
         kind = kinds[number % len(kinds)]
         services.append(f"s{number},Service {number},{kind},{10 * (number % 90)},,{at}")
         needs.append(f"s{number},{feeder},0:20,0:{30 + number % 25},1:30")
-        if number % PEOPLE_AT_ONCE > 2:
+        if number % SERVICES_PER_FEEDER > 2:
             needs.append(f"s{number},s{number - 1},1:00,2:00,4:00")
     return "\n".join(services) + "\n", "\n".join(needs) + "\n"
 
 
-def measured(schedule: Any) -> None:
+def _measure(schedule: Any) -> None:
     from django.test import Client
 
     from boucle.before.dominos.runs import simulation
 
     client = Client(headers={"host": "localhost"})
-    address = f"/dominos/{schedule.inventory.slug}/{schedule.slug}/"
-    page = [timed(lambda minute=minute: asked(client, f"{address}?t={minute}")) for minute in minutes()]
+    url = f"/dominos/{schedule.inventory.slug}/{schedule.slug}/"
+    page = [_time_call(lambda minute=minute: _request_page(client, f"{url}?t={minute}")) for minute in _list_minutes()]
     schedule.inventory.refresh_from_db()
-    engine = [timed(lambda: simulation.run_schedule(schedule, is_whole=False)) for _ in range(TURNS)]
-    middle, run = sorted(page)[TURNS // 2], sorted(engine)[TURNS // 2]
-    print(f"{SERVICES} services: page {1000 * middle:.0f} ms (first {1000 * page[0]:.0f}), its run {1000 * run:.0f} ms")
-    if middle > SECONDS:
-        raise SystemExit(f"The page of a run takes more than {1000 * SECONDS:.0f} ms.")
+    engine = [_time_call(lambda: simulation.run_schedule(schedule, is_whole=False)) for _ in range(REPEATS)]
+    median, run = sorted(page)[REPEATS // 2], sorted(engine)[REPEATS // 2]
+    print(f"{SERVICES} services: page {1000 * median:.0f} ms (first {1000 * page[0]:.0f}), its run {1000 * run:.0f} ms")
+    if median > MAX_SECONDS:
+        raise SystemExit(f"The page of a run takes more than {1000 * MAX_SECONDS:.0f} ms.")
 
 
-def minutes() -> list[int]:
-    return [17 * 60 + 5 * turn for turn in range(TURNS)]
+def _list_minutes() -> list[int]:
+    return [17 * 60 + 5 * turn for turn in range(REPEATS)]
 
 
-def asked(client: Any, address: str) -> None:
-    assert client.get(address).status_code == 200
+def _request_page(client: Any, url: str) -> None:
+    assert client.get(url).status_code == 200
 
 
-def timed(do: Callable[[], object]) -> float:
-    began = time.perf_counter()
-    do()
-    return time.perf_counter() - began
+def _time_call(call: Callable[[], object]) -> float:
+    started = time.perf_counter()
+    call()
+    return time.perf_counter() - started
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Everything as CSV and as GeoJSON, beside `csv.writer` and orjson over a raw cursor on the same rows.
+"""Benchmark full CSV and GeoJSON exports against `csv.writer` and orjson over a raw cursor.
 
 python -m benchmarks.export [100000]
 """
@@ -20,10 +20,10 @@ from django.conf import settings
 
 from benchmarks import ground
 
-MOST_TIMES = 3.0
-FIRST_BYTE_MS = 100.0
-MEMORY_MIB = 64.0
-TURNS = 3
+MAX_RATIO = 3.0
+MAX_FIRST_BYTE_MS = 100.0
+MAX_MEMORY_MIB = 64.0
+REPEATS = 3
 COLUMNS = (
     "c.uid, c.reference, c.kind, c.title, c.text, h.slug, t.code, t.name, c.address, c.lat, c.lon, c.state,"
     " c.published_at, c.verified_at, c.review_on, c.licence, c.source, c.nature, c.language, k.variety, k.side,"
@@ -35,92 +35,91 @@ SQL = (
     " JOIN territories_territory t ON t.id = c.territory_id LEFT JOIN situations_theme h ON h.id = c.theme_id"
     " WHERE c.state = 'published' ORDER BY c.verified_at DESC, c.id DESC"
 )
-PIECE = 64 * 1024
+CHUNK_BYTES = 64 * 1024
 
 
 def main() -> None:
     number = sys.argv[1] if len(sys.argv) > 1 else "100000"
-    ground.fiches(int(number))
-    held = True
-    for name in WAYS:
-        limit = min(alone(number, name, is_bare=True) for _ in range(TURNS))
-        ours = min(alone(number, name, is_bare=False) for _ in range(TURNS))
-        ratio, first, grown = ours.seconds / limit.seconds, ours.first * 1000, ours.memory
-        held = held and ratio <= MOST_TIMES and first < FIRST_BYTE_MS and grown < MEMORY_MIB
+    ground.setup_with_fiches(int(number))
+    passed = True
+    for name in EXPORTERS:
+        baseline = min(_measure_in_subprocess(number, name, is_bare=True) for _ in range(REPEATS))
+        ours = min(_measure_in_subprocess(number, name, is_bare=False) for _ in range(REPEATS))
+        ratio, first, grown = ours.seconds / baseline.seconds, ours.first * 1000, ours.memory
+        passed = passed and ratio <= MAX_RATIO and first < MAX_FIRST_BYTE_MS and grown < MAX_MEMORY_MIB
         print(
-            f"{name:8} {ours.seconds:6.2f} s for {ours.size / 1e6:.0f} MB, ×{ratio:.2f} of {limit.seconds:.2f} s"
-            f" (≤ ×{MOST_TIMES:.0f}); first byte {first:.0f} ms (< {FIRST_BYTE_MS:.0f});"
-            f" memory +{grown:.0f} MiB (< {MEMORY_MIB:.0f})",
+            f"{name:8} {ours.seconds:6.2f} s for {ours.size / 1e6:.0f} MB, ×{ratio:.2f} of {baseline.seconds:.2f} s"
+            f" (≤ ×{MAX_RATIO:.0f}); first byte {first:.0f} ms (< {MAX_FIRST_BYTE_MS:.0f});"
+            f" memory +{grown:.0f} MiB (< {MAX_MEMORY_MIB:.0f})",
             flush=True,
         )
-    if not held:
+    if not passed:
         raise SystemExit("An export is slower, later or heavier than it may be.")
 
 
-class Drained(NamedTuple):
+class Measurement(NamedTuple):
     seconds: float  # to the last byte
-    first: float  # seconds to the first
+    first: float  # seconds to the first byte
     size: int  # bytes
-    memory: float  # MiB that the process grew by
+    memory: float  # growth of the process, in MiB
 
 
-def alone(number: str, name: str, *, is_bare: bool) -> Drained:
-    """In a process of its own: the most that a process ever held never goes down again."""
+def _measure_in_subprocess(number: str, name: str, *, is_bare: bool) -> Measurement:
+    """Peak memory never decreases, so each run needs its own process."""
     command = [sys.executable, "-m", "benchmarks.export", number, name, "bare" if is_bare else "boucle"]
-    done = subprocess.run(command, env=os.environ, check=True, stdout=subprocess.PIPE, text=True)
-    return Drained(*json.loads(done.stdout.splitlines()[-1]))
+    process = subprocess.run(command, env=os.environ, check=True, stdout=subprocess.PIPE, text=True)
+    return Measurement(*json.loads(process.stdout.splitlines()[-1]))
 
 
-def one(number: str, name: str, whose: str) -> Drained:
-    ground.fiches(int(number))
-    bare, ours = WAYS[name]
-    make = bare if whose == "bare" else ours
-    importlib.import_module(settings.ROOT_URLCONF)  # a server has its pages loaded before its first answer
-    next(iter(make()))  # and has answered before
-    before = memory()
-    seconds, first, size = drained(make)
-    return Drained(seconds, first, size, memory() - before)
+def _measure_export(number: str, name: str, implementation: str) -> Measurement:
+    ground.setup_with_fiches(int(number))
+    baseline, ours = EXPORTERS[name]
+    stream = baseline if implementation == "bare" else ours
+    importlib.import_module(settings.ROOT_URLCONF)  # a running server has already imported its views
+    next(iter(stream()))  # warm up
+    before = _get_peak_memory_mib()
+    seconds, first, size = _consume_stream(stream)
+    return Measurement(seconds, first, size, _get_peak_memory_mib() - before)
 
 
-def drained(make: Callable[[], Iterable[bytes]]) -> tuple[float, float, int]:
-    """Seconds to the last byte, seconds to the first, bytes."""
-    began = time.perf_counter()
+def _consume_stream(stream: Callable[[], Iterable[bytes]]) -> tuple[float, float, int]:
+    """Return the seconds to the last byte, the seconds to the first, and the size in bytes."""
+    started = time.perf_counter()
     first, size = 0.0, 0
-    for piece in make():
-        first = first or time.perf_counter() - began
-        size += len(piece)
-    return time.perf_counter() - began, first, size
+    for chunk in stream():
+        first = first or time.perf_counter() - started
+        size += len(chunk)
+    return time.perf_counter() - started, first, size
 
 
-def memory() -> float:
-    """The most that this process ever held, in MiB."""
+def _get_peak_memory_mib() -> float:
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
 
 
-def asked() -> Any:
+def _build_filter() -> Any:
     from django.http import QueryDict
 
-    from boucle.commons.search.lists import reading
+    from boucle.commons.search.lists import parser
     from boucle.foundation.territories.models import Territory
 
-    return reading.read_filter(QueryDict(), Territory.objects.get(code="FR"))[0]
+    return parser.parse_filter(QueryDict(), Territory.objects.get(code="FR"))[0]
 
 
-def csv_of_boucle() -> Iterator[bytes]:
-    from boucle.commons.opendata.exports import tables
-    from boucle.commons.opendata.exports.respond import stream_records
+def _stream_boucle_csv() -> Iterator[bytes]:
+    from boucle.commons.opendata.exports import csv_file
+    from boucle.commons.opendata.exports.responses import stream_records
 
-    return tables.stream(stream_records(asked()))
-
-
-def geojson_of_boucle() -> Iterator[bytes]:
-    from boucle.commons.opendata.exports import features
-    from boucle.commons.opendata.exports.respond import stream_records
-
-    return features.stream(stream_records(asked()))
+    return csv_file.stream(stream_records(_build_filter()))
 
 
-def cursor() -> Iterator[Any]:
+def _stream_boucle_geojson() -> Iterator[bytes]:
+    from boucle.commons.opendata.exports import geojson
+    from boucle.commons.opendata.exports.responses import stream_records
+
+    return geojson.stream(stream_records(_build_filter()))
+
+
+def _iter_raw_rows() -> Iterator[Any]:
     from django.db import connection
 
     with connection.cursor() as raw:
@@ -129,22 +128,22 @@ def cursor() -> Iterator[Any]:
             yield from rows
 
 
-def bare_csv() -> Iterator[bytes]:
+def _stream_baseline_csv() -> Iterator[bytes]:
     buffer = io.StringIO()
     writer = csv.writer(buffer)
-    for row in cursor():
+    for row in _iter_raw_rows():
         writer.writerow(row)
-        if buffer.tell() > PIECE:
+        if buffer.tell() > CHUNK_BYTES:
             yield buffer.getvalue().encode()
             buffer.seek(0)
             buffer.truncate()
     yield buffer.getvalue().encode()
 
 
-def bare_geojson() -> Iterator[bytes]:
+def _stream_baseline_geojson() -> Iterator[bytes]:
     names = [name.strip().partition(".")[2] for name in COLUMNS.split(",")]
     batch: list[Any] = []
-    for row in cursor():
+    for row in _iter_raw_rows():
         properties = dict(zip(names, row, strict=True))
         point = {"type": "Point", "coordinates": [properties["lon"], properties["lat"]]}
         batch.append({"type": "Feature", "geometry": point, "properties": properties})
@@ -154,10 +153,13 @@ def bare_geojson() -> Iterator[bytes]:
     yield orjson.dumps(batch, default=str)
 
 
-WAYS = {"CSV": (bare_csv, csv_of_boucle), "GeoJSON": (bare_geojson, geojson_of_boucle)}
+EXPORTERS = {
+    "CSV": (_stream_baseline_csv, _stream_boucle_csv),
+    "GeoJSON": (_stream_baseline_geojson, _stream_boucle_geojson),
+}
 
 if __name__ == "__main__":
     if len(sys.argv) == 4:
-        print(json.dumps(one(*sys.argv[1:])))
+        print(json.dumps(_measure_export(*sys.argv[1:])))
     else:
         main()

@@ -1,4 +1,4 @@
-"""A database to measure on: France and Belgium, and any number of fiches spread like people, always the same."""
+"""The benchmark database: France and Belgium, with any number of deterministic fiches distributed by population."""
 
 import os
 import random
@@ -10,18 +10,18 @@ from pathlib import Path
 from typing import Any
 
 SEED = 20260119
-BATCH = 2000
-PLACELESS = 0.15  # share of fiches that only say their commune
-FILES = Path(os.environ.get("BOUCLE_BENCH", Path(tempfile.gettempdir()) / "boucle-bench"))
+BATCH_SIZE = 2000
+UNLOCATED_SHARE = 0.15  # fiches with a commune but no point
+DATA_DIR = Path(os.environ.get("BOUCLE_BENCH", Path(tempfile.gettempdir()) / "boucle-bench"))
 
-THINGS = (
+TITLES = (
     "Soupe chaude;Prêt de couvertures;Recharge de téléphones;Garde d’enfants;Courses à domicile;Groupe électrogène;"
     "Salle chauffée;Eau potable;Transport solidaire;Permanence de soins;Prêt de batteries;Collecte de vêtements;"
     "Atelier de réparation;Visite aux personnes seules;Hébergement d’urgence;Repas partagé;Aide aux démarches;"
     "Cours de soutien;Distribution de colis;Prêt de vélos;Bois de chauffage;Écoute téléphonique;Jardin partagé;"
     "Garde d’animaux;Prêt de matériel médical;Lecture à voix haute;Nettoyage après la crue;Sacs de sable"
 ).split(";")
-HOLDERS = (
+ORGANISATIONS = (
     "salle des Tilleuls;maison de quartier;café associatif Le Quart;école Jules-Ferry;gymnase municipal;"
     "bibliothèque;centre social;mairie annexe;foyer rural;paroisse Saint-Jean;ferme du Vieux-Puits;"
     "association La Louche voisine;régie de quartier;halle du marché;caserne;pharmacie de la Gare"
@@ -37,9 +37,9 @@ PHRASES = (
 ).split(";")
 
 
-def start(name: str) -> None:
-    """Opens the database of this name, made when missing; Django is ready afterwards."""
-    os.environ["BOUCLE_DATA"] = str(FILES / name)
+def setup_database(name: str) -> None:
+    """Set up Django on the named database, creating it if needed."""
+    os.environ["BOUCLE_DATA"] = str(DATA_DIR / name)
     os.environ.setdefault("BOUCLE_SECRET_KEY", "a key for measures only")
     os.environ.setdefault("BOUCLE_HOSTS", "*")
     os.environ.setdefault("BOUCLE_LOG_LEVEL", "ERROR")
@@ -49,128 +49,128 @@ def start(name: str) -> None:
 
     django.setup()
     call_command("migrate", verbosity=0)
-    if not (FILES / name / "static").exists():
+    if not (DATA_DIR / name / "static").exists():
         call_command("collectstatic", verbosity=0, interactive=False)
 
 
-def fiches(number: int) -> None:
-    """Opens a database with that many published fiches, filled when it is not."""
+def setup_with_fiches(number: int) -> None:
+    """Set up a database with that many published fiches, seeding it if needed."""
     engine = "pg" if os.environ.get("DATABASE_URL", "").startswith("postgres") else "sqlite"
-    start(f"{engine}-{number}")
-    from boucle.commons.search.indexing import rebuild
+    setup_database(f"{engine}-{number}")
+    from boucle.commons.search.indexing.actions import rebuild
     from boucle.foundation.lifecycle.models import Contribution
 
     if Contribution.objects.count() != number:
         Contribution.objects.all().delete()
-        country()
-        fill(number)
-    if not shelved():
+        seed_territories()
+        _seed_fiches(number)
+    if not _is_indexed():
         print(f"{rebuild.rebuild_index()} fiches indexed")
 
 
-def shelved() -> bool:
+def _is_indexed() -> bool:
     from boucle.commons.search.models import Document
 
     return Document.objects.exists()
 
 
-def country() -> None:
-    from boucle.foundation.situations import actions as situations
+def seed_territories() -> None:
+    from boucle.foundation.situations import actions as situations_actions
     from boucle.foundation.territories import actions, data
     from boucle.foundation.territories.models import Territory
 
     if not Territory.objects.exists():
-        actions.load(places=data.places())
-    situations.load_themes()
+        actions.load_territories(places=data.list_places())
+    situations_actions.load_themes()
     for code in ("FR", "200046977", "69266"):
         place = Territory.objects.get(code=code)
         if not place.is_open:
             actions.open_territory(territory=place)
 
 
-def fill(number: int) -> None:
-    """Bulk rows, straight to the tables: a measure needs many of them, their history does not matter to it."""
+def _seed_fiches(number: int) -> None:
+    """Bulk-insert fiches, without their history."""
     from django.db import transaction
 
     from boucle.during.initiatives.models import Initiative, OpenSpan
     from boucle.foundation.lifecycle.models import Contribution
 
     with transaction.atomic():
-        rows = contributions(number)
-        while some := list(islice(rows, BATCH)):
-            made = Contribution.objects.bulk_create(some)
-            chance = random.Random(made[0].pk)
-            own = [initiative(row, chance) for row in made]
-            Initiative.objects.bulk_create(own)
-            OpenSpan.objects.bulk_create([span for one in own for span in spans(one, chance)])
+        rows = _build_contributions(number)
+        while batch := list(islice(rows, BATCH_SIZE)):
+            created = Contribution.objects.bulk_create(batch)
+            rng = random.Random(created[0].pk)
+            initiatives = [_build_initiative(row, rng) for row in created]
+            Initiative.objects.bulk_create(initiatives)
+            OpenSpan.objects.bulk_create([span for item in initiatives for span in _build_open_spans(item, rng)])
 
 
-def contributions(number: int) -> Iterator[Any]:
+def _build_contributions(number: int) -> Iterator[Any]:
     from boucle.foundation.core import clock, tiles
     from boucle.foundation.lifecycle.enums import State
     from boucle.foundation.lifecycle.models import Contribution
     from boucle.foundation.situations.models import Theme
     from boucle.foundation.territories.models import Territory
 
-    chance = random.Random(SEED)
+    rng = random.Random(SEED)
     communes = list(Territory.objects.filter(level="commune", country="FR", lat__isnull=False).order_by("code"))
     weights = [commune.population or 100 for commune in communes]
     themes = list(Theme.objects.order_by("slug").values_list("pk", flat=True))
     now = clock.now()
-    for commune in chance.choices(communes, weights, k=number):
+    for commune in rng.choices(communes, weights, k=number):
         lat = lon = tile = None
-        if chance.random() > PLACELESS:
+        if rng.random() > UNLOCATED_SHARE:
             spread = (commune.radius or 2000) / 111_000 / 2
-            lat, lon = commune.lat + chance.gauss(0, spread), commune.lon + chance.gauss(0, spread * 1.4)
+            lat, lon = commune.lat + rng.gauss(0, spread), commune.lon + rng.gauss(0, spread * 1.4)
             tile = tiles.encode(lat, lon)
-        checked = now - timedelta(seconds=chance.expovariate(1 / (20 * 86400)))
+        verified_at = now - timedelta(seconds=rng.expovariate(1 / (20 * 86400)))
         yield Contribution(
-            reference="".join(chance.choices("0123456789ABCDEFGHJKMNPQRSTVWXYZ", k=8)),
+            reference="".join(rng.choices("0123456789ABCDEFGHJKMNPQRSTVWXYZ", k=8)),
             kind="initiative",
             territory_id=commune.pk,
-            theme_id=chance.choice(themes),
+            theme_id=rng.choice(themes),
             state=State.PUBLISHED,
-            title=f"{chance.choice(THINGS)}, {chance.choice(HOLDERS)}",
-            text=" ".join(chance.sample(PHRASES, chance.randint(2, 6))) + " " + rare_words(chance, number),
+            title=f"{rng.choice(TITLES)}, {rng.choice(ORGANISATIONS)}",
+            text=" ".join(rng.sample(PHRASES, rng.randint(2, 6))) + " " + _generate_rare_words(rng, number),
             lat=lat,
             lon=lon,
             tile=tile,
-            created_at=checked - timedelta(days=10),
-            published_at=checked - timedelta(days=9),
-            verified_at=checked,
-            review_on=(checked + timedelta(days=90)).date(),
+            created_at=verified_at - timedelta(days=10),
+            published_at=verified_at - timedelta(days=9),
+            verified_at=verified_at,
+            review_on=(verified_at + timedelta(days=90)).date(),
         )
 
 
-def rare_words(chance: random.Random, number: int) -> str:
-    """Names of people's own making: their number grows with the fiches, each stays rare."""
-    return " ".join(f"{first}{second}" for first, second in names(chance, number))
+def _generate_rare_words(rng: random.Random, number: int) -> str:
+    """Return invented words; the vocabulary grows with the number of fiches, so each stays rare."""
+    return " ".join(f"{first}{second}" for first, second in _generate_word_parts(rng, number))
 
 
-def names(chance: random.Random, number: int) -> Iterator[tuple[str, str]]:
+def _generate_word_parts(rng: random.Random, number: int) -> Iterator[tuple[str, str]]:
     syllables = "ba be bi bo bu da de di do du fa fe fi fo fu ga go la le li lo lu ma me mi mo mu na ne ni no ra re ro"
     parts = syllables.split()
     for _ in range(2):
-        value = chance.randrange(max(50, number // 20))
+        value = rng.randrange(max(50, number // 20))
         word = "".join(parts[(value // 36**place + place) % len(parts)] for place in range(3))
         yield word, parts[value % len(parts)]
 
 
-def initiative(row: Any, chance: random.Random) -> Any:
+def _build_initiative(row: Any, rng: random.Random) -> Any:
     from boucle.during.initiatives.models import Initiative
 
     return Initiative(
         contribution=row,
-        side=chance.choice(["need", "need", "give", "both"]),
-        variety=chance.choice(["initiative", "resource"]),
-        audiences=chance.choice([0, 0, 0, 1, 2, 4, 8]),
+        side=rng.choice(["need", "need", "give", "both"]),
+        variety=rng.choice(["initiative", "resource"]),
+        audiences=rng.choice([0, 0, 0, 1, 2, 4, 8]),
         hours="Mo-Fr 09:00-18:00",
-        organisation=chance.choice(HOLDERS),
+        organisation=rng.choice(ORGANISATIONS),
     )
 
 
-def spans(one: Any, chance: random.Random) -> list[Any]:
+def _build_open_spans(item: Any, rng: random.Random) -> list[Any]:
     from boucle.during.initiatives.models import OpenSpan
 
-    days = range(chance.choice([5, 7]))
-    return [OpenSpan(initiative=one, opens=day * 1440 + 540, closes=day * 1440 + 1080) for day in days]
+    days = range(rng.choice([5, 7]))
+    return [OpenSpan(initiative=item, opens=day * 1440 + 540, closes=day * 1440 + 1080) for day in days]

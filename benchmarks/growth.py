@@ -1,4 +1,4 @@
-"""The same questions at 10,000 fiches and at more: the median may at most double.
+"""Run the same queries on 10,000 fiches and on more: the median may at most double.
 
 python -m benchmarks.growth [10000 100000 1000000]
 """
@@ -17,80 +17,80 @@ from benchmarks import ground, lists
 if TYPE_CHECKING:
     from django.http import HttpRequest
 
-FLOOR = 2.0
-ASKED = 400
-TURNS = 3  # the best of so many medians: other work on the machine only ever adds
+MAX_RATIO = 2.0
+REQUEST_COUNT = 400
+REPEATS = 3  # the best median counts: other load only adds time
 
 
 def main() -> None:
     sizes = [int(size) for size in sys.argv[1:]] or [10_000, 100_000, 1_000_000]
     figures: dict[int, dict[str, float]] = {}
-    for _ in range(TURNS):
-        for size in sizes:  # in turn: a busy neighbour slows them alike
-            found = measured(size)
+    for _ in range(REPEATS):
+        for size in sizes:  # interleaved, so that other load affects all sizes alike
+            found = _measure_in_subprocess(size)
             figures[size] = {name: min(time, figures.get(size, found)[name]) for name, time in found.items()}
-    held = True
+    passed = True
     for name, first in figures[sizes[0]].items():
         ratios = {size: figures[size][name] / first for size in sizes[1:]}
-        held = held and all(ratio <= FLOOR for ratio in ratios.values())
-        said = "  ".join(f"×{ratio:.2f} at {size:,}" for size, ratio in ratios.items())
-        print(f"{name:24} {first:6.2f} ms at {sizes[0]:,}  {said}  (at most ×{FLOOR:.0f})")
-    if not held:
+        passed = passed and all(ratio <= MAX_RATIO for ratio in ratios.values())
+        summary = "  ".join(f"×{ratio:.2f} at {size:,}" for size, ratio in ratios.items())
+        print(f"{name:24} {first:6.2f} ms at {sizes[0]:,}  {summary}  (at most ×{MAX_RATIO:.0f})")
+    if not passed:
         raise SystemExit("A path grows faster than it may.")
 
 
-def measured(size: int) -> dict[str, float]:
-    """Medians in milliseconds, by path; each size in a process of its own, which opens its own database."""
+def _measure_in_subprocess(size: int) -> dict[str, float]:
+    """Return median milliseconds by scenario. Each size needs its own process to open its own database."""
     command = [sys.executable, "-m", "benchmarks.growth", "--one", str(size)]
-    done = subprocess.run(command, env=os.environ, check=True, stdout=subprocess.PIPE, text=True)
-    return dict(json.loads(done.stdout.splitlines()[-1]))
+    process = subprocess.run(command, env=os.environ, check=True, stdout=subprocess.PIPE, text=True)
+    return dict(json.loads(process.stdout.splitlines()[-1]))
 
 
-def one(size: int) -> dict[str, float]:
-    ground.fiches(size)
+def _measure_size(size: int) -> dict[str, float]:
+    ground.setup_with_fiches(size)
     from django.test import RequestFactory
 
     requests = RequestFactory()
     found = {}
-    for name, make in PATHS.items():
-        asked = [requests.get(address) for address in make(Random(1))[:ASKED]]
-        found[name] = min(median(asked) for _ in range(TURNS))
+    for name, make in SCENARIOS.items():
+        prepared = [requests.get(url) for url in make(Random(1))[:REQUEST_COUNT]]
+        found[name] = min(_measure_median(prepared) for _ in range(REPEATS))
     return found
 
 
-def median(asked: "list[HttpRequest]") -> float:
-    """Of whole answers: the address read, the rows found, counted, read and written as JSON."""
-    from boucle.during.initiatives.views.listing import listing_page
+def _measure_median(prepared: "list[HttpRequest]") -> float:
+    """Time whole responses: URL parsing, querying, counting and JSON serialisation."""
+    from boucle.during.initiatives.views.listing import fiche_list
 
     times = []
-    for request in asked:
-        began = time.perf_counter()
-        listing_page(request, slug=request.path.split("/")[2])
-        times.append((time.perf_counter() - began) * 1000)
+    for request in prepared:
+        started = time.perf_counter()
+        fiche_list(request, slug=request.path.split("/")[2])
+        times.append((time.perf_counter() - started) * 1000)
     return statistics.median(times)
 
 
-def country(make: object) -> object:
-    """The same questions asked of the whole country, where the most rows match."""
+def _widen_to_country(make: object) -> object:
+    """Send the same queries to the whole country, where the most rows match."""
 
-    def addresses(chance: Random) -> list[str]:
-        kept = []
-        for address in make(chance):  # type: ignore[operator]
-            kept.append("/t/france/list/?" + address.partition("?")[2])
-        return kept
+    def addresses(rng: Random) -> list[str]:
+        urls = []
+        for url in make(rng):  # type: ignore[operator]
+            urls.append("/t/france/list/?" + url.partition("?")[2])
+        return urls
 
     return addresses
 
 
-PATHS = {
-    "list, a theme": lists.by_theme,
-    "list, a box": lists.by_box,
-    "words, a town": lists.by_words,
-    "words, the country": country(lists.by_words),
+SCENARIOS = {
+    "list, a theme": lists.build_theme_urls,
+    "list, a box": lists.build_bbox_urls,
+    "words, a town": lists.build_search_urls,
+    "words, the country": _widen_to_country(lists.build_search_urls),
 }
 
 if __name__ == "__main__":
     if sys.argv[1:2] == ["--one"]:
-        print(json.dumps(one(int(sys.argv[2]))))
+        print(json.dumps(_measure_size(int(sys.argv[2]))))
     else:
         main()

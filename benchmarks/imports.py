@@ -1,9 +1,9 @@
-"""A list becomes fiches, from CSV and from a workbook, beside the same rows inserted raw.
+"""Benchmark importing fiches from CSV and XLSX, against raw inserts of the same rows.
 
-    python -m benchmarks.imports [100000]
+python -m benchmarks.imports [100000]
 
-Each file has a process and a database of its own: the most that a process ever held never goes down again. Seconds are
-those of the processor, so that a busy neighbour changes little.
+Each file gets its own process and database, since peak memory never decreases. Times are CPU seconds, so other load
+matters little.
 """
 
 import csv
@@ -21,13 +21,13 @@ from typing import Any, BinaryIO, NamedTuple
 
 from benchmarks import ground, raw
 
-FORMS = ("csv", "xlsx")
-PARTS = 10  # of the import, whose first and last are compared
-SLOWEST = 0.7  # of the rate of the first part
-MEMORY_MIB = 64.0  # that the import may add to what its first part held
-TURNS = 20
-FLOOR = 1 / 60  # of the rate of the same rows, inserted raw: each is read, checked, routed and told
-READ_SECONDS = 60.0  # for 100,000 rows
+FORMATS = ("csv", "xlsx")
+PARTS = 10  # the first and last parts of the import are compared
+MIN_FINAL_RATE = 0.7  # relative to the first part
+MAX_MEMORY_MIB = 64.0  # growth allowed after the first part
+REPEATS = 20
+MIN_RATIO = 1 / 60  # of the raw insert rate: each row is also parsed, validated, routed and notified
+MAX_READ_SECONDS = 60.0  # for 100,000 rows
 HEADER = [
     "Nom",
     "Description",
@@ -41,89 +41,89 @@ HEADER = [
 COMMUNES = (("69500", "Bron"), ("69100", "Villeurbanne"), ("69200", "Vénissieux"), ("69800", "Saint-Priest"))
 
 
-class Measured(NamedTuple):
-    read: float  # seconds until every row is kept
+class Measurement(NamedTuple):
+    read: float  # seconds until every row is staged
     parts: list[float]  # seconds of each part of the import
     memory: float  # MiB added after the first part
-    bare: float  # seconds that a batch takes when its rows are inserted raw
+    baseline: float  # seconds per batch with raw inserts
     batch: int
 
 
 def main() -> None:
     number = int(sys.argv[1]) if len(sys.argv) > 1 else 100_000
     held = True
-    for form in FORMS:
-        measured = measure_alone(form, number)
+    for file_format in FORMATS:
+        measured = _measure_in_subprocess(file_format, number)
         first, last = number / PARTS / measured.parts[0], number / PARTS / measured.parts[-1]
-        ratio = measured.bare / measured.batch * number / sum(measured.parts)
-        allowed = READ_SECONDS * max(number, 10_000) / 100_000
-        held = held and last >= SLOWEST * first and measured.memory < MEMORY_MIB and ratio >= FLOOR
+        ratio = measured.baseline / measured.batch * number / sum(measured.parts)
+        allowed = MAX_READ_SECONDS * max(number, 10_000) / 100_000
+        held = held and last >= MIN_FINAL_RATE * first and measured.memory < MAX_MEMORY_MIB and ratio >= MIN_RATIO
         held = held and measured.read <= allowed
         print(
-            f"{form:5} read in {measured.read:.1f} s (≤ {allowed:.0f}); {first:.0f} rows/s at first, {last:.0f} at last"
-            f" (≥ ×{SLOWEST}); memory +{measured.memory:.0f} MiB (< {MEMORY_MIB:.0f}); ratio {ratio:.3f}"
-            f" (≥ {FLOOR:.3f})",
+            f"{file_format:5} read in {measured.read:.1f} s (≤ {allowed:.0f}); {first:.0f} rows/s at first, {last:.0f} at last"
+            f" (≥ ×{MIN_FINAL_RATE}); memory +{measured.memory:.0f} MiB (< {MAX_MEMORY_MIB:.0f}); ratio {ratio:.3f}"
+            f" (≥ {MIN_RATIO:.3f})",
             flush=True,
         )
     if not held:
         raise SystemExit("An import is slower, less steady or heavier than it may be.")
 
 
-def measure_alone(form: str, number: int) -> Measured:
-    command = [sys.executable, "-m", "benchmarks.imports", str(number), form]
+def _measure_in_subprocess(file_format: str, number: int) -> Measurement:
+    command = [sys.executable, "-m", "benchmarks.imports", str(number), file_format]
     done = subprocess.run(command, env=os.environ, check=True, stdout=subprocess.PIPE, text=True)
-    return Measured(*json.loads(done.stdout.splitlines()[-1]))
+    return Measurement(*json.loads(done.stdout.splitlines()[-1]))
 
 
-def measure(form: str, number: int) -> Measured:
-    shutil.rmtree(ground.FILES / f"imports-{form}", ignore_errors=True)
-    ground.start(f"imports-{form}")
+def measure(file_format: str, number: int) -> Measurement:
+    shutil.rmtree(ground.DATA_DIR / f"imports-{file_format}", ignore_errors=True)
+    ground.setup_database(f"imports-{file_format}")
     from boucle.commons.opendata import actions
-    from boucle.commons.opendata.actions import take
+    from boucle.commons.opendata.actions import batches
 
-    place = open_place()
-    path = ground.FILES / f"imports-{form}" / f"list.{form}"
-    path.write_bytes(write_file(form, number))
+    territory = _seed_territory()
+    path = ground.DATA_DIR / f"imports-{file_format}" / f"list.{file_format}"
+    path.write_bytes(_build_file(file_format, number))
     before = time.process_time()
     with path.open("rb") as file:
-        run = read_file(file, place)
+        run = _start_import(file, territory)
     read = time.process_time() - before
-    parts, begun, done, held = [], time.process_time(), 0, 0.0
-    while taken := actions.take_batch(run_id=run.pk):
+    parts, started, done, held = [], time.process_time(), 0, 0.0
+    while taken := actions.process_batch(run_id=run.pk):
         done += taken
         if done >= number / PARTS * (len(parts) + 1):
-            parts.append(time.process_time() - begun)
-            held = held or memory()
-            begun = time.process_time()
-    grown = memory() - held
-    return Measured(read, parts, grown, insert_raw(place), take.BATCH)
+            parts.append(time.process_time() - started)
+            held = held or _get_peak_memory_mib()
+            started = time.process_time()
+    grown = _get_peak_memory_mib() - held
+    return Measurement(read, parts, grown, _measure_raw_insert(territory), batches.BATCH_SIZE)
 
 
-def insert_raw(place: Any) -> float:
-    """The seconds that the rows of one batch take by the driver alone."""
-    from boucle.commons.opendata.actions import take
+def _measure_raw_insert(territory: Any) -> float:
+    """Return the seconds that the driver alone takes to insert one batch."""
+    from boucle.commons.opendata.actions import batches
     from boucle.foundation.lifecycle.models import Contribution
 
-    run = read_file(io.BytesIO(write_file("csv", take.BATCH, first=10**7)), place, "raw")
-    with raw.noted() as statements:
-        take.take_batch(run_id=run.pk)
-        Contribution.objects.filter(source="raw").update(source_key="")  # a copy would be the same row
+    run = _start_import(io.BytesIO(_build_file("csv", batches.BATCH_SIZE, first=10**7)), territory, "raw")
+    with raw.capture_inserts() as statements:
+        batches.process_batch(run_id=run.pk)
+        Contribution.objects.filter(source="raw").update(source_key="")  # copies would otherwise be duplicates
     before = time.process_time()
-    raw.insert(statements, TURNS, 1)
-    return (time.process_time() - before) / TURNS
+    raw.replay_inserts(statements, REPEATS, 1)
+    return (time.process_time() - before) / REPEATS
 
 
-def read_file(file: BinaryIO, place: Any, name: str = "list") -> Any:
+def _start_import(file: BinaryIO, territory: Any, name: str = "list") -> Any:
     from boucle.commons.opendata import actions
 
-    run = actions.read_file(file=file, name=name, territory=place, situation=None, kind="initiative")
-    actions.go(run=run)
+    run = actions.create_run(file=file, name=name, territory=territory, situation=None, kind="initiative")
+    actions.start_import(run=run)
     return run
 
 
-def write_file(form: str, number: int, first: int = 0) -> bytes:
-    rows = itertools.chain([HEADER], list_rows(first, number))
-    if form == "xlsx":
+def _build_file(file_format: str, number: int, first: int = 0) -> bytes:
+    rows = itertools.chain([HEADER], _generate_rows(first, number))
+    if file_format == "xlsx":
         from tests.foundation.files.sheets import write_xlsx
 
         return write_xlsx({"Fiches": list(rows)})
@@ -132,28 +132,31 @@ def write_file(form: str, number: int, first: int = 0) -> bytes:
     return text.getvalue().encode()
 
 
-def list_rows(first: int, number: int) -> Iterator[Sequence[str]]:
-    for at in range(first, first + number):
-        postal_code, commune = COMMUNES[at % len(COMMUNES)]
-        thing, holder = ground.THINGS[at % len(ground.THINGS)], ground.HOLDERS[at % len(ground.HOLDERS)]
+def _generate_rows(first: int, number: int) -> Iterator[Sequence[str]]:
+    for index in range(first, first + number):
+        postal_code, commune = COMMUNES[index % len(COMMUNES)]
+        title, organisation = (
+            ground.TITLES[index % len(ground.TITLES)],
+            ground.ORGANISATIONS[index % len(ground.ORGANISATIONS)],
+        )
         yield (
-            f"{thing} {at}", f"{ground.PHRASES[at % len(ground.PHRASES)]} {holder}.", thing,
-            f"{1 + at % 90} rue Haute", postal_code, commune, f"04 72 {at % 100:02} 00 00", "lundi au vendredi 9h-12h",
+            f"{title} {index}", f"{ground.PHRASES[index % len(ground.PHRASES)]} {organisation}.", title,
+            f"{1 + index % 90} rue Haute", postal_code, commune, f"04 72 {index % 100:02} 00 00", "lundi au vendredi 9h-12h",
         )  # fmt: skip
 
 
-def open_place() -> Any:
-    from boucle.foundation.situations import actions as situations
-    from boucle.foundation.territories import actions, data
+def _seed_territory() -> Any:
+    from boucle.foundation.situations import actions as situations_actions
+    from boucle.foundation.territories import actions as territories_actions
+    from boucle.foundation.territories import data
     from boucle.foundation.territories.models import Territory
 
-    situations.load_themes()
-    actions.load(places=data.places(countries=["FR"], departments=["69"]))
-    return actions.open_territory(territory=Territory.objects.get(code="FR-69"))
+    situations_actions.load_themes()
+    territories_actions.load_territories(places=data.list_places(countries=["FR"], departments=["69"]))
+    return territories_actions.open_territory(territory=Territory.objects.get(code="FR-69"))
 
 
-def memory() -> float:
-    """The most that this process ever held, in MiB."""
+def _get_peak_memory_mib() -> float:
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
 
 

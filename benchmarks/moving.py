@@ -1,4 +1,4 @@
-"""People who move about on the map: each move asks for what lies in a new box, which nobody asked for before.
+"""Benchmark users panning and zooming the map: each move requests a new, uncached bounding box.
 
 python -m benchmarks.moving [number of fiches]
 """
@@ -11,43 +11,43 @@ from collections.abc import Iterator
 
 from benchmarks import ground, web
 
-PEOPLE = 16
-LONGEST = 200  # milliseconds, at the 95th percentile
+USERS = 16
+MAX_P95_MS = 200
 TOWNS = ((45.76, 4.84), (48.86, 2.35), (43.30, 5.37), (50.63, 3.06), (47.22, -1.55), (44.84, -0.58))
 
 
 def main() -> None:
     number = int(sys.argv[1]) if sys.argv[1:] else 1_000_000
-    ground.fiches(number)
-    with web.server("config.wsgi:application", web.PORT) as port:
-        web.get(port, next(moves(random.Random(0))))
-        times = sorted(measure_moves(port))
-    median, slow = (times[int(len(times) * share)] * 1000 for share in (0.5, 0.95))
-    print(f"{PEOPLE} people on {number:,} fiches: {len(times)} moves, p50 {median:.0f} ms, p95 {slow:.0f} ms")
-    if slow > LONGEST:
+    ground.setup_with_fiches(number)
+    with web.run_server("config.wsgi:application", web.PORT) as port:
+        web.fetch(port, next(_generate_move_urls(random.Random(0))))
+        times = sorted(_measure_moves(port))
+    median, p95 = (times[int(len(times) * share)] * 1000 for share in (0.5, 0.95))
+    print(f"{USERS} people on {number:,} fiches: {len(times)} moves, p50 {median:.0f} ms, p95 {p95:.0f} ms")
+    if p95 > MAX_P95_MS:
         raise SystemExit("Too slow.")
 
 
-def moves(chance: random.Random) -> Iterator[str]:
-    """One person: a town, then nearer, farther and aside, as somebody who looks for a street."""
+def _generate_move_urls(rng: random.Random) -> Iterator[str]:
+    """Simulate one user who picks a town, then zooms and pans as if looking for a street."""
     while True:
-        lat, lon = chance.choice(TOWNS)
-        zoom = chance.randint(9, 12)
+        lat, lon = rng.choice(TOWNS)
+        zoom = rng.randint(9, 12)
         for _ in range(12):
-            wide = 360 / 2**zoom * 4.4  # a screen of 1,130 pixels
-            west, south = lon - wide / 2, lat - wide * 0.17
-            box = f"{west:.5f},{south:.5f},{west + wide:.5f},{south + wide * 0.34:.5f}"
+            width = 360 / 2**zoom * 4.4  # a screen of 1,130 pixels
+            west, south = lon - width / 2, lat - width * 0.17
+            box = f"{west:.5f},{south:.5f},{west + width:.5f},{south + width * 0.34:.5f}"
             yield f"/t/france/clusters/?z={zoom}&box={box}"
-            zoom = min(18, max(7, zoom + chance.choice((-1, 0, 0, 1, 1))))
-            lat, lon = lat + chance.gauss(0, wide / 8), lon + chance.gauss(0, wide / 4)
+            zoom = min(18, max(7, zoom + rng.choice((-1, 0, 0, 1, 1))))
+            lat, lon = lat + rng.gauss(0, width / 8), lon + rng.gauss(0, width / 4)
 
 
-def measure_moves(port: int) -> Iterator[float]:
-    """Seconds of each answer; everybody moves again as soon as the map is there."""
+def _measure_moves(port: int) -> Iterator[float]:
+    """Yield each response's seconds; every user moves again as soon as the response arrives."""
     selector = selectors.DefaultSelector()
-    for person in range(PEOPLE):
-        connection, path = web.Connection(port), moves(random.Random(person + 1))
-        connection.ask(web.request(next(path)))
+    for user in range(USERS):
+        connection, path = web.Connection(port), _generate_move_urls(random.Random(user + 1))
+        connection.send_request(web.build_request(next(path)))
         selector.register(connection.socket, selectors.EVENT_READ, (connection, path))
     end = time.monotonic() + 5 * web.SECONDS
     while time.monotonic() < end:
@@ -57,7 +57,7 @@ def measure_moves(port: int) -> Iterator[float]:
                 if connection.status != 200:
                     raise SystemExit(f"An answer has the status {connection.status}.")
                 yield time.perf_counter() - connection.began
-                connection.ask(web.request(next(path)))
+                connection.ask(web.build_request(next(path)))
     for key in list(selector.get_map().values()):
         key.data[0].socket.close()
 

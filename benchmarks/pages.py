@@ -1,4 +1,4 @@
-"""A fiche, the groups of a map and answers 304, beside the same bytes served from memory.
+"""Benchmark fiche pages, map clusters and 304 responses against the same bytes served from memory.
 
 python -m benchmarks.pages [number of fiches]
 """
@@ -10,56 +10,56 @@ import time
 
 from benchmarks import ground, web
 
-FLOOR, FLOOR_304 = 1 / 3, 1 / 2
-MANY = 40  # pages that people read at the same time
+MIN_RATIO, MIN_RATIO_304 = 1 / 3, 1 / 2
+PAGE_COUNT = 40  # distinct pages being read at the same time
 
 
 def main() -> None:
-    ground.fiches(int(sys.argv[1]) if sys.argv[1:] else 10_000)
-    chance = random.Random(2)
-    held = [measure("fiche page", fiches(chance)), measure("map, groups", maps(chance))]
-    if not all(held):
+    ground.setup_with_fiches(int(sys.argv[1]) if sys.argv[1:] else 10_000)
+    rng = random.Random(2)
+    passed = [measure("fiche page", _build_fiche_urls(rng)), measure("map, groups", _build_cluster_urls(rng))]
+    if not all(passed):
         raise SystemExit("A path is under its floor.")
 
 
-def measure(name: str, addresses: list[str]) -> bool:
-    with web.server("config.wsgi:application", web.PORT + 2) as port:
-        answers = {address: web.get(port, address) for address in addresses}
-    wrong = [address for address, (status, headers, _) in answers.items() if status != 200 or "etag" not in headers]
-    if wrong:
-        raise SystemExit(f"Not a ready page: {wrong[0]} ({answers[wrong[0]][0]})")
-    kept = {
-        address: (headers["etag"], base64.b64encode(body).decode(), list(headers.items()))
-        for address, (_, headers, body) in answers.items()
+def measure(name: str, urls: list[str]) -> bool:
+    with web.run_server("config.wsgi:application", web.PORT + 2) as port:
+        responses = {url: web.fetch(port, url) for url in urls}
+    uncached = [url for url, (status, headers, _) in responses.items() if status != 200 or "etag" not in headers]
+    if uncached:
+        raise SystemExit(f"Not a ready page: {uncached[0]} ({responses[uncached[0]][0]})")
+    canned = {
+        url: (headers["etag"], base64.b64encode(body).decode(), list(headers.items()))
+        for url, (_, headers, body) in responses.items()
     }
-    with web.both({"answers": kept}) as ports:
-        start_of_a_minute()
-        for address in kept:
-            web.get(ports[0], address)
-        whole = web.compare(name, ports, [web.request(address) for address in kept], FLOOR)
-        known = [web.request(address, **{"If-None-Match": tag}) for address, (tag, _, _) in kept.items()]
-        return web.compare(f"{name}, 304", ports, known, FLOOR_304) and whole
+    with web.run_both_servers({"answers": canned}) as ports:
+        _wait_for_cache_window()
+        for url in canned:
+            web.fetch(ports[0], url)
+        is_fast = web.compare_servers(name, ports, [web.build_request(url) for url in canned], MIN_RATIO)
+        conditional = [web.build_request(url, **{"If-None-Match": etag}) for url, (etag, _, _) in canned.items()]
+        return web.compare_servers(f"{name}, 304", ports, conditional, MIN_RATIO_304) and is_fast
 
 
-def start_of_a_minute() -> None:
-    """A ready page lasts until the next full minute: what is measured is a page that is ready."""
+def _wait_for_cache_window() -> None:
+    """Cached pages expire on the minute, so wait until enough of a minute remains to measure cache hits only."""
     while time.time() % 60 > 60 - 10 * web.SECONDS and web.SECONDS < 6:
         time.sleep(0.2)
 
 
-def fiches(chance: random.Random) -> list[str]:
+def _build_fiche_urls(rng: random.Random) -> list[str]:
     from boucle.foundation.lifecycle.models import Contribution
 
-    references = list(Contribution.objects.order_by("pk").values_list("reference", flat=True)[: 10 * MANY])
-    return [f"/f/{reference}/" for reference in chance.sample(references, MANY)]
+    references = list(Contribution.objects.order_by("pk").values_list("reference", flat=True)[: 10 * PAGE_COUNT])
+    return [f"/f/{reference}/" for reference in rng.sample(references, PAGE_COUNT)]
 
 
-def maps(chance: random.Random) -> list[str]:
+def _build_cluster_urls(rng: random.Random) -> list[str]:
     found = []
     for zoom in (5, 8, 11, 14):
         width = 360 / 2**zoom * 3
-        for _ in range(MANY // 4):
-            west, south = 4.83 + chance.gauss(0, 1), 45.76 + chance.gauss(0, 1)
+        for _ in range(PAGE_COUNT // 4):
+            west, south = 4.83 + rng.gauss(0, 1), 45.76 + rng.gauss(0, 1)
             box = f"{west:.4f},{south:.4f},{west + width:.4f},{min(south + width * 0.7, 85):.4f}"
             found.append(f"/t/france/clusters/?z={zoom}&box={box}")
     return found

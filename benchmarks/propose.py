@@ -1,8 +1,8 @@
-"""Fiches proposed by sixteen programs at once, beside the same rows inserted raw, one durable transaction each.
+"""Benchmark sixteen concurrent API clients proposing fiches, against raw inserts of one durable transaction each.
 
-    python -m benchmarks.propose [--postgresql]
+python -m benchmarks.propose [--postgresql]
 
-Both write the same tables of the same database, in turn; SQLite syncs each transaction (`synchronous=FULL`).
+Both write to the same tables in turn; SQLite syncs each transaction (`synchronous=FULL`).
 """
 
 import os
@@ -21,10 +21,10 @@ from benchmarks import ground, raw, web
 from tests import postgresql
 from tests.journeys import serving
 
-FLOOR = 1 / 20
+MIN_RATIO = 1 / 20
 WRITERS = 16
-ROUNDS = 3  # of each, in turn: a busy neighbour of the machine slows both
-PROPOSED = int(os.environ.get("BENCH_PROPOSED", "600"))  # in a round
+ROUNDS = 3  # alternating, so that other load affects both
+PROPOSED = int(os.environ.get("BENCH_PROPOSED", "600"))  # per round
 INSERTED = 5 * PROPOSED
 TOWN = "69266"
 
@@ -40,70 +40,70 @@ def main() -> None:
 
 
 def measure() -> None:
-    key = prepare()
+    key = _prepare_database()
     server = serving.start(dict(os.environ), "--workers", "2", "--without-worker")
     try:
-        compare(int(server.address.rsplit(":", 1)[1]), questions(key))
+        _compare(int(server.address.rsplit(":", 1)[1]), _generate_requests(key))
     finally:
         server.stop()
 
 
-def prepare() -> str:
-    """An empty database with one open town, and the key of a program that may write there."""
-    shutil.rmtree(ground.FILES / "propose", ignore_errors=True)
-    ground.start("propose")
-    from boucle.commons.opendata import actions as programs
-    from boucle.foundation.situations import actions as situations
+def _prepare_database() -> str:
+    """Create an empty database with one open town, and return an API key that may write there."""
+    shutil.rmtree(ground.DATA_DIR / "propose", ignore_errors=True)
+    ground.setup_database("propose")
+    from boucle.commons.opendata import actions as opendata_actions
+    from boucle.foundation.situations import actions as situations_actions
     from boucle.foundation.territories import actions, data
     from boucle.foundation.territories.models import Territory
 
-    actions.load(places=data.places(countries=["FR"], departments=["69"]))
-    situations.load_themes()
+    actions.load_territories(places=data.list_places(countries=["FR"], departments=["69"]))
+    situations_actions.load_themes()
     actions.open_territory(territory=Territory.objects.get(code=TOWN))
-    return programs.create_key(name="benchmark", per_hour=1_000_000)
+    return opendata_actions.create_key(name="benchmark", per_hour=1_000_000)
 
 
-def compare(port: int, asked: Iterator[bytes]) -> None:
-    propose(port, asked, WRITERS)  # every process has its connections
-    before = rows()
-    with raw.noted() as one:
-        propose(port, asked, 1)
-    each = [now - then for now, then in zip(rows(), before, strict=True)]
+def _compare(port: int, requests: Iterator[bytes]) -> None:
+    _send_proposals(port, requests, WRITERS)  # warm up every process's connections
+    before = _count_rows()
+    with raw.capture_inserts() as statements:
+        _send_proposals(port, requests, 1)
+    each = [now - then for now, then in zip(_count_rows(), before, strict=True)]
     proposed, inserted, failures = 0.0, 0.0, 0
     for _ in range(ROUNDS):
-        before = rows()
-        seconds, failed = propose(port, asked, PROPOSED)
-        if rows() != [then + (PROPOSED - failed) * more for then, more in zip(before, each, strict=True)]:
+        before = _count_rows()
+        seconds, failed = _send_proposals(port, requests, PROPOSED)
+        if _count_rows() != [then + (PROPOSED - failed) * more for then, more in zip(before, each, strict=True)]:
             raise SystemExit("Rows of fiches that were acknowledged are not there.")
         proposed, failures = proposed + seconds, failures + failed
-        inserted += raw.insert(one, INSERTED, WRITERS)
-    report(ROUNDS * PROPOSED / proposed, ROUNDS * INSERTED / inserted, failures)
+        inserted += raw.replay_inserts(statements, INSERTED, WRITERS)
+    _report_results(ROUNDS * PROPOSED / proposed, ROUNDS * INSERTED / inserted, failures)
 
 
-def rows() -> list[int]:
+def _count_rows() -> list[int]:
     from boucle.foundation.lifecycle.models import Contact, Contribution, Delivery, Revision, Transition
     from boucle.foundation.messages.models import Letter
 
     return [table.objects.count() for table in (Contribution, Revision, Transition, Contact, Delivery, Letter)]
 
 
-def report(ours: float, limit: float, failures: int) -> None:
-    ratio = ours / limit
+def _report_results(ours: float, baseline: float, failures: int) -> None:
+    ratio = ours / baseline
     print(
-        f"propose, {WRITERS} writers  {ours:7.1f}/s  raw, durable {limit:7.0f}/s  ratio {ratio:.3f} (floor {FLOOR:.3f})"
+        f"propose, {WRITERS} writers  {ours:7.1f}/s  raw, durable {baseline:7.0f}/s  ratio {ratio:.3f} (floor {MIN_RATIO:.3f})"
         f"  {failures} failed, none lost of {ROUNDS * PROPOSED}"
     )
-    if ratio < FLOOR or failures:
+    if ratio < MIN_RATIO or failures:
         raise SystemExit("Proposals failed." if failures else "Under the floor.")
 
 
-def questions(key: str) -> Iterator[bytes]:
-    """Requests without end, each another fiche with a key of its own."""
-    chance = random.Random(ground.SEED)
+def _generate_requests(key: str) -> Iterator[bytes]:
+    """Yield requests endlessly, each with a new fiche and idempotency key."""
+    rng = random.Random(ground.SEED)
     number = 0
     while True:
         number += 1
-        content = orjson.dumps(fiche(chance, number))
+        content = orjson.dumps(build_payload(rng, number))
         lines = [
             "POST /api/v1/fiches HTTP/1.1",
             "Host: localhost",
@@ -115,44 +115,44 @@ def questions(key: str) -> Iterator[bytes]:
         yield ("\r\n".join(lines) + "\r\n\r\n").encode() + content
 
 
-def fiche(chance: random.Random, number: int) -> dict[str, Any]:
+def build_payload(rng: random.Random, number: int) -> dict[str, Any]:
     return {
-        "title": f"{chance.choice(ground.THINGS)} {number}",
-        "text": " ".join(chance.sample(ground.PHRASES, 4)),
+        "title": f"{rng.choice(ground.TITLES)} {number}",
+        "text": " ".join(rng.sample(ground.PHRASES, 4)),
         "theme": "repas-chauds",
         "territory": TOWN,
         "address": f"{number % 200} rue du Lac",
-        "lat": round(45.7705 + chance.uniform(-0.005, 0.005), 6),
-        "lon": round(4.8889 + chance.uniform(-0.005, 0.005), 6),
+        "lat": round(45.7705 + rng.uniform(-0.005, 0.005), 6),
+        "lon": round(4.8889 + rng.uniform(-0.005, 0.005), 6),
         "hours": "Mo-Fr 09:00-18:00",
-        "organisation": chance.choice(ground.HOLDERS),
+        "organisation": rng.choice(ground.ORGANISATIONS),
         "audiences": ["families"],
         "contact": {"name": "Personne inventée", "email": f"fiche-{number}@example.org"},
     }
 
 
-def propose(port: int, asked: Iterator[bytes], count: int) -> tuple[float, int]:
-    """Sends that many, one at a time on each connection; returns the seconds that it took and how many failed."""
+def _send_proposals(port: int, requests: Iterator[bytes], count: int) -> tuple[float, int]:
+    """Send `count` requests, one at a time per connection; return the seconds taken and the number of failures."""
     selector = selectors.DefaultSelector()
-    began, left, failures = time.perf_counter(), count, 0
+    started, remaining, failures = time.perf_counter(), count, 0
     for _ in range(min(WRITERS, count)):
         connection = web.Connection(port)
-        connection.ask(next(asked))
+        connection.send_request(next(requests))
         selector.register(connection.socket, selectors.EVENT_READ, connection)
-        left -= 1
+        remaining -= 1
     while selector.get_map():
         for key, _ in selector.select(60):
             connection = key.data
             if not connection.is_done():
                 continue
             failures += connection.status != 201
-            if left:
-                connection.ask(next(asked))
-                left -= 1
+            if remaining:
+                connection.ask(next(requests))
+                remaining -= 1
             else:
                 selector.unregister(connection.socket)
                 connection.socket.close()
-    return time.perf_counter() - began, failures
+    return time.perf_counter() - started, failures
 
 
 if __name__ == "__main__":

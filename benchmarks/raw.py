@@ -1,4 +1,4 @@
-"""Rows that were written once, written again and again with nothing around them: the limit of a write."""
+"""The baseline for writes: capture the rows that an operation inserts, and replay them with the driver alone."""
 
 import contextlib
 import random
@@ -11,21 +11,21 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-Ids = dict[int, int]  # number of a noted row → the identifier that its copy got
-Value = Callable[[Ids], Any]
+IdMap = dict[int, int]  # index of a captured row → id of its copy
+ValueFactory = Callable[[IdMap], Any]
 
 
 class Statement(NamedTuple):
-    """One INSERT, of several rows of a table where no other row needs their identifiers."""
+    """One INSERT; it covers several rows of a table when no other row needs their ids."""
 
     sql: str
-    values: tuple[Value, ...]
-    number: int | None  # of the row whose identifier others need
+    values: tuple[ValueFactory, ...]
+    number: int | None  # index of the row whose id others need
 
 
 @contextlib.contextmanager
-def noted() -> Iterator[list[Statement]]:
-    """The list is filled at the end with what inserts each row that appeared meanwhile, in any table."""
+def capture_inserts() -> Iterator[list[Statement]]:
+    """Yield a list that, on exit, holds statements to insert every row created in the block, in any table."""
     from django.apps import apps
 
     models = [model for model in apps.get_models() if model._meta.managed]
@@ -33,121 +33,125 @@ def noted() -> Iterator[list[Statement]]:
     statements: list[Statement] = []
     yield statements
     new = [row for model in models for row in model._default_manager.exclude(pk__in=before[model]).order_by("pk")]
-    statements += list(inserts(new))
+    statements += list(_build_inserts(new))
 
 
-def inserts(rows: Sequence[Any]) -> Iterator[Statement]:
-    """Models come in the order of their definition: a row after those that it names."""
+def _build_inserts(rows: Sequence[Any]) -> Iterator[Statement]:
+    """Rows must be in model definition order, so that each follows those it references."""
     numbers: dict[Any, int] = {}
     for number, row in enumerate(rows):
-        above = row._meta.pk.related_model  # a row that shares the identifier of another is known by that one
-        numbers[type(row), row.pk] = numbers[above, row.pk] if above else number
-    named = {number for row in rows for number in names(row, numbers)}
-    groups: dict[Any, list[dict[str, Value]]] = defaultdict(list)
+        parent = row._meta.pk.related_model  # a row whose primary key is a relation takes its parent's index
+        numbers[type(row), row.pk] = numbers[parent, row.pk] if parent else number
+    referenced = {number for row in rows for number in _list_referenced_rows(row, numbers)}
+    groups: dict[Any, list[dict[str, ValueFactory]]] = defaultdict(list)
     for number, row in enumerate(rows):
-        groups[type(row), number if number in named else None].append(columns(row, numbers))
-    for (model, number), several in groups.items():
-        values = tuple(value for each in several for value in each.values())
-        yield Statement(insert_sql(model, list(several[0]), len(several), number is not None), values, number)
+        groups[type(row), number if number in referenced else None].append(_build_column_factories(row, numbers))
+    for (model, number), group in groups.items():
+        values = tuple(value for each in group for value in each.values())
+        yield Statement(_build_insert_sql(model, list(group[0]), len(group), number is not None), values, number)
 
 
-def names(row: Any, numbers: dict[Any, int]) -> Iterator[int]:
+def _list_referenced_rows(row: Any, numbers: dict[Any, int]) -> Iterator[int]:
     for field in row._meta.concrete_fields:
         key = (field.related_model, getattr(row, field.attname))
         if field.is_relation and key in numbers:
             yield numbers[key]
 
 
-def columns(row: Any, numbers: dict[Any, int]) -> dict[str, Value]:
-    """What gives each column of a copy its value."""
+def _build_column_factories(row: Any, numbers: dict[Any, int]) -> dict[str, ValueFactory]:
+    """Return a value factory for each column of a copy."""
     found = {}
     for field in row._meta.concrete_fields:
         value = getattr(row, field.attname)
         if field.is_relation and (field.related_model, value) in numbers:
-            found[field.column] = identifier(numbers[field.related_model, value])
+            found[field.column] = _make_id_factory(numbers[field.related_model, value])
         elif field.primary_key:
             continue
         else:
-            found[field.column] = fresh(field, value) if field.unique and value is not None else same(field, value)
+            found[field.column] = (
+                _make_unique_factory(field, value)
+                if field.unique and value is not None
+                else _make_constant_factory(field, value)
+            )
     return found
 
 
-def identifier(number: int) -> Value:
+def _make_id_factory(number: int) -> ValueFactory:
     return lambda ids: ids[number]
 
 
-def same(field: Any, value: Any) -> Value:
+def _make_constant_factory(field: Any, value: Any) -> ValueFactory:
     from django.db import connection
 
-    kept = field.get_db_prep_save(value, connection)
-    return lambda ids: kept
+    prepared = field.get_db_prep_save(value, connection)
+    return lambda ids: prepared
 
 
-def fresh(field: Any, value: Any) -> Value:
-    """What may be there once only is another one in each copy, as long as the first."""
+def _make_unique_factory(field: Any, value: Any) -> ValueFactory:
+    """Generate a new value of the same length for each copy of a unique column."""
     from django.db import connection
 
     if isinstance(value, uuid.UUID):
         return lambda ids: field.get_db_prep_save(uuid.uuid4(), connection)
-    signs = string.ascii_uppercase + string.digits
-    return lambda ids: "".join(random.choices(signs, k=len(value)))
+    alphabet = string.ascii_uppercase + string.digits
+    return lambda ids: "".join(random.choices(alphabet, k=len(value)))
 
 
-def insert_sql(model: Any, names: list[str], rows: int, needs_identifier: bool) -> str:
+def _build_insert_sql(model: Any, names: list[str], rows: int, needs_identifier: bool) -> str:
     from django.db import connection
 
-    quote, mark = connection.ops.quote_name, "?" if connection.vendor == "sqlite" else "%s"
-    row = f"({', '.join([mark] * len(names))})"
+    quote, placeholder = connection.ops.quote_name, "?" if connection.vendor == "sqlite" else "%s"
+    row = f"({', '.join([placeholder] * len(names))})"
     end = f" RETURNING {quote(model._meta.pk.column)}" if needs_identifier else ""
     table = quote(model._meta.db_table)
     return f"INSERT INTO {table} ({', '.join(map(quote, names))}) VALUES {', '.join([row] * rows)}{end}"
 
 
-def insert(statements: Sequence[Statement], count: int, writers: int) -> float:
-    """Inserts copies, each in a transaction of its own, by so many threads; returns the seconds that it took."""
+def replay_inserts(statements: Sequence[Statement], count: int, writers: int) -> float:
+    """Insert `count` copies from `writers` threads, one transaction each; return the seconds taken."""
     failures: list[BaseException] = []
-    ready = threading.Barrier(writers + 1)
+    barrier = threading.Barrier(writers + 1)
 
     def write() -> None:
         try:
-            with contextlib.closing(connected()) as link:
-                ready.wait()
+            with contextlib.closing(_open_connection()) as raw_connection:
+                barrier.wait()
                 for _ in range(count // writers):
-                    transaction(link, statements)
+                    _run_transaction(raw_connection, statements)
         except BaseException as error:
             failures.append(error)
-            ready.abort()
+            barrier.abort()
 
     threads = [threading.Thread(target=write) for _ in range(writers)]
     for thread in threads:
         thread.start()
-    ready.wait()
-    began = time.perf_counter()
+    barrier.wait()
+    started = time.perf_counter()
     for thread in threads:
         thread.join()
     if failures:
         raise failures[0]
-    return time.perf_counter() - began
+    return time.perf_counter() - started
 
 
-def connected() -> Any:
+def _open_connection() -> Any:
     from django.db import connection
 
     if connection.vendor == "postgresql":
         import psycopg
 
         return psycopg.connect(**connection.get_connection_params() | {"cursor_factory": None}, autocommit=True)
-    link = sqlite3.connect(connection.settings_dict["NAME"], timeout=60, isolation_level=None)
+    raw_connection = sqlite3.connect(connection.settings_dict["NAME"], timeout=60, isolation_level=None)
     for pragma in ("journal_mode=WAL", "synchronous=FULL", "cache_size=-65536"):
-        link.execute(f"PRAGMA {pragma}")
-    return link
+        raw_connection.execute(f"PRAGMA {pragma}")
+    return raw_connection
 
 
-def transaction(link: Any, statements: Sequence[Statement]) -> None:
-    ids: Ids = {}
-    link.execute("BEGIN IMMEDIATE" if isinstance(link, sqlite3.Connection) else "BEGIN")
+def _run_transaction(raw_connection: Any, statements: Sequence[Statement]) -> None:
+    ids: IdMap = {}
+    raw_connection.execute("BEGIN IMMEDIATE" if isinstance(raw_connection, sqlite3.Connection) else "BEGIN")
     for sql, values, number in statements:
-        cursor = link.execute(sql, [value(ids) for value in values])
+        cursor = raw_connection.execute(sql, [value(ids) for value in values])
         if number is not None:
             ids[number] = cursor.fetchone()[0]
-    link.execute("COMMIT")
+    raw_connection.execute("COMMIT")

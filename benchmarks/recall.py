@@ -1,9 +1,9 @@
-"""Does a question find its answer? The answers of a FAQ of 2020 are fiches; each question is asked as it was written,
-of the list and of what a text is close to.
+"""Evaluate search recall: the answers of a 2020 FAQ become fiches, and each question is sent to the list search and to
+the similar-text search.
 
-    python -m benchmarks.recall [faq.jsonl]
+python -m benchmarks.recall [faq.jsonl]
 
-Prints recall at 1, 5 and 10, as written and with everything that must be forgiven: no accent, and one typo.
+Prints recall at 1, 5 and 10, for questions as written, without accents and with one typo.
 """
 
 import json
@@ -16,39 +16,41 @@ from typing import Any
 from benchmarks import ground
 
 FAQ = Path(__file__).parents[2] / "shared/data/textes-fr/faq-covid-2020.jsonl"
-LIMIT = 0.75  # at 5, as written
+MIN_RECALL = 0.75  # at 5, as written
 
 
 def main() -> None:
     lines = Path(sys.argv[1] if sys.argv[1:] else FAQ).read_text(encoding="utf-8").splitlines()
     pairs = [json.loads(line) for line in lines]
-    ground.start("recall")
-    territory, ids = answers(pairs)
-    ways = {"as written": str, "without accents": bare, "with one typo": mistyped}
-    for finder in (listed, close):
+    ground.setup_database("recall")
+    territory, ids = _seed_answers(pairs)
+    variants = {"as written": str, "without accents": _strip_accents, "with one typo": _add_typo}
+    for finder in (_search_list, _search_similar):
         print(finder.__doc__)
-        for name, change in ways.items():
-            places = [place(finder(territory, change(pair["question"])), ids[pair["id"]]) for pair in pairs]
-            at = {n: sum(found is not None and found < n for found in places) / len(pairs) for n in (1, 5, 10)}
-            print(f"{name:16} recall@1 {at[1]:.2f}  recall@5 {at[5]:.2f}  recall@10 {at[10]:.2f}  of {len(pairs)}")
-            if name == "as written" and at[5] < LIMIT:
-                raise SystemExit(f"recall@5 is under {LIMIT}")
+        for name, change in variants.items():
+            ranks = [_find_rank(finder(territory, change(pair["question"])), ids[pair["id"]]) for pair in pairs]
+            position = {n: sum(found is not None and found < n for found in ranks) / len(pairs) for n in (1, 5, 10)}
+            print(
+                f"{name:16} recall@1 {position[1]:.2f}  recall@5 {position[5]:.2f}  recall@10 {position[10]:.2f}  of {len(pairs)}"
+            )
+            if name == "as written" and position[5] < MIN_RECALL:
+                raise SystemExit(f"recall@5 is under {MIN_RECALL}")
 
 
-def answers(pairs: list[dict[str, str]]) -> tuple[object, dict[str, int]]:
-    """A commune with one fiche per answer: its source as title, its text alone as text."""
+def _seed_answers(pairs: list[dict[str, str]]) -> tuple[object, dict[str, int]]:
+    """Create one fiche per answer, with its source as title; return the territory and the fiche ids."""
     from datetime import timedelta
 
-    from boucle.commons.search.indexing import rebuild
+    from boucle.commons.search.indexing.actions import rebuild
     from boucle.during.initiatives.models import Initiative
     from boucle.foundation.core import clock
     from boucle.foundation.lifecycle.enums import State
     from boucle.foundation.lifecycle.models import Contribution
-    from boucle.foundation.territories import actions as territories
+    from boucle.foundation.territories import actions as territories_actions
     from boucle.foundation.territories.engine.places import Place
     from boucle.foundation.territories.models import Territory
 
-    territories.load(places=[Place("FR", "France", "country")])
+    territories_actions.load_territories(places=[Place("FR", "France", "country")])
     territory = Territory.objects.get(code="FR")
     Contribution.objects.all().delete()
     now = clock.now()
@@ -71,35 +73,37 @@ def answers(pairs: list[dict[str, str]]) -> tuple[object, dict[str, int]]:
     return territory, ids
 
 
-def place(found: list[int], wanted: int) -> int | None:
-    """The place of the answer among what is found, from 0; None when it is not there."""
+def _find_rank(found: list[int], wanted: int) -> int | None:
+    """Return the zero-based rank of the answer, or None if it is absent."""
     return found.index(wanted) if wanted in found else None
 
 
-def listed(territory: Any, question: str) -> list[int]:
+def _search_list(territory: Any, question: str) -> list[int]:
     """The first page of the list"""
-    from boucle.commons.search.lists import paging, reading
+    from boucle.commons.search.lists import pagination, parser
 
-    asked, _ = reading.read_filter({"q": question}, territory)
-    return [row.id for row in paging.list_page(asked).rows]
+    asked, _ = parser.parse_filter({"q": question}, territory)
+    return [row.id for row in pagination.get_page(asked).rows]
 
 
-def close(territory: Any, question: str) -> list[int]:
+def _search_similar(territory: Any, question: str) -> list[int]:
     """What the question is close to"""
-    from boucle.commons.search.words import closeness
+    from boucle.commons.search.fulltext import related
 
-    return [row.id for row in closeness.list_close_texts(question, territory, "initiative", limit=10)]
-
-
-def bare(question: str) -> str:
-    return "".join(sign for sign in unicodedata.normalize("NFD", question) if not unicodedata.combining(sign))
+    return [row.id for row in related.list_related(question, territory, "initiative", limit=10)]
 
 
-def mistyped(question: str) -> str:
-    """Two neighbouring letters of the longest word are swapped."""
+def _strip_accents(question: str) -> str:
+    return "".join(
+        character for character in unicodedata.normalize("NFD", question) if not unicodedata.combining(character)
+    )
+
+
+def _add_typo(question: str) -> str:
+    """Transpose two adjacent letters in the longest word."""
     word = max(question.replace("’", " ").split(), key=len)
-    at = random.Random(word).randrange(1, len(word) - 2)
-    return question.replace(word, word[:at] + word[at + 1] + word[at] + word[at + 2 :], 1)
+    position = random.Random(word).randrange(1, len(word) - 2)
+    return question.replace(word, word[:position] + word[position + 1] + word[position] + word[position + 2 :], 1)
 
 
 if __name__ == "__main__":

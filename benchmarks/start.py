@@ -1,4 +1,4 @@
-"""The first page after the command, on a site that was started before.
+"""Benchmark the time from the serve command to the first page, on a site that has been started before.
 
 python -m benchmarks.start
 """
@@ -11,26 +11,26 @@ import time
 from benchmarks import ground, web
 from tests.journeys import serving
 
-GOAL = 1.0  # seconds
-ROUNDS = 3
+MAX_SECONDS = 1.0
+REPEATS = 3
 
 
 def main() -> None:
-    shutil.rmtree(ground.FILES / "start", ignore_errors=True)
-    ground.start("start")
-    serving.start(dict(os.environ), "--without-worker").stop()  # the first start puts the static files in place
-    median = statistics.median(measure_start() for _ in range(ROUNDS))
-    print(f"first page after the command: {median:.1f} s (goal {GOAL:.0f} s)")
-    if median > GOAL:
+    shutil.rmtree(ground.DATA_DIR / "start", ignore_errors=True)
+    ground.setup_database("start")
+    serving.start(dict(os.environ), "--without-worker").stop()  # the first start collects static files
+    median = statistics.median(_measure_start() for _ in range(REPEATS))
+    print(f"first page after the command: {median:.1f} s (goal {MAX_SECONDS:.0f} s)")
+    if median > MAX_SECONDS:
         raise SystemExit("Too slow.")
 
 
-def measure_start() -> float:
-    began = time.perf_counter()
+def _measure_start() -> float:
+    started = time.perf_counter()
     server = serving.start(dict(os.environ), "--without-worker")
     try:
-        web.get(int(server.address.rsplit(":", 1)[1]), "/")
-        return time.perf_counter() - began
+        web.fetch(int(server.address.rsplit(":", 1)[1]), "/")
+        return time.perf_counter() - started
     finally:
         server.stop()
 

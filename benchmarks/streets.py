@@ -1,4 +1,4 @@
-"""Streets under the maps: a département drawn from its extract, and its tiles over the wire.
+"""Benchmark the basemap: rendering a département from an OSM extract, and serving its tiles.
 
 python -m benchmarks.streets [houses]
 """
@@ -14,74 +14,74 @@ from pathlib import Path
 
 from benchmarks import ground, web
 
-LONGEST, LARGEST = 600, 1024  # seconds, MiB
-FLOOR = 1 / 3
-IN_A_TOWN = 500  # houses, along 25 streets
+MAX_SECONDS, MAX_MEMORY_MIB = 600, 1024
+MIN_RATIO = 1 / 3
+HOUSES_PER_TOWN = 500  # along 25 streets
 SOUTH, WEST, SIDE = 45.5, 4.3, 0.9  # degrees: about 100 km by 70
-METRE = 1 / 111_200
+DEGREES_PER_METRE = 1 / 111_200
 Points = list[tuple[float, float]]
 
 
 def main() -> None:
     houses = int(sys.argv[1]) if sys.argv[1:] else 1_000_000
-    ground.start("streets")
-    extract = ground.FILES / f"streets-{houses}.osm.pbf"
+    ground.setup_database("streets")
+    extract = ground.DATA_DIR / f"streets-{houses}.osm.pbf"
     if not extract.exists():
-        write_extract(extract, houses)
-    began = time.perf_counter()
+        _write_extract(extract, houses)
+    started = time.perf_counter()
     subprocess.run([sys.executable, "-m", "config.cli", "basemap", "load", str(extract)], check=True)
-    seconds = time.perf_counter() - began
+    seconds = time.perf_counter() - started
     used = resource.getrusage(resource.RUSAGE_CHILDREN)
     mebibytes = used.ru_maxrss / 1024
     print(
         f"{houses:,} houses, an extract of {extract.stat().st_size / 1e6:.0f} MB: {seconds:.0f} s"
         f" ({used.ru_utime + used.ru_stime:.0f} s of processor), {mebibytes:.0f} MiB"
     )
-    if seconds > LONGEST or mebibytes > LARGEST or not measure_tiles():
+    if seconds > MAX_SECONDS or mebibytes > MAX_MEMORY_MIB or not _measure_tiles():
         raise SystemExit("Too slow, too large, or under the floor.")
 
 
-def measure_tiles() -> bool:
+def _measure_tiles() -> bool:
     import sqlite3
 
     from boucle.foundation.territories.basemap import tilefile
-    from boucle.foundation.territories.basemap.ground import find_ground
+    from boucle.foundation.territories.basemap.tile_source import get_tile_config
 
-    address = str(find_ground()["tiles"])
-    with sqlite3.connect(tilefile.path()) as file:
+    url_template = str(get_tile_config()["tiles"])
+    with sqlite3.connect(tilefile.get_path()) as file:
         chosen = "SELECT zoom, column, row FROM tile ORDER BY (column * 7919 + row * 104729) % 10007 LIMIT 400"
-        addresses = [address.format(z=z, x=x, y=y) for z, x, y in file.execute(chosen)]
+        urls = [url_template.format(z=z, x=x, y=y) for z, x, y in file.execute(chosen)]
         print("heaviest tile:", *file.execute("SELECT max(length(packed)) FROM drawing").fetchone(), "bytes")
     gzip = {"Accept-Encoding": "gzip"}
-    kept = {}
-    with web.server("config.wsgi:application", web.PORT + 2) as port:
-        for each in addresses:
+    canned = {}
+    with web.run_server("config.wsgi:application", web.PORT + 2) as port:
+        for each in urls:
             connection = web.Connection(port)
-            connection.ask(web.request(each, **gzip))
-            while not connection.is_done():
+            connection.send_request(web.build_request(each, **gzip))
+            while not connection.poll_response():
                 pass
-            head, _, body = connection.read.partition(b"\r\n\r\n")
+            head, _, body = connection.buffer.partition(b"\r\n\r\n")
             pairs = [line.decode().split(": ", 1) for line in head.split(b"\r\n")[1:]]
-            kept[each] = ("", base64.b64encode(body).decode(), pairs)
+            canned[each] = ("", base64.b64encode(body).decode(), pairs)
             connection.socket.close()
-    with web.both({"answers": kept}) as ports:
-        return web.compare("tile", ports, [web.request(each, **gzip) for each in kept], FLOOR)
+    with web.run_both_servers({"answers": canned}) as ports:
+        return web.compare_servers("tile", ports, [web.build_request(each, **gzip) for each in canned], MIN_RATIO)
 
 
-def write_extract(path: Path, houses: int) -> None:
-    """Towns of 25 streets with their houses, a river, woods between them; always the same."""
+def _write_extract(path: Path, houses: int) -> None:
+    """Write a deterministic extract: towns of 25 streets, each with houses, a river and a wood."""
     import osmium
     from osmium.osm.mutable import Node, Way
 
-    chance = random.Random(ground.SEED)
+    rng = random.Random(ground.SEED)
     new = path.with_name(f"new-{path.name}")
     new.unlink(missing_ok=True)
-    towns = [(chance.random() * SIDE, chance.random() * SIDE * 1.4) for _ in range(max(1, houses // IN_A_TOWN))]
+    towns = [(rng.random() * SIDE, rng.random() * SIDE * 1.4) for _ in range(max(1, houses // HOUSES_PER_TOWN))]
     with osmium.SimpleWriter(str(new)) as writer:
         for is_way in (False, True):  # nodes come first in an extract
             node = way = 0
             for number, (north, east) in enumerate(towns):
-                for points, tags in town(number):
+                for points, tags in _generate_town_ways(number):
                     ids = list(range(node + 1, node + 1 + len(points)))
                     node += len(points)
                     way += 1
@@ -90,26 +90,26 @@ def write_extract(path: Path, houses: int) -> None:
                         writer.add_way(Way(id=way, nodes=[*ids, *ids[: int(is_closed)]], tags=tags))
                         continue
                     for id_, (x, y) in zip(ids, points, strict=True):
-                        place = (WEST + east + x * METRE * 1.43, SOUTH + north + y * METRE)
+                        place = (WEST + east + x * DEGREES_PER_METRE * 1.43, SOUTH + north + y * DEGREES_PER_METRE)
                         writer.add_node(Node(id=id_, location=place))
     new.replace(path)
 
 
-def town(number: int) -> Iterator[tuple[Points, dict[str, str]]]:
-    chance = random.Random(number)
+def _generate_town_ways(number: int) -> Iterator[tuple[Points, dict[str, str]]]:
+    rng = random.Random(number)
     for street in range(25):
         y = street % 13 * 45.0
-        line = [(x * 60.0, y + chance.random() * 8) for x in range(12)]
+        line = [(x * 60.0, y + rng.random() * 8) for x in range(12)]
         points = line if street < 13 else [(b, a) for a, b in line]
         kind = "secondary" if street in (6, 19) else "residential"
-        yield points, {"highway": kind, "name": f"Rue {chance.choice(ground.HOLDERS)} {chance.randrange(40)}"}
-    for house in range(IN_A_TOWN):
+        yield points, {"highway": kind, "name": f"Rue {rng.choice(ground.ORGANISATIONS)} {rng.randrange(40)}"}
+    for house in range(HOUSES_PER_TOWN):
         x, y = house % 40 * 17.0, house // 40 * 45.0 + 15
-        wide, deep = 8 + chance.random() * 5, 8 + chance.random() * 9
-        corner = [(x, y), (x + wide, y + 1), (x + wide, y + deep), (x + 4, y + deep), (x + 4, y + 6), (x, y + 6)]
+        width, depth = 8 + rng.random() * 5, 8 + rng.random() * 9
+        corner = [(x, y), (x + width, y + 1), (x + width, y + depth), (x + 4, y + depth), (x + 4, y + 6), (x, y + 6)]
         yield corner, {"building": "yes"}
-    yield [(x * 90.0 - 500, 700 + chance.random() * 60) for x in range(20)], {"waterway": "river", "name": "La Rivière"}
-    yield [(chance.random() * 900, 800 + x * 40.0) for x in range(12)], {"landuse": "forest"}
+    yield [(x * 90.0 - 500, 700 + rng.random() * 60) for x in range(20)], {"waterway": "river", "name": "La Rivière"}
+    yield [(rng.random() * 900, 800 + x * 40.0) for x in range(12)], {"landuse": "forest"}
 
 
 if __name__ == "__main__":

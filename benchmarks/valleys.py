@@ -1,4 +1,5 @@
-"""Territories of any size for the measures of dominoes: feeders in tranches, then what stands on them."""
+"""Synthetic networks of any size for the domino benchmarks: feeders in tranches, and the services that depend on
+them."""
 
 import numpy as np
 
@@ -13,49 +14,49 @@ PLACES = 300
 AUTONOMIES = np.array([0, 0, 30, 60, 120, 240, 480, 1440], np.int32)
 
 
-def valley(count: int) -> tuple[Services, Dependencies, Outages]:
-    """Three dependencies for each service; one feeder for a hundred services; the 8 tranches in turn, two days long."""
-    chance = np.random.default_rng(SEED)
+def generate_network(count: int) -> tuple[Services, Dependencies, Outages]:
+    """One feeder per hundred services, three dependencies per service, and the 8 tranches cut in turn for two days."""
+    rng = np.random.default_rng(SEED)
     feeders = max(TRANCHES, count // 100)
-    services = made(count, feeders, chance)
-    given = depending(count, feeders, chance)
+    services = _generate_services(count, feeders, rng)
+    dependencies = _generate_dependencies(count, feeders, rng)
     cuts = [Cut(f"t{at % TRANCHES}", start, start + WINDOW) for at, start in enumerate(range(0, HORIZON, WINDOW))]
-    return services, given, outages(services, cuts)
+    return services, dependencies, outages(services, cuts)
 
 
-def made(count: int, feeders: int, chance: np.random.Generator) -> Services:
+def _generate_services(count: int, feeders: int, rng: np.random.Generator) -> Services:
     rows = np.arange(count)
     ids = [f"s{row}" for row in range(count)]
-    nothing = Column([""], np.zeros(count, np.int32))
+    empty = Column([""], np.zeros(count, np.int32))
     tranche = np.where(rows < feeders, rows % TRANCHES + 1, 0).astype(np.int32)
     return Services(
         ids=ids,
         names=ids,
-        people=chance.integers(0, 500, count),
-        restart=chance.choice(np.array([0, 15, 60], np.int32), count),
+        people=rng.integers(0, 500, count),
+        restart=rng.choice(np.array([0, 15, 60], np.int32), count),
         is_vital=rows % 10 == 0,
-        kind=nothing,
-        network=nothing,
+        kind=empty,
+        network=empty,
         place=Column([str(place) for place in range(PLACES)], (rows % PLACES).astype(np.int32)),
-        vulnerability=nothing,
+        vulnerability=empty,
         tranche=Column(["", *(f"t{at}" for at in range(TRANCHES))], tranche),
     )
 
 
-def depending(count: int, feeders: int, chance: np.random.Generator) -> Dependencies:
-    """Half of them on a feeder, the others on any service before; three in ten needed alone, the others any of them."""
+def _generate_dependencies(count: int, feeders: int, rng: np.random.Generator) -> Dependencies:
+    """Half point to a feeder, the rest to any earlier service; 30% have an ALL gate, the rest ANY."""
     edges = 3 * count
-    service = chance.integers(feeders, count, edges)
+    service = rng.integers(feeders, count, edges)
     supplier = np.where(
-        chance.random(edges) < 0.5,
-        chance.integers(0, feeders, edges),
-        (chance.random(edges) * service).astype(np.int64),
+        rng.random(edges) < 0.5,
+        rng.integers(0, feeders, edges),
+        (rng.random(edges) * service).astype(np.int64),
     )
-    likely = chance.choice(AUTONOMIES, edges)
+    likely = rng.choice(AUTONOMIES, edges)
     return Dependencies(
         service=service.astype(np.int32),
         supplier=supplier.astype(np.int32),
-        gate=np.where(chance.random(edges) < 0.3, GATES.index(ALL), GATES.index(ANY)).astype(np.int8),
+        gate=np.where(rng.random(edges) < 0.3, GATES.index(ALL), GATES.index(ANY)).astype(np.int8),
         need=np.ones(edges, np.int32),
         group=np.full(edges, -1, np.int32),
         low=likely // 2,

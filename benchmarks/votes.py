@@ -1,9 +1,9 @@
-"""Votes cast by sixteen writers while the opinion map is computed again and again, beside the same rows inserted raw.
+"""Benchmark sixteen concurrent voters while the opinion map is recomputed, against raw inserts of the same rows.
 
-    python -m benchmarks.votes [--postgresql]
+python -m benchmarks.votes [--postgresql]
 
-Both write the same table of the same database, in turn, one durable transaction each; on SQLite each is synced
-(`synchronous=FULL`). The map is computed by a process of its own, as the worker does, without a pause.
+Both write to the same table in turn, one durable transaction each (`synchronous=FULL` on SQLite). A separate process
+recomputes the map continuously, as the worker would.
 """
 
 import contextlib
@@ -20,19 +20,19 @@ from typing import Any
 from benchmarks import ground, raw
 from tests import postgresql
 
-FLOOR = 1 / 10
+MIN_RATIO = 1 / 10
 WRITERS = 16
-ROUNDS = 3  # of each, in turn: a busy neighbour of the machine slows both
-CAST = int(os.environ.get("BENCH_VOTES", "1600"))  # in a round
-INSERTED = 3 * CAST
-PEOPLE, STATEMENTS, EACH = 1000, 60, 30  # of the conversation, and votes that each person cast before
+ROUNDS = 3  # alternating, so that other load affects both
+VOTES_PER_ROUND = int(os.environ.get("BENCH_VOTES", "1600"))
+INSERTED = 3 * VOTES_PER_ROUND
+PARTICIPANTS, STATEMENTS, SEED_VOTES_EACH = 1000, 60, 30
 TOWN = "69266"
-REFERENCE = "BENCH_CONSULTATION"
+CONSULTATION_VARIABLE = "BENCH_CONSULTATION"
 
 
 def main() -> None:
     if "--computing" in sys.argv[1:]:
-        return compute()
+        return _recompute_forever()
     if "--postgresql" not in sys.argv[1:]:
         return measure()
     with postgresql.server() as url:
@@ -43,33 +43,35 @@ def main() -> None:
 
 
 def measure() -> None:
-    shutil.rmtree(ground.FILES / "votes", ignore_errors=True)
-    ground.start("votes")
-    row = conversation()
-    with computed(row.pk) as maps:
-        compare(row, maps)
+    shutil.rmtree(ground.DATA_DIR / "votes", ignore_errors=True)
+    ground.setup_database("votes")
+    consultation = _seed_consultation()
+    with _run_map_process(consultation.pk) as maps:
+        _compare(consultation, maps)
 
 
-def conversation() -> Any:
-    """An open one, in an open town, with thirty thousand votes."""
-    from boucle.foundation.accounts import actions as accounts
-    from boucle.foundation.accounts import rules as offers
+def _seed_consultation() -> Any:
+    """Create an open consultation with thirty thousand votes."""
+    from boucle.foundation.accounts import actions as accounts_actions
+    from boucle.foundation.accounts import rules as accounts_rules
     from boucle.foundation.accounts.enums import Post, Right
     from boucle.foundation.lifecycle import rules
-    from boucle.foundation.territories import actions as territories
+    from boucle.foundation.territories import actions as territories_actions
     from boucle.foundation.territories import data
     from boucle.foundation.territories.models import Territory
     from boucle.together.consultations.enums import Access, ItemType, Method
-    from boucle.together.consultations.preparing import actions as preparing_actions
-    from boucle.together.consultations.rounds import actions as rounds_actions
+    from boucle.together.consultations.rounds.actions import rounds
+    from boucle.together.consultations.setup.actions import consultation
 
-    territories.load(places=data.places(countries=["FR"], departments=["69"]))
-    place = Territory.objects.get(code=TOWN)
-    territories.open_territory(territory=place)
-    user = accounts.create_member(email="mesure@exemple.fr", name="Mesure", password=None)
-    accounts.give(user=user, offer=offers.Offer(place, None, Post.COORDINATOR, frozenset(Right)))
-    row = preparing_actions.create_consultation(
-        territory=place,
+    territories_actions.load_territories(places=data.list_places(countries=["FR"], departments=["69"]))
+    territory = Territory.objects.get(code=TOWN)
+    territories_actions.open_territory(territory=territory)
+    user = accounts_actions.create_member(email="mesure@exemple.fr", name="Mesure", password=None)
+    accounts_actions.grant_scope(
+        user=user, offer=accounts_rules.ScopeOffer(territory, None, Post.COORDINATOR, frozenset(Right))
+    )
+    row = consultation.create_consultation(
+        territory=territory,
         user=user,
         title="Une conversation inventée",
         text="Pour mesurer.",
@@ -78,41 +80,44 @@ def conversation() -> Any:
         is_hidden=False,
     )
     items = [
-        preparing_actions.add_item(consultation=row, user=user, type=ItemType.STATEMENT, text=f"Phrase {number}.")
+        consultation.add_item(consultation=row, user=user, type=ItemType.STATEMENT, text=f"Phrase {number}.")
         for number in range(STATEMENTS)
     ]
-    planned = rounds_actions.plan_round(consultation=row, user=user, items=items)
-    rounds_actions.open_round(round=planned, by=rules.By(user=user))
+    planned = rounds.plan_round(consultation=row, user=user, items=items)
+    rounds.open_round(round=planned, by=rules.Principal(user=user))
     row.refresh_from_db()
-    people(row, items)
+    _seed_participants(row, items)
     return row
 
 
-def people(row: Any, items: list[Any]) -> None:
-    """Rows written at once: what is measured comes afterwards, by the action."""
+def _seed_participants(consultation: Any, items: list[Any]) -> None:
+    """Bulk-insert participants and their votes; only the later votes, cast through the action, are measured."""
+    from boucle.together.consultations.ballots import codes
     from boucle.together.consultations.models import Voice, Vote
-    from boucle.together.consultations.sheets import codes
 
-    chance = random.Random(ground.SEED)
-    voices = [Voice(consultation=row, code_hash=codes.voice_print(codes.make_code())) for _ in range(PEOPLE)]
-    Voice.objects.bulk_create(voices)
+    rng = random.Random(ground.SEED)
+    participants = [
+        Voice(consultation=consultation, code_hash=codes.hash_for_participant(codes.generate_code()))
+        for _ in range(PARTICIPANTS)
+    ]
+    Voice.objects.bulk_create(participants)
     cast = [
-        Vote(consultation=row, voice=voice, item=item, value=chance.choice((1, 0, -1)))
-        for voice in voices
-        for item in chance.sample(items, EACH)
+        Vote(consultation=consultation, voice=participant, item=item, value=rng.choice((1, 0, -1)))
+        for participant in participants
+        for item in rng.sample(items, SEED_VOTES_EACH)
     ]
     Vote.objects.bulk_create(cast, batch_size=5000)
 
 
 @contextlib.contextmanager
-def computed(consultation_id: int) -> Iterator[list[bytes]]:
-    """Within it a process computes the map without a pause; at the end the list has one line for each map."""
-    environment = dict(os.environ) | {REFERENCE: str(consultation_id)}
+def _run_map_process(consultation_id: int) -> Iterator[list[bytes]]:
+    """Recompute the map in a subprocess during the block; the yielded list gets one line per map."""
+    environment = dict(os.environ) | {CONSULTATION_VARIABLE: str(consultation_id)}
     command = [sys.executable, "-m", "benchmarks.votes", "--computing"]
     maps: list[bytes] = []
     process = subprocess.Popen(command, env=environment, stdout=subprocess.PIPE)
     assert process.stdout is not None
-    maps.append(process.stdout.readline())  # it has begun: the first map is made
+    maps.append(process.stdout.readline())  # wait for the first map
     reader = threading.Thread(target=lambda: maps.extend(process.stdout or ()), daemon=True)
     reader.start()
     try:
@@ -123,63 +128,68 @@ def computed(consultation_id: int) -> Iterator[list[bytes]]:
         reader.join()
 
 
-def compute() -> None:
-    ground.start("votes")
+def _recompute_forever() -> None:
+    ground.setup_database("votes")
     from boucle.together.consultations.opinions import maps as opinions_maps
-    from boucle.together.consultations.queries import finding
+    from boucle.together.consultations.queries import lookups
 
-    row = finding.select_consultations().get(pk=int(os.environ[REFERENCE]))
+    consultation = lookups.select_consultations().get(pk=int(os.environ[CONSULTATION_VARIABLE]))
     while True:
-        opinions_maps.refresh_map(row)
+        opinions_maps.refresh_map(consultation)
         sys.stdout.write("map\n")
         sys.stdout.flush()
 
 
-def compare(row: Any, maps: list[bytes]) -> None:
+def _compare(consultation: Any, maps: list[bytes]) -> None:
+    from boucle.together.consultations.ballots.actions import answers
     from boucle.together.consultations.models import Vote
-    from boucle.together.consultations.sheets import actions as sheets_actions
 
-    voices = [sheets_actions.join_consultation(consultation=row)[0] for _ in range(WRITERS + 1)]
-    items = list(row.items.all())
-    with raw.noted() as one:
-        cast(voices[WRITERS:], items, 1, turn=0)
+    participants = [answers.join_consultation(consultation=consultation)[0] for _ in range(WRITERS + 1)]
+    items = list(consultation.items.all())
+    with raw.capture_inserts() as statements:
+        _cast_concurrently(participants[WRITERS:], items, 1, turn=0)
     seconds, inserted = 0.0, 0.0
     for turn in range(ROUNDS):
         before = Vote.objects.count()
-        seconds += cast(voices[:WRITERS], items, CAST // WRITERS, turn=turn)
-        if Vote.objects.count() != before + CAST:
+        seconds += _cast_concurrently(participants[:WRITERS], items, VOTES_PER_ROUND // WRITERS, turn=turn)
+        if Vote.objects.count() != before + VOTES_PER_ROUND:
             raise SystemExit("Votes that were acknowledged are not there.")
-        inserted += raw.insert(one, INSERTED, WRITERS)
-    report(ROUNDS * CAST / seconds, ROUNDS * INSERTED / inserted, len(maps))
+        inserted += raw.replay_inserts(statements, INSERTED, WRITERS)
+    _report_results(ROUNDS * VOTES_PER_ROUND / seconds, ROUNDS * INSERTED / inserted, len(maps))
 
 
-def cast(voices: list[Any], items: list[Any], each: int, *, turn: int) -> float:
-    """So many votes by each of these voices, on a thread of its own, each vote another than the one before; seconds."""
+def _cast_concurrently(participants: list[Any], items: list[Any], each: int, *, turn: int) -> float:
+    """Cast `each` votes per participant, one thread each, every vote changing the last; return the seconds taken."""
     failures: list[BaseException] = []
-    ready = threading.Barrier(len(voices) + 1)
-    threads = [threading.Thread(target=write, args=[voice, items, each, turn, ready, failures]) for voice in voices]
+    barrier = threading.Barrier(len(participants) + 1)
+    threads = [
+        threading.Thread(target=_cast_votes, args=[participant, items, each, turn, barrier, failures])
+        for participant in participants
+    ]
     for thread in threads:
         thread.start()
-    ready.wait()
-    began = time.perf_counter()
+    barrier.wait()
+    started = time.perf_counter()
     for thread in threads:
         thread.join()
     if failures:
         raise failures[0]
-    return time.perf_counter() - began
+    return time.perf_counter() - started
 
 
-def write(voice: Any, items: list[Any], each: int, turn: int, ready: threading.Barrier, failures: list[Any]) -> None:
+def _cast_votes(
+    voice: Any, items: list[Any], each: int, turn: int, ready: threading.Barrier, failures: list[Any]
+) -> None:
     from django.db import connection
 
-    from boucle.together.consultations.opinions import statements as opinions_statements
+    from boucle.together.consultations.opinions import actions as opinions_actions
 
     try:
         connection.ensure_connection()
         ready.wait()
         for number in range(turn * each, (turn + 1) * each):
             at, again = number % len(items), number // len(items)
-            opinions_statements.cast_vote(voice=voice, item=items[at], value=(-1) ** again)
+            opinions_actions.cast_vote(participant=voice, item=items[at], value=(-1) ** again)
     except BaseException as error:
         failures.append(error)
         ready.abort()
@@ -187,13 +197,13 @@ def write(voice: Any, items: list[Any], each: int, turn: int, ready: threading.B
         connection.close()
 
 
-def report(ours: float, limit: float, maps: int) -> None:
-    ratio = ours / limit
+def _report_results(ours: float, baseline: float, maps: int) -> None:
+    ratio = ours / baseline
     print(
-        f"votes, {WRITERS} writers  {ours:7.1f}/s  raw, durable {limit:7.0f}/s  ratio {ratio:.3f} (floor {FLOOR:.3f})"
-        f"  none lost of {ROUNDS * CAST}, {maps} maps computed meanwhile"
+        f"votes, {WRITERS} writers  {ours:7.1f}/s  raw, durable {baseline:7.0f}/s  ratio {ratio:.3f} (floor {MIN_RATIO:.3f})"
+        f"  none lost of {ROUNDS * VOTES_PER_ROUND}, {maps} maps computed meanwhile"
     )
-    if ratio < FLOOR:
+    if ratio < MIN_RATIO:
         raise SystemExit("Under the floor.")
     if maps < 2:
         raise SystemExit("No map was computed meanwhile: nothing was measured.")

@@ -1,4 +1,4 @@
-"""Two servers side by side, and a client that holds its connections open: what every measure over HTTP uses."""
+"""Shared tools for HTTP benchmarks: Boucle and baseline servers, and a keep-alive load client."""
 
 import contextlib
 import json
@@ -15,32 +15,32 @@ from typing import Any, NamedTuple
 from benchmarks import ground
 
 SECONDS = float(os.environ.get("BENCH_SECONDS", "3"))
-THREADS = "4"  # that answer at once in the one process of each server
+THREADS = "4"  # request threads in each server's single process
 PORT = int(os.environ.get("BENCH_PORT", "8180"))
 
 
-class Measured(NamedTuple):
-    rate: float  # answers a second
+class LoadResult(NamedTuple):
+    rate: float  # responses per second
     median: float  # milliseconds
-    worst: float  # 99th percentile, milliseconds
+    p99: float  # milliseconds
     failures: int
 
 
 @contextlib.contextmanager
-def server(target: str, port: int, **environment: str) -> Iterator[int]:
-    """Granian with one process, stopped at the end."""
+def run_server(target: str, port: int, **environment: str) -> Iterator[int]:
+    """Run Granian with one process for the duration of the block."""
     options = ["--interface", "wsgi", "--workers", "1", "--blocking-threads", THREADS, "--no-log"]
     command = [sys.executable, "-m", "granian", target, "--port", str(port), *options]
     process = subprocess.Popen(command, env={**os.environ, **environment}, stdout=subprocess.DEVNULL)
     try:
-        wait(port)
+        wait_for_port(port)
         yield port
     finally:
         process.terminate()
         process.wait(timeout=30)
 
 
-def wait(port: int) -> None:
+def wait_for_port(port: int) -> None:
     end = time.monotonic() + 30
     while time.monotonic() < end:
         with contextlib.suppress(OSError):
@@ -51,57 +51,58 @@ def wait(port: int) -> None:
 
 
 @contextlib.contextmanager
-def both(bare: dict[str, Any]) -> Iterator[tuple[int, int]]:
-    """Ports of Boucle and of the bare application with these statements or answers."""
-    file = ground.FILES / "bare.json"
-    file.write_text(json.dumps({"database": database(), **bare}, default=str), encoding="utf-8")
+def run_both_servers(baseline_data: dict[str, Any]) -> Iterator[tuple[int, int]]:
+    """Yield the ports of Boucle and of the baseline application, which gets these statements or responses."""
+    file = ground.DATA_DIR / "bare.json"
+    file.write_text(json.dumps({"database": get_database_path(), **baseline_data}, default=str), encoding="utf-8")
     with (
-        server("config.wsgi:application", PORT) as boucle,
-        server("benchmarks.bare:application", PORT + 1, BENCH_FILE=str(file)) as limit,
+        run_server("config.wsgi:application", PORT) as boucle,
+        run_server("benchmarks.bare:application", PORT + 1, BENCH_FILE=str(file)) as baseline,
     ):
-        yield boucle, limit
+        yield boucle, baseline
 
 
-def database() -> str:
+def get_database_path() -> str:
     return str(Path(os.environ["BOUCLE_DATA"]) / "boucle.sqlite3")
 
 
-def request(address: str, **headers: str) -> bytes:
+def build_request(address: str, **headers: str) -> bytes:
     lines = [f"GET {address} HTTP/1.1", "Host: localhost", *(f"{name}: {value}" for name, value in headers.items())]
     return ("\r\n".join(lines) + "\r\n\r\n").encode()
 
 
 class Connection:
-    """One persistent connection with one question at a time on it."""
+    """A keep-alive connection with one request in flight at a time."""
 
     def __init__(self, port: int) -> None:
         self.socket = socket.create_connection(("127.0.0.1", port))
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        self.read = b""
-        self.missing: int | None = None
+        self.buffer = b""
+        self.expected_length: int | None = None
         self.is_chunked = False
-        self.began = 0.0
+        self.sent_at = 0.0
 
-    def ask(self, question: bytes) -> None:
-        self.read, self.missing, self.began = b"", None, time.perf_counter()
-        self.socket.sendall(question)
+    def send_request(self, raw_request: bytes) -> None:
+        self.buffer, self.expected_length, self.sent_at = b"", None, time.perf_counter()
+        self.socket.sendall(raw_request)
 
-    def is_done(self) -> bool:
-        self.read += self.socket.recv(1 << 18)
-        if self.missing is None:
-            head, found, _ = self.read.partition(b"\r\n\r\n")
+    def poll_response(self) -> bool:
+        """Read what has arrived and return whether the response is complete."""
+        self.buffer += self.socket.recv(1 << 18)
+        if self.expected_length is None:
+            head, found, _ = self.buffer.partition(b"\r\n\r\n")
             if not found:
                 return False
             self.is_chunked = b"transfer-encoding: chunked" in head.lower()
-            self.missing = len(head) + 4 + body_length(head)
-        return self.read.endswith(b"\r\n0\r\n\r\n") if self.is_chunked else len(self.read) >= self.missing
+            self.expected_length = len(head) + 4 + _parse_content_length(head)
+        return self.buffer.endswith(b"\r\n0\r\n\r\n") if self.is_chunked else len(self.buffer) >= self.expected_length
 
     @property
     def status(self) -> int:
-        return int(self.read[9:12])
+        return int(self.buffer[9:12])
 
 
-def body_length(head: bytes) -> int:
+def _parse_content_length(head: bytes) -> int:
     for line in head.split(b"\r\n")[1:]:
         name, _, value = line.partition(b":")
         if name.lower() == b"content-length":
@@ -109,56 +110,57 @@ def body_length(head: bytes) -> int:
     return 0
 
 
-def load(port: int, questions: Sequence[bytes], connections: int, seconds: float = SECONDS) -> Measured:
-    """Asks the questions in turn, over and over, on so many connections."""
+def run_load(port: int, requests: Sequence[bytes], connections: int, seconds: float = SECONDS) -> LoadResult:
+    """Cycle through the requests on that many connections."""
     selector = selectors.DefaultSelector()
     for index in range(connections):
         connection = Connection(port)
-        connection.ask(questions[index % len(questions)])
+        connection.send_request(requests[index % len(requests)])
         selector.register(connection.socket, selectors.EVENT_READ, connection)
-    asked, failures, times = connections, 0, []
-    began = time.perf_counter()
-    while (now := time.perf_counter()) - began < seconds or not times:
+    sent, failures, times = connections, 0, []
+    started = time.perf_counter()
+    while (now := time.perf_counter()) - started < seconds or not times:
         for key, _ in selector.select(1):
             connection = key.data
             if connection.is_done():
                 times.append(time.perf_counter() - connection.began)
                 failures += connection.status not in (200, 304)
-                connection.ask(questions[asked % len(questions)])
-                asked += 1
+                connection.ask(requests[sent % len(requests)])
+                sent += 1
     times.sort()
     for key in list(selector.get_map().values()):
         key.data.socket.close()
-    at = [times[int(len(times) * share)] * 1000 for share in (0.5, 0.99)]
-    return Measured(len(times) / (now - began), *at, failures)
+    percentiles = [times[int(len(times) * share)] * 1000 for share in (0.5, 0.99)]
+    return LoadResult(len(times) / (now - started), *percentiles, failures)
 
 
-def get(port: int, address: str) -> tuple[int, dict[str, str], bytes]:
-    """One answer: status, headers with small letters, body."""
+def fetch(port: int, url: str) -> tuple[int, dict[str, str], bytes]:
+    """Return one response's status, lower-cased headers and body."""
     connection = Connection(port)
-    connection.ask(request(address))
-    while not connection.is_done():
+    connection.send_request(build_request(url))
+    while not connection.poll_response():
         pass
-    head, _, body = connection.read.partition(b"\r\n\r\n")
+    head, _, body = connection.buffer.partition(b"\r\n\r\n")
     pairs = (line.decode().split(":", 1) for line in head.split(b"\r\n")[1:])
     return connection.status, {name.lower(): value.strip() for name, value in pairs}, body
 
 
-def compare(name: str, ports: tuple[int, int], questions: Sequence[bytes], floor: float) -> bool:
-    """Measures both, in turn, with 1 and 16 connections; prints the ratio beside its floor."""
-    held = True
+def compare_servers(name: str, ports: tuple[int, int], requests: Sequence[bytes], min_ratio: float) -> bool:
+    """Load both servers in turn with 1 and 16 connections, print the ratios and return whether they reach
+    `min_ratio`."""
+    passed = True
     for connections in (1, 16):
         for port in ports:
-            get(port, questions[-1].split()[1].decode())  # the first answer imports what it needs
-            load(port, questions[-50:], connections, SECONDS / 4)  # warm
-        ours, limit = (load(port, questions, connections) for port in ports)
-        ratio = ours.rate / limit.rate
-        held = held and ratio >= floor and not ours.failures
-        mark = "" if ratio >= floor else "  UNDER THE FLOOR"
+            fetch(port, requests[-1].split()[1].decode())  # warm up imports
+            run_load(port, requests[-50:], connections, SECONDS / 4)  # warm up
+        ours, baseline = (run_load(port, requests, connections) for port in ports)
+        ratio = ours.rate / baseline.rate
+        passed = passed and ratio >= min_ratio and not ours.failures
+        mark = "" if ratio >= min_ratio else "  UNDER THE FLOOR"
         failed = f"  {ours.failures} FAILED" if ours.failures else ""
         print(
-            f"{name:34} {connections:2} conn.  {ours.rate:7.0f}/s  p50 {ours.median:6.2f} ms  p99 {ours.worst:6.2f} ms"
-            f"  limit {limit.rate:7.0f}/s  ratio {ratio:4.2f} (floor {floor:.2f}){mark}{failed}",
+            f"{name:34} {connections:2} conn.  {ours.rate:7.0f}/s  p50 {ours.median:6.2f} ms  p99 {ours.p99:6.2f} ms"
+            f"  limit {baseline.rate:7.0f}/s  ratio {ratio:4.2f} (floor {min_ratio:.2f}){mark}{failed}",
             flush=True,
         )
-    return held
+    return passed

@@ -1,4 +1,4 @@
-"""The `boucle` command: Django's management commands under the product's name."""
+"""The `boucle` command: a wrapper around Django's management commands."""
 
 import errno
 import gc
@@ -22,12 +22,12 @@ from django.core.management import (
 from django.db import DatabaseError
 from django.utils.translation import gettext as _
 
-from config.environment import LANGUAGE, ROOT, NotANumber
+from config.environment import LANGUAGE, ROOT, InvalidNumberError
 
-RAISES = "--traceback"  # Django's flag: a refusal comes back here, instead of being printed under the name of its class
+TRACEBACK_FLAG = "--traceback"  # makes Django re-raise CommandError, which it would print with its class name
 
 
-class Commands(ManagementUtility):
+class BoucleUtility(ManagementUtility):
     def fetch_command(self, subcommand: str) -> Any:
         gc.enable()  # Django is loaded
         if subcommand in get_commands():
@@ -40,67 +40,67 @@ class Commands(ManagementUtility):
 
 
 def main() -> None:
-    """Run one command; a refusal is one line on standard error and a non-zero exit."""
-    gc.disable()  # what is loaded stays: looking through it again and again takes a fifth of the time
+    """Run a command; an expected error is one line on stderr and a non-zero exit code."""
+    gc.disable()  # loaded modules are never freed, and scanning them takes a fifth of start-up
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):
-            stream.reconfigure(errors="replace")  # an old terminal lacks some signs, and is told the rest
+            stream.reconfigure(errors="replace")  # old terminals lack some characters
     try:
-        run(sys.argv[1:])
+        run_command(sys.argv[1:])
     except KeyboardInterrupt:
-        sys.exit(130)  # as a shell says it
-    except BrokenPipeError:  # whoever reads the answer has enough of it, as `head` does
+        sys.exit(130)  # 128 + SIGINT
+    except BrokenPipeError:  # the reader closed the pipe, as `head` does
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        sys.exit(141)  # the same
-    except CommandError as refusal:
-        if RAISES in sys.argv:
+        sys.exit(141)  # 128 + SIGPIPE
+    except CommandError as command_error:
+        if TRACEBACK_FLAG in sys.argv:
             raise
-        sys.stderr.write(f"{refusal}\n")
-        sys.exit(refusal.returncode)
-    except (DatabaseError, OSError, NotANumber) as error:
-        if os.environ.get("BOUCLE_DEBUG") or RAISES in sys.argv or is_unforeseen(error):
+        sys.stderr.write(f"{command_error}\n")
+        sys.exit(command_error.returncode)
+    except (DatabaseError, OSError, InvalidNumberError) as error:
+        if os.environ.get("BOUCLE_DEBUG") or TRACEBACK_FLAG in sys.argv or _is_unexpected(error):
             raise
-        sys.exit(sentence(error))
+        sys.exit(_format_error(error))
 
 
-def run(arguments: list[str]) -> None:
-    # Django's checks are of the code: `make check` runs them. Before a command they would load every page of the site,
-    # half of the time that it takes. The quickest group stays, and with it the flag --skip-checks.
+def run_command(arguments: list[str]) -> None:
+    # `make check` runs the system checks. Here they would import every view and take half of the run time. One fast
+    # group stays, so that --skip-checks still exists.
     BaseCommand.requires_system_checks = [checks.Tags.files]
     if arguments in ([], ["help"], ["--help"], ["-h"]):
-        print_help()
+        _print_help()
         return
     if arguments in (["version"], ["--version"]):
         sys.stdout.write(f"{metadata.version('boucle')}\n")
         return
-    name, *given = arguments
+    name, *rest = arguments
     is_command = not name.startswith("-") and name != "help"
-    Commands(["boucle", name, *([RAISES] if is_command else []), *given]).execute()
+    BoucleUtility(["boucle", name, *([TRACEBACK_FLAG] if is_command else []), *rest]).execute()
 
 
-def is_unforeseen(error: Exception) -> bool:
-    """Not what a disk or its rights refuse, nor what stops settings from being read: that is no defect of the code."""
-    is_told = isinstance(error, PermissionError) or getattr(error, "errno", None) in (errno.ENOSPC, errno.EDQUOT)
-    return isinstance(error, OSError) and settings.configured and not is_told
+def _is_unexpected(error: Exception) -> bool:
+    """True for an OSError other than permissions, disk space or unreadable settings, which are not bugs."""
+    is_expected = isinstance(error, PermissionError) or getattr(error, "errno", None) in (errno.ENOSPC, errno.EDQUOT)
+    return isinstance(error, OSError) and settings.configured and not is_expected
 
 
-def sentence(error: Exception) -> str:
-    """What went wrong outside of any command, and what to do, in the site's language."""
-    if not settings.configured:  # it is they that cannot be read
+def _format_error(error: Exception) -> str:
+    """Return the cause and remedy of an error raised outside a command, in the site's language."""
+    if not settings.configured:  # the settings themselves failed to load
         settings.configure(LANGUAGE_CODE=LANGUAGE, LOCALE_PATHS=[ROOT / "boucle/foundation/running/locale"])
         django.setup()
-    if isinstance(error, NotANumber):
+    if isinstance(error, InvalidNumberError):
         return _("%(name)s must be a number, and is “%(value)s”.") % {"name": error.name, "value": error.value}
     if isinstance(error, OSError):
-        from boucle.foundation.running.copies.archive import refused_by_system
+        from boucle.foundation.running.backups.archive import format_filesystem_error
 
-        return refused_by_system(error)
+        return format_filesystem_error(error)
     first_line = str(error).splitlines()[0] if str(error) else type(error).__name__
     return _("The database refuses: %(error)s. What to do is said by: boucle doctor") % {"error": first_line}
 
 
-def print_help() -> None:
+def _print_help() -> None:
     """Our commands with what they do; those of Django and of other packages are left to `boucle help --commands`."""
     django.setup()
     ours = sorted(name for name, app in get_commands().items() if str(app).startswith("boucle."))

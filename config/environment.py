@@ -1,4 +1,4 @@
-"""Reads the environment: every setting of an installation comes through here, typed, with its default."""
+"""Read an installation's settings from the environment, with types and defaults."""
 
 import os
 import re
@@ -11,10 +11,10 @@ from typing import Any, NamedTuple
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 ROOT = Path(__file__).resolve().parent.parent
-SERVICE_DATA = Path("/var/lib/boucle")
-LANGUAGE = "fr"  # of the site, and of what its commands print
+SYSTEM_DATA_DIR = Path("/var/lib/boucle")
+LANGUAGE = "fr"  # of the site and of command output
 
-# Whom `BOUCLE_MAP` may name: the address of their tiles, and the words that their licence asks for.
+# Names accepted by `BOUCLE_MAP`: tile URL and required attribution.
 TILE_SERVERS = {
     "ign": (
         "https://data.geopf.fr/wmts?SERVICE=WMTS&VERSION=1.0.0&REQUEST=GetTile&STYLE=normal&FORMAT=image/png"
@@ -25,139 +25,140 @@ TILE_SERVERS = {
 }
 
 
-class Tiles(NamedTuple):
-    address: str
+class TileServer(NamedTuple):
+    url: str
     attribution: str
-    hosts: list[str]  # that pages may ask for images
+    hosts: list[str]  # allowed in the CSP's img-src
 
 
-def text(name: str, default: str = "") -> str:
+def get_str(name: str, default: str = "") -> str:
     return os.environ.get(name, default).strip()
 
 
-def flag(name: str, default: bool = False) -> bool:
-    value = text(name)
+def get_bool(name: str, default: bool = False) -> bool:
+    value = get_str(name)
     return default if not value else value.lower() in {"1", "true", "yes", "on", "oui"}
 
 
-class NotANumber(ValueError):
-    """A setting that should be a number; its name and what stands there."""
+class InvalidNumberError(ValueError):
+    """A numeric setting has a non-numeric value."""
 
     def __init__(self, name: str, value: str) -> None:
         super().__init__(f"{name}={value}")
         self.name, self.value = name, value
 
 
-def number(name: str, default: int) -> int:
-    value = text(name)
+def get_int(name: str, default: int) -> int:
+    value = get_str(name)
     try:
         return int(value) if value else default
     except ValueError:
-        raise NotANumber(name, value) from None
+        raise InvalidNumberError(name, value) from None
 
 
-def words(name: str, default: str = "") -> list[str]:
-    return [word.strip() for word in text(name, default).split(",") if word.strip()]
+def get_list(name: str, default: str = "") -> list[str]:
+    return [word.strip() for word in get_str(name, default).split(",") if word.strip()]
 
 
-def data_directory() -> Path:
-    """Where the database, the secret and collected files live; made on first use, closed to others."""
-    folder = Path(text("BOUCLE_DATA") or usual_place()).resolve()
+def prepare_data_dir() -> Path:
+    """Create the owner-only directory for the database, secret and static files, and load its `boucle.env`."""
+    folder = Path(get_str("BOUCLE_DATA") or _get_default_data_dir()).resolve()
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    for name, value in kept_settings(folder / "boucle.env").items():
+    for name, value in read_env_file(folder / "boucle.env").items():
         os.environ.setdefault(name, value)
     return folder
 
 
-def usual_place() -> Path:
-    """`var/` of a checkout; else the place that the system gives to a service or to a person's programs.
+def _get_default_data_dir() -> Path:
+    """Return `var/` in a checkout, else the system's data directory.
 
-    An earlier package kept its database beside its code: it is still found there, and the doctor says to move it."""
-    beside = ROOT / "var"
-    return beside if is_checkout() or (beside / "boucle.sqlite3").exists() else system_place()
+    Older packages kept the database beside the code: it is still found there, and `boucle doctor` advises moving it.
+    """
+    local_dir = ROOT / "var"
+    return local_dir if _is_checkout() or (local_dir / "boucle.sqlite3").exists() else get_system_data_dir()
 
 
-def system_place() -> Path:
+def get_system_data_dir() -> Path:
     if sys.platform == "win32":
         return Path(os.environ.get("LOCALAPPDATA") or Path.home() / "AppData" / "Local") / "Boucle"
     if sys.platform == "darwin":
         return Path.home() / "Library" / "Application Support" / "Boucle"
-    if os.geteuid() == 0 or os.access(SERVICE_DATA, os.W_OK):
-        return SERVICE_DATA
+    if os.geteuid() == 0 or os.access(SYSTEM_DATA_DIR, os.W_OK):
+        return SYSTEM_DATA_DIR
     return Path(os.environ.get("XDG_DATA_HOME") or Path.home() / ".local" / "share") / "boucle"
 
 
-def is_checkout() -> bool:
+def _is_checkout() -> bool:
     return (ROOT / "pyproject.toml").exists()
 
 
-def kept_settings(file: Path) -> dict[str, str]:
-    """Settings that are kept beside the data (`NAME=value` on each line), so that the service and a command typed by
-    hand never disagree."""
+def read_env_file(file: Path) -> dict[str, str]:
+    """Parse `NAME=value` lines. Stored with the data so that the service and manual commands agree."""
     lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
     pairs = [line.partition("=") for line in lines if not line.lstrip().startswith("#")]
-    return {name.strip(): unquoted(value.strip()) for name, is_set, value in pairs if is_set}
+    return {name.strip(): _strip_quotes(value.strip()) for name, is_set, value in pairs if is_set}
 
 
-def unquoted(value: str) -> str:
+def _strip_quotes(value: str) -> str:
     return value[1:-1] if len(value) > 1 and value[0] == value[-1] and value[0] in "\"'" else value
 
 
-def close_to_others(path: Path) -> None:
-    """Makes a file its owner's; a group that may write in it was let in on purpose, and stays."""
-    with suppress(OSError):  # it is not there yet, or belongs to another account
+def _restrict_permissions(path: Path) -> None:
+    """Restrict a file to its owner; group write access is assumed deliberate and preserved."""
+    with suppress(OSError):  # missing, or owned by another account
         mode = path.stat().st_mode
         if mode & 0o077 and mode & 0o027 != 0o020:
             path.chmod(mode & (0o770 if mode & 0o020 else 0o700))
 
 
-def secret_key(folder: Path) -> str:
-    """`BOUCLE_SECRET_KEY`, or a key made once and kept beside the database, readable by its owner only."""
-    given = text("BOUCLE_SECRET_KEY")
-    if given:
-        return given
-    kept = folder / "secret_key"
-    if not kept.exists():
-        keep_key(secrets.token_urlsafe(50), kept)
-    return kept.read_text(encoding="ascii").strip()
+def load_secret_key(folder: Path) -> str:
+    """Return `BOUCLE_SECRET_KEY`, else a key generated once and stored owner-only in the data directory."""
+    configured = get_str("BOUCLE_SECRET_KEY")
+    if configured:
+        return configured
+    key_file = folder / "secret_key"
+    if not key_file.exists():
+        _save_key(secrets.token_urlsafe(50), key_file)
+    return key_file.read_text(encoding="ascii").strip()
 
 
-def keep_key(key: str, kept: Path) -> None:
-    """Whole or not at all, and the first one stays: the processes of a first start ask for it at the same time."""
-    with NamedTemporaryFile("w", encoding="ascii", dir=kept.parent, prefix=".key-") as file:  # its owner's only
+def _save_key(key: str, key_file: Path) -> None:
+    """Write atomically; the first writer wins, because several processes race on first start."""
+    # Created with mode 0600.
+    with NamedTemporaryFile("w", encoding="ascii", dir=key_file.parent, prefix=".key-") as file:
         file.write(key)
         file.flush()
         try:
-            os.link(file.name, kept)
+            os.link(file.name, key_file)
         except FileExistsError:
             return
-        except OSError:  # a disk without links, as a USB stick
-            kept.touch(mode=0o600)
-            kept.write_text(key, encoding="ascii")
+        except OSError:  # no hard links, as on a USB stick
+            key_file.touch(mode=0o600)
+            key_file.write_text(key, encoding="ascii")
 
 
-def database(folder: Path) -> dict[str, Any]:
-    """The embedded SQLite file, or what `DATABASE_URL` says (sqlite:///path or postgresql://user:pass@host/name)."""
-    url = text("DATABASE_URL")
+def configure_database(folder: Path) -> dict[str, Any]:
+    """Use `DATABASE_URL` (sqlite:///path or postgresql://user:pass@host/name), else the embedded SQLite file."""
+    url = get_str("DATABASE_URL")
     if url.startswith(("postgres://", "postgresql://")):
-        return postgresql(url)
+        return _build_postgresql_settings(url)
     path = unquote(urlsplit(url).path[1:]) if url.startswith("sqlite:///") else str(folder / "boucle.sqlite3")
-    keep_closed(Path(path))
-    return sqlite(path)
+    _protect_database_file(Path(path))
+    return _build_sqlite_settings(path)
 
 
-def keep_closed(file: Path) -> None:
-    """The file of the database is its owner's. SQLite gives its journals the rights that the database has."""
+def _protect_database_file(file: Path) -> None:
+    """Make the database file owner-only; SQLite gives its journals the same mode."""
     if str(file) == ":memory:":
         return
     if file.parent.is_dir() and not file.exists():
-        with suppress(OSError):  # SQLite says it better
+        with suppress(OSError):  # SQLite gives a better error
             file.touch(mode=0o600)
     for path in (file, *(file.with_name(file.name + end) for end in ("-wal", "-shm"))):
-        close_to_others(path)
+        _restrict_permissions(path)
 
 
-def sqlite(path: str) -> dict[str, Any]:
+def _build_sqlite_settings(path: str) -> dict[str, Any]:
     """WAL, so that readers never wait for a writer; FULL, so that an acknowledged fiche survives a power cut;
     IMMEDIATE, so that two writers queue up at BEGIN instead of failing halfway."""
     return {
@@ -174,7 +175,7 @@ def sqlite(path: str) -> dict[str, Any]:
     }
 
 
-def postgresql(url: str) -> dict[str, Any]:
+def _build_postgresql_settings(url: str) -> dict[str, Any]:
     parts = urlsplit(url)
     query = dict(parse_qsl(parts.query))
     return {
@@ -190,9 +191,12 @@ def postgresql(url: str) -> dict[str, Any]:
     }
 
 
-def cache(folder: Path, database: dict[str, Any]) -> dict[str, Any]:
-    """What every process of an installation shares for a while: files beside an SQLite database, so that somebody
-    who hammers the sign-in page never makes a writer wait; a table of a PostgreSQL one, seen from every machine."""
+def build_cache_settings(folder: Path, database: dict[str, Any]) -> dict[str, Any]:
+    """Return a cache shared by all processes.
+
+    With SQLite it uses files, so that sign-in floods never block a writer; with PostgreSQL a table, visible from every
+    machine.
+    """
     if database["ENGINE"].endswith("postgresql"):
         return {"BACKEND": "django.core.cache.backends.db.DatabaseCache", "LOCATION": "accounts_cache"}
     return {
@@ -202,42 +206,42 @@ def cache(folder: Path, database: dict[str, Any]) -> dict[str, Any]:
     }
 
 
-def single_sign_on() -> dict[str, Any]:
-    """The agents' OpenID Connect provider, when `BOUCLE_OIDC_ISSUER` names one."""
-    issuer = text("BOUCLE_OIDC_ISSUER")
+def build_oidc_providers() -> dict[str, Any]:
+    """Return the staff's OpenID Connect provider, if `BOUCLE_OIDC_ISSUER` is set."""
+    issuer = get_str("BOUCLE_OIDC_ISSUER")
     if not issuer:
         return {}
     app = {
         "provider_id": "sso",
-        "name": text("BOUCLE_OIDC_NAME", "SSO"),
-        "client_id": text("BOUCLE_OIDC_CLIENT_ID"),
-        "secret": text("BOUCLE_OIDC_SECRET"),
+        "name": get_str("BOUCLE_OIDC_NAME", "SSO"),
+        "client_id": get_str("BOUCLE_OIDC_CLIENT_ID"),
+        "secret": get_str("BOUCLE_OIDC_SECRET"),
         "settings": {"server_url": issuer},
     }
     return {"openid_connect": {"OAUTH_PKCE_ENABLED": True, "APPS": [app]}}
 
 
-def hosts(named: list[str], origin: str) -> list[str]:
-    """Names that are answered: those given, and that of the site's own address."""
+def build_allowed_hosts(configured: list[str], origin: str) -> list[str]:
+    """Add the origin's host name to the configured ones."""
     own = urlsplit(origin).hostname
-    return list(dict.fromkeys([*named, *([own] if own else [])]))
+    return list(dict.fromkeys([*configured, *([own] if own else [])]))
 
 
-def mail_encryption(port: int, wanted: bool) -> tuple[bool, bool]:
-    """Whether mail speaks TLS from the first word, as port 465 does (RFC 8314), and whether after STARTTLS."""
+def choose_mail_encryption(port: int, wanted: bool) -> tuple[bool, bool]:
+    """Return (implicit TLS, as on port 465 per RFC 8314; STARTTLS)."""
     return wanted and port == 465, wanted and port != 465
 
 
-def map_tiles() -> Tiles:
-    """Tiles that another server draws: one that `BOUCLE_MAP` names, or its address; else the older settings."""
-    chosen = text("BOUCLE_MAP")
-    attribution = text("BOUCLE_TILES_ATTRIBUTION")
+def get_tile_server() -> TileServer:
+    """`BOUCLE_MAP` is a known server's name or a URL template; without it, the older settings apply."""
+    chosen = get_str("BOUCLE_MAP")
+    attribution = get_str("BOUCLE_TILES_ATTRIBUTION")
     if not chosen:
-        return Tiles(text("BOUCLE_TILES_URL"), attribution, words("BOUCLE_TILES_HOSTS"))
-    address, owner = TILE_SERVERS.get(chosen.lower(), (chosen, ""))
-    server = urlsplit(address.replace("{s}", "*"))
+        return TileServer(get_str("BOUCLE_TILES_URL"), attribution, get_list("BOUCLE_TILES_HOSTS"))
+    url, owner = TILE_SERVERS.get(chosen.lower(), (chosen, ""))
+    server = urlsplit(url.replace("{s}", "*"))
     is_host = re.fullmatch(r"[\w*.:\[\]-]+", server.netloc)  # it goes into a header
-    if server.scheme not in ("http", "https") or not is_host or "{z}" not in address:
-        return Tiles("", "", [])  # `boucle doctor` says so
+    if server.scheme not in ("http", "https") or not is_host or "{z}" not in url:
+        return TileServer("", "", [])  # reported by `boucle doctor`
     attribution = attribution or owner or (server.hostname or "").removeprefix("*.")
-    return Tiles(address, attribution, [f"{server.scheme}://{server.netloc}", *words("BOUCLE_TILES_HOSTS")])
+    return TileServer(url, attribution, [f"{server.scheme}://{server.netloc}", *get_list("BOUCLE_TILES_HOSTS")])

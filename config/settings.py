@@ -1,4 +1,4 @@
-"""Settings. Everything that an installation may change is read from the environment (docs/reference/settings.md)."""
+"""Django settings. Anything configurable comes from the environment (docs/reference/settings.md)."""
 
 from pathlib import Path
 
@@ -8,19 +8,21 @@ from django.utils.translation import gettext_lazy as _
 from config import environment
 
 ROOT = environment.ROOT
-DATA = environment.data_directory()
-SYSTEM_PLACE = environment.system_place()  # where data would be if nobody said anything
+DATA = environment.prepare_data_dir()
+SYSTEM_PLACE = environment.get_system_data_dir()  # the default data directory
 
-DEBUG = environment.flag("BOUCLE_DEBUG")
-SECRET_KEY = environment.secret_key(DATA)
-ORIGIN = environment.text("BOUCLE_ORIGIN", "http://localhost:8000").rstrip("/")
-ALLOWED_HOSTS = environment.hosts(environment.words("BOUCLE_HOSTS", "localhost,127.0.0.1,[::1]"), ORIGIN)
+DEBUG = environment.get_bool("BOUCLE_DEBUG")
+SECRET_KEY = environment.load_secret_key(DATA)
+ORIGIN = environment.get_str("BOUCLE_ORIGIN", "http://localhost:8000").rstrip("/")
+ALLOWED_HOSTS = environment.build_allowed_hosts(
+    environment.get_list("BOUCLE_HOSTS", "localhost,127.0.0.1,[::1]"), ORIGIN
+)
 SECURE = ORIGIN.startswith("https://")
-TRUSTED_PROXIES = environment.words("BOUCLE_TRUSTED_PROXIES")
-BEHIND_PROXY = environment.flag("BOUCLE_BEHIND_PROXY") or bool(TRUSTED_PROXIES)
+TRUSTED_PROXIES = environment.get_list("BOUCLE_TRUSTED_PROXIES")
+BEHIND_PROXY = environment.get_bool("BOUCLE_BEHIND_PROXY") or bool(TRUSTED_PROXIES)
 CSRF_TRUSTED_ORIGINS = [ORIGIN]
 
-DATABASES = {"default": environment.database(DATA)}
+DATABASES = {"default": environment.configure_database(DATA)}
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 INSTALLED_APPS = [
@@ -29,7 +31,7 @@ INSTALLED_APPS = [
     "django.contrib.sessions",
     "django.contrib.messages",
     "django.contrib.staticfiles",
-    "boucle.foundation.accounts",  # before allauth: its templates and French sentences come first
+    "boucle.foundation.accounts",  # before allauth, to override its templates and translations
     "allauth",
     "allauth.account",
     "allauth.mfa",
@@ -72,7 +74,7 @@ MIDDLEWARE = [
     "boucle.foundation.running.middleware.measure",
     "django.middleware.security.SecurityMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
-    "boucle.foundation.core.sending.middleware",
+    "boucle.foundation.core.streaming.middleware",
     "csp.middleware.CSPMiddleware",
     "boucle.site.middleware.maintenance",
     "django.contrib.sessions.middleware.SessionMiddleware",
@@ -99,7 +101,7 @@ TEMPLATES = [
                 "django.template.context_processors.request",
                 "django.contrib.auth.context_processors.auth",
                 "django.contrib.messages.context_processors.messages",
-                "boucle.site.context.frame",
+                "boucle.site.context.layout",
             ],
             "builtins": [
                 "boucle.site.templatetags.boucle",
@@ -111,7 +113,7 @@ TEMPLATES = [
     }
 ]
 
-# People
+# Authentication
 
 AUTH_USER_MODEL = "accounts.User"
 AUTHENTICATION_BACKENDS = ["allauth.account.auth_backends.AuthenticationBackend"]
@@ -138,7 +140,7 @@ ACCOUNT_CHANGE_EMAIL = True
 ACCOUNT_LOGIN_BY_CODE_ENABLED = True
 ACCOUNT_LOGIN_BY_CODE_TIMEOUT = 15 * 60  # seconds; mail is slow in a crisis
 ACCOUNT_LOGIN_BY_CODE_SUPPORTS_RESEND = True
-# A crisis cell or a shelter shares one address: limits by address are wide, and those by account stop guessing.
+# A crisis cell or shelter shares one IP address: per-IP limits are generous, per-account ones stop guessing.
 ACCOUNT_RATE_LIMITS = {
     "login": "300/m/ip",
     "login_failed": "100/m/ip,5/5m/key",
@@ -153,12 +155,12 @@ MFA_TOTP_ISSUER = "Boucle"
 MFA_TOTP_TOLERANCE = 1  # a telephone's clock may be half a minute off
 MFA_WEBAUTHN_ALLOW_INSECURE_ORIGIN = not SECURE  # http://localhost, for a demo and the tests
 SOCIALACCOUNT_ADAPTER = "boucle.foundation.accounts.views.sign_in.SingleSignOnAdapter"
-SOCIALACCOUNT_EMAIL_AUTHENTICATION = True  # a verified address of the provider joins the existing account
+SOCIALACCOUNT_EMAIL_AUTHENTICATION = True  # a provider-verified email links to the existing account
 SOCIALACCOUNT_EMAIL_AUTHENTICATION_AUTO_CONNECT = True
 SOCIALACCOUNT_LOGIN_ON_GET = False
-SOCIALACCOUNT_PROVIDERS = environment.single_sign_on()
-# Attempts at signing in are counted here, and every process must see the same count.
-CACHES = {"default": environment.cache(DATA, DATABASES["default"])}
+SOCIALACCOUNT_PROVIDERS = environment.build_oidc_providers()
+# Holds the sign-in rate limits, so it must be shared by all processes.
+CACHES = {"default": environment.build_cache_settings(DATA, DATABASES["default"])}
 
 # Languages: French first, English complete
 
@@ -168,12 +170,12 @@ LOCALE_PATHS = [ROOT / "locale"]
 LANGUAGE_COOKIE_NAME = "language"
 LANGUAGE_COOKIE_SAMESITE = "Lax"
 USE_TZ = True
-TIME_ZONE = environment.text("BOUCLE_TIME_ZONE", "Europe/Paris")
+TIME_ZONE = environment.get_str("BOUCLE_TIME_ZONE", "Europe/Paris")
 
 # Static files: collected, hashed and compressed beside the database
 
 STATIC_URL = "/static/"
-STATIC_ROOT = Path(environment.text("BOUCLE_STATIC") or DATA / "static")
+STATIC_ROOT = Path(environment.get_str("BOUCLE_STATIC") or DATA / "static")
 STORAGES = {"staticfiles": {"BACKEND": "whitenoise.storage.CompressedManifestStaticFilesStorage"}}
 WHITENOISE_MANIFEST_STRICT = False
 WHITENOISE_USE_FINDERS = DEBUG
@@ -181,7 +183,7 @@ WHITENOISE_KEEP_ONLY_HASHED_FILES = True
 
 # Security
 
-TILES = environment.map_tiles()
+TILES = environment.get_tile_server()
 CONTENT_SECURITY_POLICY = {
     "DIRECTIVES": {
         "default-src": [NONE],
@@ -197,10 +199,10 @@ CONTENT_SECURITY_POLICY = {
         "frame-ancestors": [NONE],
     }
 }
-CSRF_FAILURE_VIEW = "boucle.site.views.errors.forged"
+CSRF_FAILURE_VIEW = "boucle.site.views.errors.csrf_failure"
 SECURE_CONTENT_TYPE_NOSNIFF = True
 SECURE_REFERRER_POLICY = "same-origin"
-SECURE_SSL_REDIRECT = False  # harvesters of open data refuse any redirect; the proxy redirects people
+SECURE_SSL_REDIRECT = False  # open data harvesters reject redirects; the proxy redirects browsers
 SECURE_HSTS_SECONDS = 31536000 if SECURE else 0
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https") if BEHIND_PROXY else None
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = LANGUAGE_COOKIE_SECURE = SECURE
@@ -213,22 +215,22 @@ FILE_UPLOAD_MAX_MEMORY_SIZE = 5 * 1024 * 1024
 # Mail
 
 SMTP, MAILBOX = "django.core.mail.backends.smtp.EmailBackend", "boucle.foundation.messages.backends.Mailbox"
-EMAIL_BACKEND = environment.text("BOUCLE_MAIL_BACKEND", MAILBOX if environment.flag("BOUCLE_DEMO") else SMTP)
-# What a page sends by itself (a code to sign in, an invitation) waits for the worker: no page waits for a mail server.
+EMAIL_BACKEND = environment.get_str("BOUCLE_MAIL_BACKEND", MAILBOX if environment.get_bool("BOUCLE_DEMO") else SMTP)
+# Emails sent during a request (sign-in code, invitation) are queued for the worker, so no page waits for SMTP.
 WAITING_MAIL: str | None = "boucle.foundation.messages.backends.Waiting" if EMAIL_BACKEND == SMTP else EMAIL_BACKEND
-EMAIL_HOST = environment.text("BOUCLE_SMTP_HOST", "localhost")
-EMAIL_PORT = environment.number("BOUCLE_SMTP_PORT", 25)
-EMAIL_HOST_USER = environment.text("BOUCLE_SMTP_USER")
-EMAIL_HOST_PASSWORD = environment.text("BOUCLE_SMTP_PASSWORD")
-EMAIL_ENCRYPTED = environment.flag("BOUCLE_SMTP_TLS", default=EMAIL_PORT in {465, 587})
-EMAIL_USE_SSL, EMAIL_USE_TLS = environment.mail_encryption(EMAIL_PORT, EMAIL_ENCRYPTED)
+EMAIL_HOST = environment.get_str("BOUCLE_SMTP_HOST", "localhost")
+EMAIL_PORT = environment.get_int("BOUCLE_SMTP_PORT", 25)
+EMAIL_HOST_USER = environment.get_str("BOUCLE_SMTP_USER")
+EMAIL_HOST_PASSWORD = environment.get_str("BOUCLE_SMTP_PASSWORD")
+EMAIL_ENCRYPTED = environment.get_bool("BOUCLE_SMTP_TLS", default=EMAIL_PORT in {465, 587})
+EMAIL_USE_SSL, EMAIL_USE_TLS = environment.choose_mail_encryption(EMAIL_PORT, EMAIL_ENCRYPTED)
 EMAIL_TIMEOUT = 20
-DEFAULT_FROM_EMAIL = SERVER_EMAIL = environment.text("BOUCLE_MAIL_FROM", "Boucle <boucle@localhost>")
+DEFAULT_FROM_EMAIL = SERVER_EMAIL = environment.get_str("BOUCLE_MAIL_FROM", "Boucle <boucle@localhost>")
 
 # Logs: one JSON object per line on standard error, never personal data
 
-# Only Boucle's own loggers go below INFO: what libraries say there holds data, such as the metadata of a photo.
-LOG_LEVEL = environment.text("BOUCLE_LOG_LEVEL", "INFO")
+# Only Boucle's loggers go below INFO: libraries' debug output contains data, such as photo metadata.
+LOG_LEVEL = environment.get_str("BOUCLE_LOG_LEVEL", "INFO")
 LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,
@@ -241,28 +243,28 @@ LOGGING = {
 # Boucle
 
 BOUCLE = {
-    "DEMO": environment.flag("BOUCLE_DEMO"),
-    "METRICS": environment.flag("BOUCLE_METRICS"),
-    "METRICS_TOKEN": environment.text("BOUCLE_METRICS_TOKEN"),
-    "CHECK_LINKS": environment.flag("BOUCLE_CHECK_LINKS"),
-    "MAP": environment.text("BOUCLE_MAP"),
-    "TILES_URL": TILES.address,
+    "DEMO": environment.get_bool("BOUCLE_DEMO"),
+    "METRICS": environment.get_bool("BOUCLE_METRICS"),
+    "METRICS_TOKEN": environment.get_str("BOUCLE_METRICS_TOKEN"),
+    "CHECK_LINKS": environment.get_bool("BOUCLE_CHECK_LINKS"),
+    "MAP": environment.get_str("BOUCLE_MAP"),
+    "TILES_URL": TILES.url,
     "TILES_ATTRIBUTION": TILES.attribution,
     "BEHIND_PROXY": BEHIND_PROXY,
     "TRUSTED_PROXIES": TRUSTED_PROXIES,
-    "READY_BYTES": environment.number("BOUCLE_READY_MEGABYTES", 64) * 1024 * 1024,  # of each web process
-    "MAINTENANCE": DATA / "maintenance",  # a file there puts every page under maintenance
-    # Where the worker keeps a copy of each night; empty: nowhere.
-    "COPIES": "" if environment.flag("BOUCLE_DEMO") else environment.text("BOUCLE_COPIES", str(DATA / "copies")),
-    "EMERGENCY": environment.text("BOUCLE_EMERGENCY", "fr"),
-    "PUBLISHER": environment.text("BOUCLE_PUBLISHER"),
-    "CONTACT": environment.text("BOUCLE_CONTACT"),
-    "OFFICER": environment.text("BOUCLE_DATA_PROTECTION_OFFICER"),
-    "AUDIT": environment.text("BOUCLE_AUDIT"),
-    "SMS": environment.text("BOUCLE_SMS"),  # address of a gateway for text messages
-    "SMS_KEY": environment.text("BOUCLE_SMS_KEY"),
-    "EMBEDDINGS": environment.text("BOUCLE_EMBEDDINGS"),  # the folder of a local model
-    "SOURCE": environment.text("BOUCLE_SOURCE"),
+    "READY_BYTES": environment.get_int("BOUCLE_READY_MEGABYTES", 64) * 1024 * 1024,  # page cache size per web process
+    "MAINTENANCE": DATA / "maintenance",  # maintenance mode is on while this file exists
+    # Nightly backup directory; empty disables backups.
+    "COPIES": "" if environment.get_bool("BOUCLE_DEMO") else environment.get_str("BOUCLE_COPIES", str(DATA / "copies")),
+    "EMERGENCY": environment.get_str("BOUCLE_EMERGENCY", "fr"),
+    "PUBLISHER": environment.get_str("BOUCLE_PUBLISHER"),
+    "CONTACT": environment.get_str("BOUCLE_CONTACT"),
+    "OFFICER": environment.get_str("BOUCLE_DATA_PROTECTION_OFFICER"),
+    "AUDIT": environment.get_str("BOUCLE_AUDIT"),
+    "SMS": environment.get_str("BOUCLE_SMS"),  # SMS gateway URL
+    "SMS_KEY": environment.get_str("BOUCLE_SMS_KEY"),
+    "EMBEDDINGS": environment.get_str("BOUCLE_EMBEDDINGS"),  # the folder of a local model
+    "SOURCE": environment.get_str("BOUCLE_SOURCE"),
 }
 
 FORM_RENDERER = "django.forms.renderers.DjangoTemplates"

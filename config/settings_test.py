@@ -1,14 +1,14 @@
-"""Settings of the test suite: the same, with fast passwords and files in a folder of the run."""
+"""Test settings: fast password hashing and a temporary data directory."""
 
 import os
 import sys
 import tempfile
 
-# pytest-django reads the settings before the first conftest.py: here, or two runs share one database file. A program
-# that a test starts is told its folder by the test.
+# Set here because pytest-django loads settings before any conftest.py; otherwise concurrent runs would share a database
+# file. Subprocesses get their directory from the test.
 if "pytest" in sys.modules:
     os.environ["BOUCLE_DATA"] = tempfile.mkdtemp(prefix="boucle-test-")
-    # One for all runs: the demo that one tells and others read holds signed links.
+    # Fixed, because the cached demo that test runs share contains signed links.
     os.environ.setdefault("BOUCLE_SECRET_KEY", "a key for tests only")
 
 from config.settings import *  # noqa: F403  # a settings module extends another by taking all its names
@@ -19,7 +19,7 @@ STORAGES = {"staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.Stati
 WHITENOISE_USE_FINDERS = True
 WHITENOISE_AUTOREFRESH = True
 EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
-WAITING_MAIL = None  # as EMAIL_BACKEND says in each test
+WAITING_MAIL = None  # use each test's EMAIL_BACKEND
 ALLOWED_HOSTS = ["*"]
 BOUCLE = {**BOUCLE, "DEMO": False, "COPIES": ""}
 

@@ -1,7 +1,7 @@
-"""Translations: `python -m config.translations` compiles every catalogue; with `--missing`, says what has no French.
+"""`python -m config.translations` compiles the catalogues; `--missing` lists messages with no French.
 
-Catalogues are plain `locale/<language>/LC_MESSAGES/django.po` files beside the code. They are compiled here because a
-user's machine has no gettext programs. Message ids are read from Python sources and from templates.
+Catalogues are ordinary `locale/<language>/LC_MESSAGES/django.po` files, compiled here because users' machines lack
+gettext. Message ids are extracted from Python sources and templates.
 """
 
 import ast
@@ -14,9 +14,9 @@ import polib
 
 from config.environment import ROOT
 
-Id = tuple[str, str]  # context, message id (the singular one)
+MessageId = tuple[str, str]  # (context, singular message id)
 
-CALLS = {
+MSGID_POSITIONS = {
     "_": 0, "gettext": 0, "gettext_lazy": 0, "gettext_noop": 0, "ngettext": 0, "ngettext_lazy": 0,
     "pgettext": 1, "pgettext_lazy": 1, "npgettext": 1, "npgettext_lazy": 1,
 }  # fmt: skip
@@ -25,54 +25,55 @@ TEMPLATE_CALL = re.compile(rf"(?<![\w])(_|n?p?gettext)\(((?:{STRING},?)+)")
 FOLDERS = ("boucle", "config")
 
 
-def catalogues(language: str = "*") -> list[Path]:
-    """Every catalogue of ours."""
+def list_catalogues(language: str = "*") -> list[Path]:
     roots = [ROOT / "locale", *(ROOT / folder for folder in FOLDERS)]
     pattern = f"{language}/LC_MESSAGES/django.po"
     return sorted({path for root in roots for path in root.rglob(pattern)})
 
 
 def compile_all() -> int:
-    """Writes each catalogue's .mo when it is older than its .po, or than this file; says how many there are."""
-    paths = catalogues()
+    """Rebuild each .mo that is older than its .po or this file; return the number of catalogues."""
+    paths = list_catalogues()
     for path in paths:
         compiled = path.with_suffix(".mo")
         newest = max(path.stat().st_mtime, Path(__file__).stat().st_mtime)
         if not compiled.exists() or compiled.stat().st_mtime <= newest:
-            compile_one(path, compiled)
+            _compile_catalogue(path, compiled)
     return len(paths)
 
 
-def compile_one(path: Path, compiled: Path) -> None:
+def _compile_catalogue(path: Path, compiled: Path) -> None:
     catalogue = polib.pofile(str(path))
     if "fr" in path.parts:
         for entry in catalogue:
-            entry.msgstr = hold_signs(entry.msgstr)
-            entry.msgstr_plural = {number: hold_signs(text) for number, text in entry.msgstr_plural.items()}
+            entry.msgstr = insert_no_break_spaces(entry.msgstr)
+            entry.msgstr_plural = {number: insert_no_break_spaces(text) for number, text in entry.msgstr_plural.items()}
     catalogue.save_as_mofile(str(compiled))
 
 
-def hold_signs(text: str) -> str:
-    """French puts a space before these signs: unbreakable, so that no line begins with a sign alone."""
+def insert_no_break_spaces(text: str) -> str:
+    """Make the spaces around French punctuation non-breaking."""
     return re.sub(r"(?<=«) | (?=[»:;?!])", "\N{NO-BREAK SPACE}", text)
 
 
-def ids_of_python(source: str) -> Iterator[Id]:
-    """Message ids that a Python source marks; only literal texts can be translated."""
+def extract_python_ids(source: str) -> Iterator[MessageId]:
+    """Only literal strings can be extracted."""
     for node in ast.walk(ast.parse(source)):
         if not isinstance(node, ast.Call):
             continue
         name = getattr(node.func, "id", getattr(node.func, "attr", ""))
-        if name not in CALLS:
+        if name not in MSGID_POSITIONS:
             continue
         texts = [argument.value for argument in node.args if isinstance(argument, ast.Constant)]
-        if len(texts) > CALLS[name] and all(isinstance(text, str) for text in texts[: CALLS[name] + 1]):
-            context = str(texts[0]) if CALLS[name] else ""
-            yield context, str(texts[CALLS[name]])
+        if len(texts) > MSGID_POSITIONS[name] and all(
+            isinstance(text, str) for text in texts[: MSGID_POSITIONS[name] + 1]
+        ):
+            context = str(texts[0]) if MSGID_POSITIONS[name] else ""
+            yield context, str(texts[MSGID_POSITIONS[name]])
 
 
-def ids_of_template(source: str) -> Iterator[Id]:
-    """Message ids that a template marks, as Django's own extraction rewrites them."""
+def extract_template_ids(source: str) -> Iterator[MessageId]:
+    """Uses Django's own `templatize`."""
     from django.utils.translation.template import templatize
 
     for name, arguments in TEMPLATE_CALL.findall(templatize(source)):
@@ -80,40 +81,40 @@ def ids_of_template(source: str) -> Iterator[Id]:
         yield (texts[0], texts[1]) if "p" in name else ("", texts[0])
 
 
-def used_ids() -> dict[Id, Path]:
-    """Every message id of the product, with a file that uses it."""
-    used: dict[Id, Path] = {}
+def _collect_used_ids() -> dict[MessageId, Path]:
+    """Map every message id to a file that uses it."""
+    used: dict[MessageId, Path] = {}
     for folder in FOLDERS:
         for path in sorted((ROOT / folder).rglob("*.py")):
             if "migrations" not in path.parts:
-                used |= dict.fromkeys(ids_of_python(path.read_text(encoding="utf-8")), path)
+                used |= dict.fromkeys(extract_python_ids(path.read_text(encoding="utf-8")), path)
         for path in sorted((ROOT / folder).rglob("templates/**/*.*")):
-            used |= dict.fromkeys(ids_of_template(path.read_text(encoding="utf-8")), path)
+            used |= dict.fromkeys(extract_template_ids(path.read_text(encoding="utf-8")), path)
     return {key: path for key, path in used.items() if key[1]}
 
 
-def known_ids(paths: list[Path]) -> set[Id]:
-    """Ids that these catalogues translate, whole and not fuzzy."""
+def _collect_translated_ids(paths: list[Path]) -> set[MessageId]:
+    """Fuzzy and incomplete entries are excluded."""
     entries = (entry for path in paths for entry in polib.pofile(str(path)).translated_entries())
     return {(entry.msgctxt or "", entry.msgid) for entry in entries}
 
 
-def borrowed_ids(language: str) -> set[Id]:
-    """Ids that Django and the installed applications translate themselves."""
+def _collect_third_party_ids(language: str) -> set[MessageId]:
+    """Return the ids that Django and third-party apps translate."""
     from django import conf
     from django.apps import apps
 
     roots = [Path(conf.__file__).parent, *(Path(app.path) for app in apps.get_app_configs())]
-    outside = [root for root in roots if not root.is_relative_to(ROOT / "boucle")]
-    files = [root / "locale" / language / "LC_MESSAGES" / "django.mo" for root in outside]
+    external = [root for root in roots if not root.is_relative_to(ROOT / "boucle")]
+    files = [root / "locale" / language / "LC_MESSAGES" / "django.mo" for root in external]
     entries = (entry for path in files if path.exists() for entry in polib.mofile(str(path)))
     return {(entry.msgctxt or "", entry.msgid) for entry in entries if entry.msgstr or entry.msgstr_plural}
 
 
-def missing(language: str = "fr") -> dict[Id, Path]:
-    """Ids of the product without a translation, with a file that uses each."""
-    known = known_ids(catalogues(language)) | borrowed_ids(language)
-    return {key: path for key, path in used_ids().items() if key not in known}
+def find_missing(language: str = "fr") -> dict[MessageId, Path]:
+    """Map each untranslated message id to a file that uses it."""
+    known = _collect_translated_ids(list_catalogues(language)) | _collect_third_party_ids(language)
+    return {key: path for key, path in _collect_used_ids().items() if key not in known}
 
 
 def main() -> None:
@@ -123,7 +124,7 @@ def main() -> None:
     import django
 
     django.setup()
-    for (context, text), path in sorted(missing().items(), key=lambda item: (str(item[1]), item[0])):
+    for (context, text), path in sorted(find_missing().items(), key=lambda item: (str(item[1]), item[0])):
         sys.stdout.write(f"{path.relative_to(ROOT)}: {f'[{context}] ' if context else ''}{text!r}\n")
 
 

@@ -1,9 +1,9 @@
-"""Root routes: the only place that knows every package's routes."""
+"""Root URLconf."""
 
 from django.urls import include, path
 
-from boucle.commons.moderation import urls as moderation
-from boucle.during.watch.closing import urls as closing
+from boucle.commons.moderation import urls as moderation_urls
+from boucle.during.watch.closure import urls as closure_urls
 
 urlpatterns = [
     path("", include("boucle.foundation.running.urls")),
@@ -16,7 +16,7 @@ urlpatterns = [
     path("", include("boucle.commons.search.urls")),
     path("", include("boucle.commons.maps.urls")),
     # Closing needs the crisis room, which moderation cannot import; its route was released in this namespace.
-    path("", include(([*moderation.urlpatterns, *closing.urlpatterns], moderation.app_name))),
+    path("", include(([*moderation_urls.urlpatterns, *closure_urls.urlpatterns], moderation_urls.app_name))),
     path("", include("boucle.commons.opendata.urls")),
     path("", include("boucle.before.plans.urls")),
     path("", include("boucle.before.dominos.urls")),

@@ -275,16 +275,16 @@ def forgotten_counts() -> None:
 def forgotten_places() -> None:
     """Each test makes its own territories and events, under the numbers of those before."""
     from boucle.after.lessons.queries import facts
-    from boucle.commons.search.words import vocabulary
-    from boucle.during.watch.board import views as board
+    from boucle.commons.search.fulltext import vocabulary
+    from boucle.during.watch.board import views as board_views
     from boucle.during.watch.log import listing
-    from boucle.foundation.live import queries as live
-    from boucle.foundation.territories import queries as territories
+    from boucle.foundation.live import queries as live_queries
+    from boucle.foundation.territories import queries as territories_queries
 
-    territories.forget()
-    vocabulary.read_holder.cache_clear()
-    facts.keep_event_facts.cache_clear()
+    territories_queries.clear_revision_caches()
+    vocabulary.load_enclosing_area.cache_clear()
+    facts.get_cached_event_facts.cache_clear()
     listing.render_listing.cache_clear()
-    listing.find_own_page.cache_clear()
-    board.render_changes.cache_clear()
-    live.tails.clear()
+    listing.get_session_page.cache_clear()
+    board_views.render_live_fragment.cache_clear()
+    live_queries.buffers.clear()

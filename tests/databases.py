@@ -23,7 +23,7 @@ from django.utils import timezone, translation
 ROOT = Path(__file__).resolve().parents[1]
 KEPT = ROOT / "var" / "tests"
 BRANCHES = 6  # that may have migrations of their own
-MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/running/actions/new_database.py")
+MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/running/actions/schema.py")
 # All that tells the demo.
 TELLING = (
     "boucle/**/*.py",
@@ -175,7 +175,7 @@ def on_server(program: str, *arguments: str) -> None:
 
 def tell(name: str) -> None:
     from config import translations
-    from tests.factories import demo as story
+    from tests.factories import demo as demo_factories
 
     original, watching = connection.settings_dict["NAME"], connection.execute_wrappers
     use(name)
@@ -183,7 +183,7 @@ def tell(name: str) -> None:
     try:
         translations.compile_all()
         with translation.override("fr"):
-            story.whole()
+            demo_factories.whole()
     finally:
         connection.execute_wrappers = watching
         use(original)
@@ -194,7 +194,7 @@ def migrate(name: str) -> None:
     from django.core.management.sql import emit_post_migrate_signal
     from django.db.migrations.executor import MigrationExecutor
 
-    from boucle.foundation.running.actions.new_database import run_migrations
+    from boucle.foundation.running.actions.schema import run_migrations
 
     original = connection.settings_dict["NAME"]
     use(name)

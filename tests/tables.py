@@ -7,11 +7,11 @@ from contextlib import closing
 
 def describe_tables() -> str:
     """What the migrations make on SQLite."""
-    from boucle.foundation.running.actions.new_database import write_script
+    from boucle.foundation.running.actions.schema import build_schema_script
     from tests import databases
 
     with closing(sqlite3.connect(databases.kept_file())) as migrated:
-        return write_script(migrated)
+        return build_schema_script(migrated)
 
 
 def main() -> None:
@@ -19,9 +19,9 @@ def main() -> None:
     import django
 
     django.setup()
-    from boucle.foundation.running.actions.new_database import SCRIPT
+    from boucle.foundation.running.actions.schema import SCHEMA_SCRIPT
 
-    SCRIPT.write_text(describe_tables(), encoding="utf-8")
+    SCHEMA_SCRIPT.write_text(describe_tables(), encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -1,1 +1,1 @@
-"""After a crisis: lessons, and a library of methods."""
+"""After a crisis: lessons learnt, and a library of methods."""

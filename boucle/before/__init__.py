@@ -1,1 +1,1 @@
-"""Before a crisis: emergency plans, and what fails when something is cut."""
+"""Crisis preparation: emergency plans and cascading failure simulation."""

@@ -1,10 +1,8 @@
-"""What every page's frame knows.
+"""Context processor for the page layout.
 
-A view of a territory sets `request.territory` and `request.situation` (models, or None) before it renders; the frame
-reads them, and asks the database for the alerts in force alone, once for each revision of the territory. Where no view
-set them, the only open territory frames the page, if there is just one: one query. Public pages are cached for
-everybody, so that nothing here depends on who reads; `duties` does, and is computed only when the template of the work
-side asks for it.
+Views set `request.territory` and `request.situation` before rendering; otherwise the only open territory is used, if
+there is just one. Active alerts are loaded once per territory revision. Public pages are cached for everyone, so only
+`duties` (the staff menu) depends on the user, and it is lazy.
 """
 
 from dataclasses import dataclass
@@ -19,7 +17,7 @@ from django.utils.functional import SimpleLazyObject
 from boucle.during.watch.alerts import banner
 from boucle.foundation.core import clock
 from boucle.site import queries
-from boucle.site.registry import duties, navigation
+from boucle.site.registry import navigation, staff_menu
 
 
 @dataclass(frozen=True)
@@ -29,25 +27,25 @@ class OtherLanguage:
     url: str  # sets the language and comes back to this page
 
 
-def frame(request: HttpRequest) -> dict[str, Any]:
-    territory = request.territory if hasattr(request, "territory") else queries.only_territory()
-    home = navigation.home_of(request, territory)
+def layout(request: HttpRequest) -> dict[str, Any]:
+    territory = request.territory if hasattr(request, "territory") else queries.get_only_territory()
+    home = navigation.get_request_home(request, territory)
     return {
         "territory": territory,
         "home_territory": home,
-        "alerts_now": SimpleLazyObject(lambda: banner.list_shown_alerts(home)),
-        "warnings_now": SimpleLazyObject(lambda: banner.list_shown_warnings(home)),
+        "alerts_now": SimpleLazyObject(lambda: banner.list_banner_alerts(home)),
+        "warnings_now": SimpleLazyObject(lambda: banner.list_banner_warnings(home)),
         "situation": getattr(request, "situation", None),
         "emergency": territory.country.lower() if territory else SimpleLazyObject(lambda: _guess_country(request)),
-        "other_languages": SimpleLazyObject(lambda: other_languages(request)),
-        "my_space_url": navigation.find_first_route(navigation.MY_SPACE),
+        "other_languages": SimpleLazyObject(lambda: _list_other_languages(request)),
+        "my_space_url": navigation.reverse_first(navigation.MY_SPACE_ROUTES),
         "page_date": clock.now(),
-        "duties": SimpleLazyObject(lambda: duties.duties(request)),
+        "duties": SimpleLazyObject(lambda: staff_menu.build_staff_menu(request)),
     }
 
 
 def _guess_country(request: HttpRequest) -> str:
-    """For a page that names no territory. Empty shows 112 alone, which works in every country."""
+    """Choose the emergency numbers for a page without a territory; "" shows only 112, valid everywhere."""
     configured = str(settings.BOUCLE["EMERGENCY"]).lower()
     countries = queries.list_open_countries()
     if not countries or configured not in ("fr", "be"):
@@ -55,13 +53,13 @@ def _guess_country(request: HttpRequest) -> str:
     if len(countries) == 1:
         return countries[0].lower()
     # Other packages' pages, such as private links, concern a place that may be in either country.
-    return configured if navigation.folder_of(request).startswith("boucle.site") else ""
+    return configured if navigation.get_view_module(request).startswith("boucle.site") else ""
 
 
 NATIVE_NAMES = {"fr": "Français", "en": "English"}
 
 
-def other_languages(request: HttpRequest) -> list[OtherLanguage]:
+def _list_other_languages(request: HttpRequest) -> list[OtherLanguage]:
     here = urlencode({"next": request.get_full_path()})
     current = getattr(request, "LANGUAGE_CODE", settings.LANGUAGE_CODE)
     return [

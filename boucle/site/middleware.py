@@ -1,4 +1,4 @@
-"""The language of a page, and the page that stands in for all others during maintenance."""
+"""Language and maintenance mode middleware."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -10,24 +10,24 @@ from django.utils.cache import patch_vary_headers
 
 from boucle.site.views import errors
 
-Answer = Callable[[HttpRequest], HttpResponseBase]
+GetResponse = Callable[[HttpRequest], HttpResponseBase]
 
 
 class LanguageMiddleware(LocaleMiddleware):
-    """The language cookie, else what the browser asks for, else French; caches are told about both."""
+    """LocaleMiddleware that also varies on Cookie, where the chosen language is stored."""
 
     def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
         patch_vary_headers(response, ("Cookie",))
         return super().process_response(request, response)
 
 
-def maintenance(get_response: Answer) -> Answer:
-    """While the file `maintenance` lies beside the database, every page says so; `/health` still answers."""
-    sign = Path(str(settings.BOUCLE["MAINTENANCE"]))
+def maintenance(get_response: GetResponse) -> GetResponse:
+    """Serve the maintenance page, except on `/health`, while the `maintenance` file exists."""
+    flag_file = Path(str(settings.BOUCLE["MAINTENANCE"]))
 
-    def answer(request: HttpRequest) -> HttpResponseBase:
-        if request.path != "/health" and sign.exists():
-            return errors.unavailable(request, is_maintenance=True)
+    def middleware(request: HttpRequest) -> HttpResponseBase:
+        if request.path != "/health" and flag_file.exists():
+            return errors.service_unavailable(request, is_maintenance=True)
         return get_response(request)
 
-    return answer
+    return middleware

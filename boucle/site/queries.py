@@ -1,39 +1,39 @@
-"""Reads of the way in: which open territories hold a commune that somebody named."""
+"""Find the open territories that contain a commune."""
 
 from collections import defaultdict
 from dataclasses import dataclass
 
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory, Within
 
-SHOWN_CODES = 3
+MAX_POSTAL_CODES = 3
 
 
 @dataclass(frozen=True)
-class Place:
-    """A commune that somebody may mean, and the open territories that hold it, the closest first."""
+class PlaceMatch:
+    """A candidate commune and the open territories that contain it, closest first."""
 
     name: str
-    detail: str  # postal codes and département, to tell two of the same name apart
+    detail: str  # postal codes and department, to distinguish homonyms
     homes: list[Territory]
 
 
-def find_open_places(typed: str) -> list[Place]:
-    """The communes that a name, a postal code or a point may mean."""
-    candidates = territories.find(typed).candidates
-    homes = homes_of([candidate.territory for candidate in candidates])
+def find_open_places(query: str) -> list[PlaceMatch]:
+    """Return the communes matching a name, postal code or point."""
+    candidates = territories_queries.search_places(query).candidates
+    homes = _map_open_territories([candidate.territory for candidate in candidates])
     return [
-        Place(
+        PlaceMatch(
             candidate.territory.name,
-            ", ".join(filter(None, [*candidate.postal_codes[:SHOWN_CODES], candidate.department])),
+            ", ".join(filter(None, [*candidate.postal_codes[:MAX_POSTAL_CODES], candidate.department])),
             homes[candidate.territory.pk],
         )
         for candidate in candidates
     ]
 
 
-def homes_of(communes: list[Territory]) -> defaultdict[int, list[Territory]]:
-    """For each commune the open territories around it, itself included; one query."""
+def _map_open_territories(communes: list[Territory]) -> defaultdict[int, list[Territory]]:
+    """Map each commune id to its enclosing open territories, itself included; one query."""
     rows = Within.objects.filter(inside__in=communes, outside__is_open=True).select_related("outside")
     homes: defaultdict[int, list[Territory]] = defaultdict(list)
     for row in rows.order_by("distance", "outside__name", "outside_id"):
@@ -41,11 +41,13 @@ def homes_of(communes: list[Territory]) -> defaultdict[int, list[Territory]]:
     return homes
 
 
-def only_territory() -> Territory | None:
-    """The one territory that is open, when there is exactly one: pages outside any territory are framed by it."""
-    opened = list(territories.open_territories()[:2])
+def get_only_territory() -> Territory | None:
+    """Return the open territory if there is exactly one, else None."""
+    opened = list(territories_queries.list_open_territories()[:2])
     return opened[0] if len(opened) == 1 else None
 
 
 def list_open_countries() -> list[str]:
-    return list(territories.open_territories().order_by("country").values_list("country", flat=True).distinct())
+    return list(
+        territories_queries.list_open_territories().order_by("country").values_list("country", flat=True).distinct()
+    )

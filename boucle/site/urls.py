@@ -1,4 +1,4 @@
-"""Routes."""
+"""Home, language, legal and guide routes."""
 
 from django.urls import path
 
@@ -7,13 +7,13 @@ from boucle.site.views import home, languages, legal, pages
 app_name = "site"
 
 urlpatterns = [
-    path("", home.show_way_in, name="home"),
-    path("t/<slug:slug>/", home.territory, name="territory"),
-    path("language/<str:code>/", languages.choose, name="language"),
+    path("", home.site_home, name="home"),
+    path("t/<slug:slug>/", home.territory_home, name="territory"),
+    path("language/<str:code>/", languages.set_language, name="language"),
     path("about/", pages.about, name="about"),
-    path("rights/", legal.rights, name="rights"),
-    path("accessibility/", legal.accessibility, name="accessibility"),
+    path("rights/", legal.privacy_notice, name="rights"),
+    path("accessibility/", legal.accessibility_statement, name="accessibility"),
     path("charter/", pages.charter, name="charter"),
-    path("guide/", pages.guides, name="guides"),
-    path("guide/<str:role>/", pages.guide, name="guide"),
+    path("guide/", pages.guide_list, name="guides"),
+    path("guide/<str:role>/", pages.guide_detail, name="guide"),
 ]

@@ -1,1 +1,1 @@
-"""Together, at any time: consultations, and a directory of people and organisations."""
+"""Participation at any time: consultations, and a directory of people and organisations."""

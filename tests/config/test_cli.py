@@ -10,7 +10,7 @@ import pytest
 from django.core.management import BaseCommand
 
 from config import cli
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 
 
 @pytest.fixture(autouse=True)
@@ -45,7 +45,7 @@ def test_a_setting_that_is_no_number_is_named(tmp_path: Path) -> None:
     ended = subprocess.run([sys.executable, "-m", "config.cli", "doctor"], env=given, capture_output=True, text=True)
     assert (ended.returncode, ended.stderr) == (
         1,
-        hold_signs("BOUCLE_SMTP_PORT doit être un nombre, et vaut « abc ».\n"),
+        insert_no_break_spaces("BOUCLE_SMTP_PORT doit être un nombre, et vaut « abc ».\n"),
     )
 
 
@@ -61,7 +61,7 @@ def test_files_of_another_account_are_named(monkeypatch: pytest.MonkeyPatch) -> 
     def run(arguments: list[str]) -> None:
         raise PermissionError(13, "Permission denied", "/var/lib/boucle/boucle.env")
 
-    monkeypatch.setattr(cli, "run", run)
+    monkeypatch.setattr(cli, "run_command", run)
     assert str(refusal(monkeypatch, "doctor")).startswith("Ce compte n’a pas accès à /var/lib/boucle/boucle.env")
 
 
@@ -77,4 +77,4 @@ def test_a_command_that_does_not_exist_leads_to_one_that_does(
 ) -> None:
     assert refusal(monkeypatch, typed) == 1
     said = capsys.readouterr().err
-    assert hold_signs(f"La commande « {typed} » n’existe pas.") in said and said.endswith(f"{meant}\n")
+    assert insert_no_break_spaces(f"La commande « {typed} » n’existe pas.") in said and said.endswith(f"{meant}\n")

@@ -25,35 +25,35 @@ def rights(path: Path) -> int:
 def test_a_checkout_keeps_its_data_in_var(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     (tmp_path / "pyproject.toml").touch()
     monkeypatch.setattr(environment, "ROOT", tmp_path)
-    assert environment.data_directory() == tmp_path / "var"
+    assert environment.prepare_data_dir() == tmp_path / "var"
 
 
 def test_a_package_keeps_its_data_where_the_system_puts_them(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     packages, home, service = tmp_path / "site-packages", tmp_path / "home", tmp_path / "service"
     monkeypatch.setattr(environment, "ROOT", packages)
-    monkeypatch.setattr(environment, "SERVICE_DATA", service)
+    monkeypatch.setattr(environment, "SYSTEM_DATA_DIR", service)
     monkeypatch.setattr("sys.platform", "linux")
     monkeypatch.setattr("os.geteuid", lambda: 1000)
     monkeypatch.setenv("HOME", str(home))
-    assert environment.data_directory() == home / ".local/share/boucle"
+    assert environment.prepare_data_dir() == home / ".local/share/boucle"
     assert rights(home / ".local/share/boucle") == 0o700
     service.mkdir()  # made for the account that runs the service
-    assert environment.data_directory() == service
+    assert environment.prepare_data_dir() == service
     (packages / "var").mkdir(parents=True)
     (packages / "var" / "boucle.sqlite3").touch()  # what an earlier package left beside its code
-    assert environment.data_directory() == packages / "var"
+    assert environment.prepare_data_dir() == packages / "var"
 
 
 def test_the_database_and_its_journals_are_closed_to_others(tmp_path: Path) -> None:
     old = tmp_path / "boucle.sqlite3"
     old.touch(mode=0o644)
-    environment.database(tmp_path)
+    environment.configure_database(tmp_path)
     assert rights(old) == 0o600
     old.chmod(0o664)  # a group that may write was let in on purpose
-    environment.database(tmp_path)
+    environment.configure_database(tmp_path)
     assert rights(old) == 0o660
     old.unlink()
-    name = environment.database(tmp_path)["NAME"]
+    name = environment.configure_database(tmp_path)["NAME"]
     with sqlite3.connect(name) as connection:
         connection.execute("PRAGMA journal_mode=WAL")
         connection.execute("CREATE TABLE one (two)")
@@ -66,7 +66,7 @@ def test_all_processes_of_a_first_start_have_one_key(tmp_path: Path) -> None:
         folder = tmp_path / str(start)
         folder.mkdir()
         with ThreadPoolExecutor(8) as pool:
-            keys = set(pool.map(environment.secret_key, [folder] * 8))
+            keys = set(pool.map(environment.load_secret_key, [folder] * 8))
         assert len(keys) == 1
         assert len(keys.pop()) > 50
         assert [rights(path) for path in folder.iterdir()] == [0o600]
@@ -80,10 +80,13 @@ def test_settings_kept_beside_the_data_are_read_after_the_environment(
     )
     monkeypatch.setenv("BOUCLE_DATA", str(tmp_path))
     monkeypatch.setattr(os, "environ", {**os.environ, "BOUCLE_ORIGIN": "https://autre.example"})
-    environment.data_directory()
-    assert environment.text("BOUCLE_ORIGIN") == "https://autre.example"
-    assert environment.text("BOUCLE_MAIL_FROM") == "Mairie <a@b.example>"
-    assert environment.hosts(["localhost"], "https://autre.example:8443") == ["localhost", "autre.example"]
+    environment.prepare_data_dir()
+    assert environment.get_str("BOUCLE_ORIGIN") == "https://autre.example"
+    assert environment.get_str("BOUCLE_MAIL_FROM") == "Mairie <a@b.example>"
+    assert environment.build_allowed_hosts(["localhost"], "https://autre.example:8443") == [
+        "localhost",
+        "autre.example",
+    ]
 
 
 def test_the_port_says_how_mail_is_encrypted(tmp_path: Path) -> None:
@@ -115,20 +118,20 @@ def test_a_map_of_others_is_named_in_one_setting(
     monkeypatch: pytest.MonkeyPatch, chosen: str, host: str, attribution: str
 ) -> None:
     monkeypatch.setenv("BOUCLE_MAP", chosen)
-    tiles = environment.map_tiles()
+    tiles = environment.get_tile_server()
     assert (tiles.hosts, tiles.attribution) == ([host], attribution)
-    assert all(part in tiles.address for part in ("{x}", "{y}", "{z}"))
+    assert all(part in tiles.url for part in ("{x}", "{y}", "{z}"))
 
 
 @pytest.mark.parametrize("chosen", ["google", "https://tuiles.example/", "https://a; script-src *;/{z}/{x}/{y}"])
 def test_what_names_no_map_allows_no_host(monkeypatch: pytest.MonkeyPatch, chosen: str) -> None:
     monkeypatch.setenv("BOUCLE_MAP", chosen)
-    assert environment.map_tiles() == ("", "", [])
+    assert environment.get_tile_server() == ("", "", [])
 
 
 def test_the_older_settings_of_tiles_go_on(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("BOUCLE_TILES_URL", "https://tuiles.example/{z}/{x}/{y}.png")
     monkeypatch.setenv("BOUCLE_TILES_HOSTS", "https://tuiles.example")
     monkeypatch.setenv("BOUCLE_TILES_ATTRIBUTION", "© Tuiles")
-    tiles = environment.map_tiles()
+    tiles = environment.get_tile_server()
     assert tiles == ("https://tuiles.example/{z}/{x}/{y}.png", "© Tuiles", ["https://tuiles.example"])

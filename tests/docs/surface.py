@@ -9,7 +9,7 @@ from pathlib import Path
 from django.core.management import get_commands, load_command_class
 from django.urls import URLResolver, get_resolver
 
-from boucle.commons.opendata.api import describe
+from boucle.commons.opendata.api import openapi_schema
 from boucle.commons.opendata.exports import columns
 from boucle.foundation.lifecycle import registry
 
@@ -45,7 +45,7 @@ def list_routes(patterns=None, prefix="/"):
 
 
 def list_api():
-    schema = describe.described()
+    schema = openapi_schema.build_schema()
     for path, operations in schema["paths"].items():
         for method, operation in operations.items():
             name = f"{method.upper()} {re.sub('{.*?}', '*', path)}"
@@ -72,9 +72,9 @@ def list_settings():
 
 
 def list_exports():
-    yield from (f"every kind: {column.name}" for column in columns.SHARED)
+    yield from (f"every kind: {column.name}" for column in columns.SHARED_COLUMNS)
     yield from (f"{kind.code}: {column.name}" for kind in registry.KINDS.values() for column in kind.columns)
-    yield from (f"csv: column {number:03} is {column.name}" for number, column in enumerate(columns.every(), 1))
+    yield from (f"csv: column {number:03} is {column.name}" for number, column in enumerate(columns.list_columns(), 1))
 
 
 def list_engine_calls(names):

@@ -22,7 +22,7 @@ def test_it_names_settings_and_commands_that_are_there() -> None:
 def test_its_settings_are_read_as_they_are_written(tmp_path: Path) -> None:
     file = tmp_path / "boucle.env"
     file.write_text(examples.example("/var/lib/boucle/boucle.env"))
-    kept = environment.kept_settings(file)
+    kept = environment.read_env_file(file)
     assert kept["BOUCLE_SMTP_PASSWORD"] == "the password of that mailbox"
     assert kept["BOUCLE_MAIL_FROM"] == "Entraide <entraide@entraide.example>"
 

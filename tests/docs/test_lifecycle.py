@@ -12,7 +12,7 @@ def test_the_page_is_what_the_table_says() -> None:
 
 
 def test_the_page_has_one_line_for_each_move() -> None:
-    lines = [line for line in lifecycle.page().splitlines() if line.startswith("| `")]
+    lines = [line for line in lifecycle.render_page().splitlines() if line.startswith("| `")]
     assert len(lines) == len(transitions.MOVES)
 
 

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from boucle.commons.search.everywhere import filters as everywhere_filters
-from boucle.commons.search.lists import reading
+from boucle.commons.search.global_search import filters
+from boucle.commons.search.lists import parser
 from tests.factories import contributions
 
 PAGE = Path(__file__).resolve().parents[2] / "docs/reference/lists.md"
@@ -25,9 +25,7 @@ def documented(where: str) -> set[str]:
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize(
-    ("where", "parse"), [("list", reading.read_filter), ("search", everywhere_filters.read_everywhere)]
-)
+@pytest.mark.parametrize(("where", "parse"), [("list", parser.parse_filter), ("search", filters.parse_global_filter)])
 def test_every_parameter_is_on_the_page(where: str, parse: object) -> None:
     place = contributions.commune()
     contributions.theme()

@@ -6,13 +6,16 @@ from pathlib import Path
 
 import pytest
 
-from boucle.commons.opendata.api import reference as api
-from boucle.commons.opendata.exports import reference as columns
+from boucle.commons.opendata.api import reference
+from boucle.commons.opendata.exports import reference as opendata_reference
 
 FOLDER = Path(__file__).resolve().parents[2] / "docs" / "reference"
 
 
-@pytest.mark.parametrize(("name", "written"), [("api.md", api.markdown), ("export-columns.md", columns.markdown)])
+@pytest.mark.parametrize(
+    ("name", "written"),
+    [("api.md", reference.render_markdown), ("export-columns.md", opendata_reference.render_markdown)],
+)
 def test_the_reference_page_is_the_code(name: str, written: Callable[[], str], db: None) -> None:
     page = FOLDER / name
     if os.environ.get("BOUCLE_WRITE_DOCS"):

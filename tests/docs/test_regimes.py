@@ -7,15 +7,15 @@ from pathlib import Path
 import pytest
 from django.core.management import CommandError, call_command
 
-from boucle.before.plans.law import lists as law_lists
+from boucle.before.plans.law import checklists
 
 
 @pytest.fixture
 def read_again() -> Iterator[None]:
     """Files are read once: a test that changes the folder forgets them before and after."""
-    law_lists.read_regimes.cache_clear()
+    checklists.load_regimes.cache_clear()
     yield
-    law_lists.read_regimes.cache_clear()
+    checklists.load_regimes.cache_clear()
 
 
 def test_the_page_is_what_the_files_say() -> None:
@@ -37,7 +37,7 @@ def test_the_command_lists_each_version_with_its_counts() -> None:
     lines = [line.split("\t") for line in said.getvalue().splitlines()]
     assert [line[:3] for line in lines] == [
         [regime.code, regime.country, str(version.since)]
-        for regime in law_lists.read_regimes().values()
+        for regime in checklists.load_regimes().values()
         for version in regime.versions
     ]
     assert lines[4][3:] == ["34", "5", "3", "Plan communal de sauvegarde"]
@@ -45,6 +45,6 @@ def test_the_command_lists_each_version_with_its_counts() -> None:
 
 def test_a_wrong_file_is_refused_in_one_line(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, read_again: None) -> None:
     (tmp_path / "bad.json").write_text('{"code": "bad"}', encoding="utf-8")
-    monkeypatch.setattr(law_lists, "FOLDER", tmp_path)
+    monkeypatch.setattr(checklists, "REGIMES_DIR", tmp_path)
     with pytest.raises(CommandError, match="bad: KeyError: 'country'"):
         call_command("plans", "regimes")

@@ -12,7 +12,7 @@ from django.utils import translation
 from config import translations
 from config.environment import ROOT
 
-FRENCH = translations.catalogues("fr")
+FRENCH = translations.list_catalogues("fr")
 PLACEHOLDER = re.compile(r"%\(\w+\)[sd]|%[sd]|\{\w*\}")
 
 
@@ -32,7 +32,7 @@ def evenly_spaced(text: str) -> str:
 
 
 def test_no_message_lacks_its_french() -> None:
-    lacking = [f"{path.relative_to(ROOT)}: {text!r}" for (_, text), path in translations.missing("fr").items()]
+    lacking = [f"{path.relative_to(ROOT)}: {text!r}" for (_, text), path in translations.find_missing("fr").items()]
     assert lacking == []
 
 
@@ -63,7 +63,7 @@ def test_a_single_word_is_translated_in_the_room_where_it_stands() -> None:
         (room(path), *found)
         for path in sources
         if "migrations" not in path.parts
-        for found in (translations.ids_of_python if path.suffix == ".py" else translations.ids_of_template)(
+        for found in (translations.extract_python_ids if path.suffix == ".py" else translations.extract_template_ids)(
             path.read_text(encoding="utf-8")
         )
     }
@@ -109,12 +109,12 @@ def prose(text: str) -> str:
     ],
 )
 def test_messages_of_templates_are_found(source: str, found: tuple[str, str]) -> None:
-    assert list(translations.ids_of_template(source)) == [found]
+    assert list(translations.extract_template_ids(source)) == [found]
 
 
 def test_messages_of_python_are_found() -> None:
     source = '_("One"); pgettext("month", "May"); messages.gettext("Two"); ngettext("1 day", "days", n); _(variable)'
-    assert list(translations.ids_of_python(source)) == [("", "One"), ("month", "May"), ("", "Two"), ("", "1 day")]
+    assert list(translations.extract_python_ids(source)) == [("", "One"), ("month", "May"), ("", "Two"), ("", "1 day")]
 
 
 def test_a_message_without_french_is_noticed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -122,7 +122,7 @@ def test_a_message_without_french_is_noticed(tmp_path: Path, monkeypatch: pytest
     package.mkdir(parents=True)
     (package / "views.py").write_text('TITLE = _("Nobody has translated this yet")')
     monkeypatch.setattr(translations, "ROOT", tmp_path)
-    assert translations.missing("fr") == {("", "Nobody has translated this yet"): package / "views.py"}
+    assert translations.find_missing("fr") == {("", "Nobody has translated this yet"): package / "views.py"}
 
 
 def test_catalogues_are_compiled_without_gettext_programs(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

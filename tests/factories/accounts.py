@@ -26,7 +26,7 @@ def coordinator(
     territory: Territory, *, rights: frozenset[Right] = EVERY_RIGHT, email: str = "", name: str = ""
 ) -> User:
     somebody = user(email, name=name)
-    actions.give(user=somebody, offer=rules.Offer(territory, None, Post.COORDINATOR, rights))
+    actions.grant_scope(user=somebody, offer=rules.ScopeOffer(territory, None, Post.COORDINATOR, rights))
     return somebody
 
 
@@ -41,7 +41,7 @@ def referent(
     name: str = "",
 ) -> User:
     somebody = user(email, name=name)
-    actions.give(user=somebody, offer=rules.Offer(territory, theme, Post.REFERENT, rights, is_deputy))
+    actions.grant_scope(user=somebody, offer=rules.ScopeOffer(territory, theme, Post.REFERENT, rights, is_deputy))
     if absent_until:
         actions.set_absence(user=somebody, until=absent_until)
     return somebody

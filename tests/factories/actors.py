@@ -4,22 +4,20 @@ import uuid
 from typing import Any
 
 from boucle.foundation.actors import actions
-from boucle.foundation.actors.actions import meet as actions_meet
-from boucle.foundation.actors.actions import present as actions_present
-from boucle.foundation.actors.actions import tie as actions_tie
+from boucle.foundation.actors.actions import meetings, submission, ties
 from boucle.foundation.actors.models import Actor, Meeting, Tie
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.models import Theme
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions
 
 
 def place(name: str = "Bron") -> Territory:
     """An open commune."""
-    return territories.open_territory(territory=contributions.commune(name))
+    return territories_actions.open_territory(territory=contributions.commune(name))
 
 
 def made(
@@ -32,10 +30,10 @@ def made(
 ) -> tuple[Actor, str]:
     """An actor in a state, with the secret of their private link; an invented e-mail unless one is given."""
     here = territory or place()
-    details = lifecycle.ContactDetails(email=email or f"{uuid.uuid4().hex[:8]}@acteurs.example")
+    details = lifecycle_actions.ContactDetails(email=email or f"{uuid.uuid4().hex[:8]}@acteurs.example")
     content = contributions.content(here, "actor", title=name, address="", **changes)
-    proposed = actions_present.present_actor(territory=here, content=content, by=rules.STRANGER, contact=details)
-    contributions.walk(proposed.contribution, state, rules.By(secret=proposed.secret))
+    proposed = submission.submit_actor(territory=here, content=content, by=rules.ANONYMOUS, contact=details)
+    contributions.walk(proposed.contribution, state, rules.Principal(secret=proposed.secret))
     return find(proposed.contribution.pk), proposed.secret
 
 
@@ -69,17 +67,17 @@ def tied(one: tuple[Actor, str], other: Actor, theme: Theme | None = None) -> Ti
 
 def asked_tie(one: tuple[Actor, str], other: Actor, theme: Theme | None = None) -> Tie:
     actor, secret = one
-    by = rules.By(secret=secret)
-    return actions_tie.ask_tie(asker=actor, asked=other, by=by, answer=lambda key: f"/tie/{key}/", theme=theme)
+    by = rules.Principal(secret=secret)
+    return ties.request_tie(asker=actor, asked=other, by=by, answer=lambda key: f"/tie/{key}/", theme=theme)
 
 
 def asked_meeting(one: tuple[Actor, str], other: Actor, words: str = "Bonjour.", **options: Any) -> Meeting:
     actor, secret = one
-    return actions_meet.ask_meeting(
+    return meetings.request_meeting(
         asker=actor,
         asked=other,
         words=words,
-        by=rules.By(secret=secret),
+        by=rules.Principal(secret=secret),
         form_key=options.get("form_key") or uuid.uuid4(),
         answer=lambda key: f"/meeting/{key}/",
     )

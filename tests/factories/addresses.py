@@ -4,7 +4,7 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
-from boucle.foundation.territories.addresses import loading
+from boucle.foundation.territories.addresses import actions as addresses_actions
 
 BAN_HEADER = (
     "id;id_fantoir;numero;rep;nom_voie;code_postal;code_insee;nom_commune;code_insee_ancienne_commune;"
@@ -44,4 +44,4 @@ def ban_file(path: Path, rows: Sequence[Ban] = STREETS) -> Path:
 def load(rows: Sequence[Ban] = STREETS) -> None:
     """Loads them through the real loader."""
     with tempfile.TemporaryDirectory() as folder:
-        loading.load_addresses(paths=[ban_file(Path(folder) / "adresses-69.csv", rows)])
+        addresses_actions.load_addresses(paths=[ban_file(Path(folder) / "adresses-69.csv", rows)])

@@ -7,12 +7,12 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories.models import Territory
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Consultation, Item, Round, Voice
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.rounds import actions as rounds_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
+from boucle.together.consultations.rounds.actions import rounds
+from boucle.together.consultations.setup.actions import consultation as setup_consultation
 from tests.factories import accounts, contributions
 
 numbers = itertools.count(1)
@@ -28,7 +28,7 @@ def consultation(
 ) -> Consultation:
     """One in preparation, held by a coordinator of its territory."""
     place = territory or contributions.commune()
-    return preparing_actions.create_consultation(
+    return setup_consultation.create_consultation(
         territory=place,
         user=user or accounts.coordinator(place),
         title=f"Que faire avant une coupure {next(numbers)} ?",
@@ -45,7 +45,7 @@ def facilitator(row: Consultation) -> User:
 
 
 def item(row: Consultation, type: ItemType = ItemType.SCALE, text: str = "", **fields: Any) -> Item:  # noqa: A002  # the model's own name
-    return preparing_actions.add_item(
+    return setup_consultation.add_item(
         consultation=row,
         user=facilitator(row),
         type=type,
@@ -57,19 +57,19 @@ def item(row: Consultation, type: ItemType = ItemType.SCALE, text: str = "", **f
 def open_round(row: Consultation, items: list[Item] | None = None, **fields: Any) -> Round:
     """A round that is open, asking these items (one on a scale when none is given)."""
     user = facilitator(row)
-    planned = rounds_actions.plan_round(consultation=row, user=user, items=items or [item(row)], **fields)
-    opened = rounds_actions.open_round(round=planned, by=lifecycle_rules.By(user=user))
+    planned = rounds.plan_round(consultation=row, user=user, items=items or [item(row)], **fields)
+    opened = rounds.open_round(round=planned, by=lifecycle_rules.Principal(user=user))
     row.refresh_from_db()
     return opened
 
 
 def close_round(round_: Round) -> Round:
     user = facilitator(round_.consultation)
-    return rounds_actions.close_round(round=round_, by=lifecycle_rules.By(user=user))
+    return rounds.close_round(round=round_, by=lifecycle_rules.Principal(user=user))
 
 
 def close(row: Consultation) -> Consultation:
-    return rounds_actions.close_consultation(consultation=row, by=lifecycle_rules.By(user=facilitator(row)))
+    return rounds.close_consultation(consultation=row, by=lifecycle_rules.Principal(user=facilitator(row)))
 
 
 def invited(row: Consultation, number: int = 2, **fields: Any) -> list[panel_actions.Invitation]:
@@ -84,13 +84,13 @@ def invited(row: Consultation, number: int = 2, **fields: Any) -> list[panel_act
 
 def voice(row: Consultation, **fields: Any) -> tuple[Voice, str]:
     """Somebody who joins an open consultation, and their code."""
-    return sheets_actions.join_consultation(consultation=row, **fields)
+    return answers.join_consultation(consultation=row, **fields)
 
 
 def answered(round_: Round, value: Any, *, reason: str = "", **fields: Any) -> Voice:
     """A new voice that gives the same answer to everything that a round asks, and sends it."""
     made, code = voice(round_.consultation, **fields)
     for asked in round_.asked.select_related("item"):
-        sheets_actions.keep_answer(voice=made, item=asked.item, value=value, reason=reason, may_quote=bool(reason))
-    sheets_actions.send_sheet(voice=made, code=code)
+        answers.save_answer(participant=made, item=asked.item, value=value, reason=reason, may_quote=bool(reason))
+    answers.submit_ballot(participant=made, code=code)
     return made

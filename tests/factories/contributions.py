@@ -8,14 +8,14 @@ from boucle.before.plans import actions
 from boucle.before.plans.models import Plan
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations import actions as situations
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation, Theme
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts
@@ -46,7 +46,7 @@ SAMPLES: dict[str, dict[str, Any]] = {
 
 
 def metropole() -> Territory:
-    territories.load(places=[EPCI])
+    territories_actions.load_territories(places=[EPCI])
     return Territory.objects.get(code=EPCI.code)
 
 
@@ -55,7 +55,7 @@ def commune(name: str = "Bron") -> Territory:
     place = COMMUNES[name]
     found = Territory.objects.filter(code=place.code).first()
     if found is None:
-        territories.load(places=[EPCI, place])
+        territories_actions.load_territories(places=[EPCI, place])
     return found or Territory.objects.get(code=place.code)
 
 
@@ -63,7 +63,7 @@ def theme(slug: str = "manger") -> Theme:
     """One of the standing themes."""
     found = Theme.objects.filter(slug=slug).first()
     if found is None:
-        situations.load_themes()
+        situations_actions.load_themes()
     return found or Theme.objects.get(slug=slug)
 
 
@@ -130,15 +130,15 @@ def proposed(
     territory: Territory | None = None,
     *,
     kind: str = "initiative",
-    by: rules.By = rules.STRANGER,
+    by: rules.Principal = rules.ANONYMOUS,
     situation: Situation | None = None,
-    contact: lifecycle.ContactDetails | None = None,
+    contact: lifecycle_actions.ContactDetails | None = None,
     is_urgent: bool = False,
     **changes: Any,
-) -> lifecycle.Proposed:
+) -> lifecycle_actions.ProposalResult:
     """A contribution that somebody just proposed, with the secret of its private link."""
     place = territory or commune()
-    return lifecycle.propose(
+    return lifecycle_actions.propose(
         kind=kind,
         territory=place,
         content=content(place, kind, **changes),
@@ -152,24 +152,24 @@ def proposed(
 def contribution(state: State = State.PROPOSED, *, decider: User | None = None, **options: Any) -> Contribution:
     """A contribution in a state; `decider` decides (the territory's own when none is given)."""
     made = proposed(**options)
-    author = options.get("by") or rules.By(secret=made.secret)
+    author = options.get("by") or rules.Principal(secret=made.secret)
     return walk(made.contribution, state, author, decider)
 
 
-def walk(row: Contribution, state: State, author: rules.By, decider: User | None = None) -> Contribution:
+def walk(row: Contribution, state: State, author: rules.Principal, decider: User | None = None) -> Contribution:
     """Takes a proposed contribution to a state, verb after verb."""
     if state == State.PROPOSED:
         return row
     if state == State.WITHDRAWN:
-        return lifecycle.withdraw(contribution=row, by=author)
-    by = rules.By(user=decider or standing_decider(row.territory))
+        return lifecycle_actions.withdraw(contribution=row, by=author)
+    by = rules.Principal(user=decider or standing_decider(row.territory))
     if state == State.RETURNED:
-        return lifecycle.return_to_author(contribution=row, by=by, question="À quelle heure ?")
+        return lifecycle_actions.return_to_author(contribution=row, by=by, question="À quelle heure ?")
     if state == State.REJECTED:
-        return lifecycle.reject(contribution=row, by=by, reason=Reason.UNVERIFIABLE)
-    row = lifecycle.publish(contribution=row, by=by)
+        return lifecycle_actions.reject(contribution=row, by=by, reason=Reason.UNVERIFIABLE)
+    row = lifecycle_actions.publish(contribution=row, by=by)
     if state == State.ARCHIVED:
-        return lifecycle.archive(contribution=row, by=rules.SYSTEM, reason=Reason.OUTDATED)
+        return lifecycle_actions.archive(contribution=row, by=rules.SYSTEM, reason=Reason.OUTDATED)
     return row
 
 
@@ -179,9 +179,9 @@ def standing_decider(territory: Territory) -> User:
     return User.objects.filter(email=email).first() or accounts.coordinator(territory, email=email)
 
 
-def with_revision(row: Contribution, by: rules.By, **changes: Any) -> Contribution:
+def with_revision(row: Contribution, by: rules.Principal, **changes: Any) -> Contribution:
     """A published contribution behind which a revision waits."""
-    return lifecycle.revise(contribution=row, content=changes or {"text": "Une autre soupe."}, by=by)
+    return lifecycle_actions.revise(contribution=row, content=changes or {"text": "Une autre soupe."}, by=by)
 
 
 def kinds() -> list[str]:

@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import Any
 
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.models import Consultation, Group, Item, Round, Voice
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
+from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations
 
 Column = Sequence[Any]  # what each person says of one item; "away" for who sends nothing
@@ -16,7 +16,7 @@ SECOND: tuple[Column, ...] = ((8, 7, 7, 7, 8, 8, AWAY), (1, 5, 9, 1, 9, 4, AWAY)
 
 def families(row: Consultation, *names: str) -> list[Group]:
     user = consultations.facilitator(row)
-    return [preparing_actions.add_group(consultation=row, user=user, name=name) for name in names]
+    return [consultation.add_group(consultation=row, user=user, name=name) for name in names]
 
 
 def answer(
@@ -28,8 +28,8 @@ def answer(
         if AWAY in said:
             continue
         for item, value in zip(items, said, strict=True):
-            sheets_actions.keep_answer(voice=voice, item=item, value=value)
-        sheets_actions.send_sheet(voice=voice, code=code)
+            answers.save_answer(participant=voice, item=item, value=value)
+        answers.submit_ballot(participant=voice, code=code)
     consultations.close_round(round_)
 
 

@@ -11,7 +11,7 @@ from boucle.before.dominos.models import Dependency, Inventory, Schedule, Servic
 from boucle.before.dominos.queries.figures import FigureSource
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.guard import forms as guard
+from boucle.foundation.guard import forms as guard_forms
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions
 
@@ -35,12 +35,12 @@ def inventory(territory: Territory | None = None, *, is_open: bool = True, user:
 
 def service(of: Inventory, code: str, kind: str = "other", **fields: Any) -> Service:
     values: dict[str, Any] = {"name": f"Service {code}", "kind": kind, "place": of.territory, **fields}
-    return inventory_actions.write_service(inventory=of, user=keeper(of), code=code, figure_source=VISIT, **values)
+    return inventory_actions.save_service(inventory=of, user=keeper(of), code=code, figure_source=VISIT, **values)
 
 
 def need(service: Service, *suppliers: Service, likely: int = 0, **fields: Any) -> Dependency:
     values: dict[str, Any] = {"low": likely, "likely": likely, "high": likely, **fields}
-    made = inventory_actions.write_need(
+    made = inventory_actions.save_gate(
         inventory=service.inventory,
         user=keeper(service.inventory),
         service=service,
@@ -53,14 +53,14 @@ def need(service: Service, *suppliers: Service, likely: int = 0, **fields: Any) 
 
 def schedule(of: Inventory, tranche: str = "4", name: str = "Coupure du soir", season: str = "hiver") -> Schedule:
     """Cut from 17:00 to 20:00."""
-    made = schedules.write_schedule(inventory=of, user=keeper(of), name=name, day=date(2026, 11, 18), season=season)
+    made = schedules.create_schedule(inventory=of, user=keeper(of), name=name, day=date(2026, 11, 18), season=season)
     schedules.add_cut(schedule=made, user=keeper(of), tranche=tranche, start=EVENING[0], end=EVENING[1])
     return made
 
 
 def guarded(**changes: str) -> dict[str, str]:
     """What the form of a challenge carries, given out a minute ago."""
-    stamp = guard.STAMP.sign(str(int(clock.now().timestamp()) - 60))
+    stamp = guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp()) - 60))
     return {"key": str(uuid.uuid4()), "stamp": stamp, **changes}
 
 
@@ -86,11 +86,11 @@ def town(territory: Territory | None = None, *, is_open: bool = True) -> Invento
             vulnerability="devices", is_vital=True, lat=45.7333, lon=4.9133,
         )  # fmt: skip
         need(hidden, feeder, likely=120)
-    measures.write_measure(
+    measures.save_measure(
         inventory=made,
         user=keeper(made),
         name="Batteries au relais",
-        pieces=[measures.MeasureChange(mast, "autonomy", 4, feeder)],
+        changes=[measures.MeasureChange(mast, "autonomy", 4, feeder)],
         cost=18_000,
         delay="au printemps",
     )

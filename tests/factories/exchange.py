@@ -6,14 +6,14 @@ from typing import Any
 from django.test import Client
 
 from boucle.during.exchange import queries
-from boucle.during.exchange.asking import actions as asking
-from boucle.during.exchange.enums import ANY_MOMENT, NO_CARE
-from boucle.during.exchange.matching import actions as matching
+from boucle.during.exchange.enums import ANY_TIME_SLOT, NOT_SENSITIVE
+from boucle.during.exchange.matching.actions import workflow
 from boucle.during.exchange.models import Match, Need, Offer
-from boucle.during.exchange.offering import actions as offering
+from boucle.during.exchange.needs import actions as needs_actions
+from boucle.during.exchange.offers import actions as offers_actions
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.lifecycle.actions import ContactDetails
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions
 
@@ -22,7 +22,7 @@ numbers = itertools.count(1)
 
 def place() -> Territory:
     contributions.theme()
-    return territories.open_territory(territory=contributions.commune())
+    return territories_actions.open_territory(territory=contributions.commune())
 
 
 def need(
@@ -41,12 +41,14 @@ def need(
         "territory": here.code,
         "lat": 45.735,
         "lon": 4.91,
-        "moments": ANY_MOMENT,
-        "cares": [NO_CARE],
+        "moments": ANY_TIME_SLOT,
+        "cares": [NOT_SENSITIVE],
         **changes,
     }
     contact = ContactDetails(name="Odile", email=email, phone=phone, street="7 rue des Canaris")
-    made = asking.take_need(territory=here, content=content, contact=contact, follow=lambda secret: f"/n/{secret}/")
+    made = needs_actions.submit_need(
+        territory=here, content=content, contact=contact, follow=lambda secret: f"/n/{secret}/"
+    )
     return made.contribution.need, made.secret
 
 
@@ -70,14 +72,16 @@ def offer(
     contact = ContactDetails(
         name="Sami", email=email or f"sami{number}@exemple.fr", phone=phone or f"06 39 98 {number:04}"
     )
-    made = offering.take_offer(territory=here, content=content, contact=contact, follow=lambda secret: f"/o/{secret}/")
+    made = offers_actions.create_offer(
+        territory=here, content=content, contact=contact, follow=lambda secret: f"/o/{secret}/"
+    )
     return made.contribution.offer, made.secret
 
 
 def agreed(request: Need, helper: Offer) -> Match:
-    match = matching.propose_match(need=request, offer=helper, user=None)
+    match = workflow.propose_match(need=request, offer=helper, user=None)
     for is_helper in (True, False):
-        match = matching.answer_match(match=match, is_helper=is_helper, agrees=True)
+        match = workflow.answer_match(match=match, is_helper=is_helper, agrees=True)
     return match
 
 

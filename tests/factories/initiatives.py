@@ -7,11 +7,11 @@ from typing import Any
 
 from PIL import Image
 
-from boucle.during.initiatives.actions import propose as actions_propose
+from boucle.during.initiatives.actions import proposals
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.guard import forms as guard
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.guard import forms as guard_forms
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
@@ -58,13 +58,13 @@ def content(**changes: Any) -> dict[str, Any]:
 
 def proposed(
     place: Territory, *, situation: Situation | None = None, email: str = "auteur@tilleuls.example", **changes: Any
-) -> lifecycle.Proposed:
+) -> lifecycle_actions.ProposalResult:
     """A fiche that somebody has just proposed, with the secret of its private link."""
-    return actions_propose.propose_initiative(
+    return proposals.propose_initiative(
         territory=Territory.objects.get(code=changes.get("territory", "69029")),
         content=content(**changes),
-        by=rules.STRANGER,
-        contact=lifecycle.ContactDetails(email=email),
+        by=rules.ANONYMOUS,
+        contact=lifecycle_actions.ContactDetails(email=email),
         situation=situation,
         form_key=uuid.uuid4(),
     )
@@ -75,9 +75,9 @@ def published(place: Territory, *, decider: User | None = None, **options: Any) 
     return publish(proposed(place, **options), place, decider)
 
 
-def publish(made: lifecycle.Proposed, place: Territory, decider: User | None = None) -> Contribution:
-    by = rules.By(user=decider or contributions.standing_decider(place))
-    row = lifecycle.publish(contribution=made.contribution, by=by)
+def publish(made: lifecycle_actions.ProposalResult, place: Territory, decider: User | None = None) -> Contribution:
+    by = rules.Principal(user=decider or contributions.standing_decider(place))
+    row = lifecycle_actions.publish(contribution=made.contribution, by=by)
     search.work()
     return row
 
@@ -88,14 +88,16 @@ def several(place: Territory, number: int, *, apart: float = 0.0007, **changes: 
     made = [
         proposed(place, lat=BRON[0] + rank * apart, lon=BRON[1] - rank * apart / 2, **changes) for rank in range(number)
     ]
-    rows = [lifecycle.publish(contribution=each.contribution, by=rules.By(user=decider)) for each in made]
+    rows = [
+        lifecycle_actions.publish(contribution=each.contribution, by=rules.Principal(user=decider)) for each in made
+    ]
     search.work()
     return rows
 
 
 def stamp(seconds: int = 60) -> str:
     """What a form given out so long ago carries."""
-    return guard.STAMP.sign(str(int(clock.now().timestamp()) - seconds))
+    return guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp()) - seconds))
 
 
 def typed(**changes: Any) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from django.test import Client
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.guard import forms as guard
+from boucle.foundation.guard import forms as guard_forms
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions, lessons
 
@@ -22,8 +22,8 @@ def opened(name: str = "Bron") -> Territory:
 
 def typed(**changes: Any) -> dict[str, Any]:
     """What somebody types in a testimony, a minute after they opened the form."""
-    with clock.at(clock.now() - timedelta(minutes=1)):
-        stamp = guard.stamp()
+    with clock.freeze(clock.now() - timedelta(minutes=1)):
+        stamp = guard_forms.sign_timestamp()
     return {
         "key": uuid.uuid4(),
         "stamp": stamp,

@@ -6,16 +6,16 @@ from typing import Any
 
 from boucle.after.lessons.enums import Method, Speaker, Stage, Target, Verdict
 from boucle.after.lessons.models import Lesson, Testimony
-from boucle.after.lessons.steps import changing, settling, understanding
+from boucle.after.lessons.steps.actions import changes, decisions, lessons
 from boucle.after.lessons.testimonies import actions as testimonies_actions
 from boucle.before.plans.models import Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.tasks import actions as tasks
+from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions, plans
@@ -35,9 +35,9 @@ ANALYSIS: dict[str, Any] = {
 }
 
 
-def brought(territory: Territory | None = None, **fields: Any) -> lifecycle.Proposed:
+def brought(territory: Territory | None = None, **fields: Any) -> lifecycle_actions.ProposalResult:
     known = {"words": WORDS, "speaker": Speaker.RESIDENT, "may_quote": True, **fields}
-    return testimonies_actions.bring_testimony(territory=territory or contributions.commune(), **known)
+    return testimonies_actions.submit_testimony(territory=territory or contributions.commune(), **known)
 
 
 def testimony(territory: Territory | None = None, **fields: Any) -> Testimony:
@@ -48,7 +48,7 @@ def testimony(territory: Territory | None = None, **fields: Any) -> Testimony:
 def published(territory: Territory | None = None, **fields: Any) -> Testimony:
     row = testimony(territory, **fields)
     keeper = accounts.coordinator(row.contribution.territory)
-    lifecycle.publish(contribution=row.contribution, by=rules.By(user=keeper))
+    lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=keeper))
     return Testimony.objects.select_related("contribution__territory", "event").get(pk=row.pk)
 
 
@@ -62,7 +62,7 @@ def keeper(lesson: Lesson) -> User:
 def begun(territory: Territory | None = None, *, user: User | None = None, **fields: Any) -> Lesson:
     place = territory or contributions.commune()
     known = {"title": f"« Le réservoir tient trois heures » {next(numbers)}", "raw": WORDS, **fields}
-    return understanding.begin_lesson(territory=place, user=user or accounts.coordinator(place), **known)
+    return lessons.create_lesson(territory=place, user=user or accounts.coordinator(place), **known)
 
 
 def lesson(
@@ -78,9 +78,9 @@ def lesson(
     if stage == Stage.OBSERVED:
         return row
     user = keeper(row)
-    row = understanding.change_lesson_text(lesson=row, user=user, content=ANALYSIS)
+    row = lessons.revise_lesson(lesson=row, user=user, content=ANALYSIS)
     if is_public:
-        row = understanding.publish_lesson(lesson=row, user=user)
+        row = lessons.publish_lesson(lesson=row, user=user)
     if stage == Stage.REFUSED:
         decide(row, Verdict.REFUSED, reason="Deux groupes de plus coûtent 31 000 €.")
         return fresh(row)
@@ -95,7 +95,7 @@ def fresh(row: Lesson) -> Lesson:
 
 def decide(row: Lesson, verdict: Verdict = Verdict.ACCEPTED, **fields: Any) -> Any:
     known = {"reason": "Le groupe est déjà à nous.", "body": "Collège communal", **fields}
-    return settling.decide_lesson(lesson=row, user=keeper(row), verdict=verdict, **known)
+    return decisions.decide_lesson(lesson=row, user=keeper(row), verdict=verdict, **known)
 
 
 def act(row: Lesson, **fields: Any) -> Task:
@@ -105,7 +105,7 @@ def act(row: Lesson, **fields: Any) -> Task:
         "due_at": clock.now() + timedelta(days=10),
         **fields,
     }
-    return settling.add_action(lesson=row, user=keeper(row), **known)
+    return decisions.add_task(lesson=row, user=keeper(row), **known)
 
 
 def changed_section(territory: Territory, user: User | None = None) -> Section:
@@ -125,22 +125,22 @@ def change(row: Lesson, section: Section | None = None, **fields: Any) -> Any:
             "evidence": "Procès-verbal du 18",
             **fields,
         }
-        return changing.note_change(lesson=row, user=user, **known)
+        return changes.record_change(lesson=row, user=user, **known)
     source: Contribution = section.contribution
     known = {"target": Target.SECTION, "section": source, "revisions": (source.number - 1, source.number), **fields}
-    return changing.note_change(lesson=row, user=user, **known)
+    return changes.record_change(lesson=row, user=user, **known)
 
 
 def done(row: Lesson, section: Section | None = None) -> None:
     for task in Task.objects.filter(origin=row.pk):
-        tasks.finish(task=task, by=keeper(row), evidence="Essayé dix minutes.")
+        tasks_actions.finish_task(task=task, by=keeper(row), evidence="Essayé dix minutes.")
     change(row, section)
-    changing.finish_actions(lesson=row, user=keeper(row))
+    changes.mark_done(lesson=row, user=keeper(row))
 
 
 def check(row: Lesson, **fields: Any) -> Any:
     known = {"method": Method.EXERCISE, "holds": True, "evidence": "Relevé du réservoir", **fields}
-    return changing.check_change(lesson=row, user=keeper(row), **known)
+    return changes.record_check(lesson=row, user=keeper(row), **known)
 
 
 STEPS: dict[Stage, Any] = {

@@ -4,10 +4,10 @@ import uuid
 from typing import Any
 
 from boucle.after.library.models import Draft, Sheet
-from boucle.after.library.reports import checking, publishing
+from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions
 
@@ -89,7 +89,7 @@ RESSOURCES
 
 def place(name: str = "Bron") -> Territory:
     """An open commune."""
-    return territories.open_territory(territory=contributions.commune(name))
+    return territories_actions.open_territory(territory=contributions.commune(name))
 
 
 def sheet(state: State = State.PUBLISHED, *, territory: Territory | None = None, **changes: Any) -> Sheet:
@@ -101,7 +101,7 @@ def sheet(state: State = State.PUBLISHED, *, territory: Territory | None = None,
 def draft(words: str = REPORT, *, territory: Territory | None = None, user: User | None = None) -> Draft:
     here = territory or place()
     keeper = user or accounts.coordinator(here)
-    return checking.read_report(territory=here, user=keeper, words=words, form_key=uuid.uuid4())
+    return drafts.create_draft(territory=here, user=keeper, words=words, form_key=uuid.uuid4())
 
 
 def session(*, territory: Territory | None = None, agreed: bool = True) -> Sheet:
@@ -110,7 +110,7 @@ def session(*, territory: Territory | None = None, agreed: bool = True) -> Sheet
     keeper = accounts.coordinator(here)
     made = draft(territory=here, user=keeper)
     corrected(made, keeper, agreed=agreed)
-    row = publishing.publish_draft(draft=made, user=keeper)
+    row = publish.publish_draft(draft=made, user=keeper)
     return Sheet.objects.select_related("contribution__territory").get(pk=row.pk)
 
 
@@ -124,6 +124,6 @@ def corrected(made: Draft, keeper: User, *, agreed: bool) -> Draft:
         }
         for each in made.found["sessions"]
     ]
-    return checking.correct_draft(
+    return drafts.correct_draft(
         draft=made, user=keeper, title=made.title, preface=made.found["preface"], sessions=sessions
     )

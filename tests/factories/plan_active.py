@@ -5,8 +5,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from boucle.before.plans.activation import actions as activation_actions
-from boucle.before.plans.activation import scenarios
+from boucle.before.plans.activation.actions import activations, scenarios
 from boucle.before.plans.models import Activation, Inject, Measure, Plan, Scenario
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.core import clock
@@ -43,7 +42,7 @@ def scenario(plan: Plan | None = None, **fields: Any) -> Scenario:
 
 def inject(of: Scenario, **fields: Any) -> Inject:
     known = {"minutes": 15, "title": f"La maison de repos appelle {next(numbers)}", "role": "Logistique", **fields}
-    return activation_actions.add_inject(scenario=of, user=plans.keeper(of.plan), **known)
+    return activations.add_inject(scenario=of, user=plans.keeper(of.plan), **known)
 
 
 def activation(
@@ -53,13 +52,13 @@ def activation(
     fields.setdefault("name", f"Nuit noire {next(numbers)}")
     fields.setdefault("end_review_on", clock.today() + timedelta(days=7))
     user = plans.keeper(row.plan)
-    return activation_actions.activate_scenario(scenario=row, user=user, nature=nature, form_key=form_key, **fields)
+    return activations.activate_scenario(scenario=row, user=user, nature=nature, form_key=form_key, **fields)
 
 
 def ended(of: Activation | None = None, **fields: Any) -> Activation:
     """Its tasks are left open, unless told otherwise."""
     row = of or activation()
-    return activation_actions.end_activation(activation=row, user=plans.keeper(row.scenario.plan), **fields)
+    return activations.end_activation(activation=row, user=plans.keeper(row.scenario.plan), **fields)
 
 
 def tasks(of: Activation) -> list[Task]:

@@ -6,14 +6,14 @@ from typing import Any
 
 from django.test import Client
 
-from boucle.before.plans.enums import NoteVariety
+from boucle.before.plans.enums import NoteType
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.guard import forms as guard
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.guard import forms as guard_forms
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from tests.factories import accounts, plans
 
@@ -21,24 +21,24 @@ TEXT = "La station s’arrête.\n\nLe réservoir tient une heure.\n\nLes halls s
 OTHER_TEXT = "La station s’arrête.\n\nLe réservoir tient 70 minutes.\n\nLes halls sont prévenus par affiche."
 
 
-def brought(section: Section, *, email: str = "", **fields: Any) -> lifecycle.Proposed:
+def brought(section: Section, *, email: str = "", **fields: Any) -> lifecycle_actions.ProposalResult:
     """What somebody has just sent."""
     fields.setdefault("text", "Au 14, l’eau manque la première.")
-    return notes_actions.bring_note(section=section, contact=lifecycle.ContactDetails(email=email), **fields)
+    return notes_actions.submit_note(section=section, contact=lifecycle_actions.ContactDetails(email=email), **fields)
 
 
 def note(section: Section, **fields: Any) -> Note:
     """A note that a referent has published."""
     made = brought(section, **fields)
-    by = rules.By(user=plans.keeper(section.plan))
-    lifecycle.publish(contribution=made.contribution, by=by)
+    by = rules.Principal(user=plans.keeper(section.plan))
+    lifecycle_actions.publish(contribution=made.contribution, by=by)
     return Note.objects.select_related("contribution", "section__contribution", "section__plan").get(
         pk=made.contribution.pk
     )
 
 
 def change(section: Section, proposed: str = OTHER_TEXT, **fields: Any) -> Note:
-    return note(section, variety=NoteVariety.CHANGE, proposed=proposed, **fields)
+    return note(section, variety=NoteType.CHANGE, proposed=proposed, **fields)
 
 
 def keeper_of(section: Section) -> User:
@@ -69,7 +69,7 @@ def page(client: Client, address: str, status: int = 200) -> str:
 
 def typed(**changes: Any) -> dict[str, Any]:
     """What a browser sends with a note."""
-    stamp = guard.STAMP.sign(str(int(clock.now().timestamp()) - 60))
+    stamp = guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp()) - 60))
     sent = {"key": str(uuid.uuid4()), "stamp": stamp, "text": "Au 14, l’eau manque la première.", "speaker": "resident"}
     return {**sent, "consent": "on", **changes}
 

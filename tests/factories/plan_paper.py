@@ -42,7 +42,7 @@ def whole(of: Plan | None = None) -> Plan:
         if content != Content.TEXT:
             filled(plan, content, first)
     keeper = plans.keeper(plan)
-    sections_actions.write_staff_text(section=first, user=keeper, text="Code de l’armoire : demander au *concierge*.")
+    sections_actions.save_staff_text(section=first, user=keeper, text="Code de l’armoire : demander au *concierge*.")
     plans.draft(plan, title="Foyers sous appareil", text="À écrire avec les infirmières.")
     return plan
 

@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
-from boucle.commons.search.lists import filters, paging, reading
+from boucle.commons.search.lists import filters, pagination, parser
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State
@@ -21,31 +21,31 @@ def published(**options: Any) -> Contribution:
 
 def work() -> None:
     """Does what the worker does: the outbox is empty afterwards."""
-    jobs.work(1000)
+    jobs.process_outbox(1000)
 
 
 def ask(territory: Territory, **typed: object) -> filters.Filter:
     """The filter of an address: `ask(place, theme="manger", distance=5)`."""
-    asked, sentences = reading.read_filter({name: str(value) for name, value in typed.items()}, territory)
+    asked, sentences = parser.parse_filter({name: str(value) for name, value in typed.items()}, territory)
     assert sentences == []
     return asked
 
 
 def titles(territory: Territory, **typed: object) -> list[str]:
     """The titles of the first page."""
-    return [row.title for row in paging.list_page(ask(territory, **typed)).rows]
+    return [row.title for row in pagination.get_page(ask(territory, **typed)).rows]
 
 
-def follow(territory: Territory, address: str) -> paging.ListPage:
+def follow(territory: Territory, address: str) -> pagination.ListPage:
     """The page of a link of another page."""
     from django.http import QueryDict
 
-    asked, sentences = reading.read_filter(QueryDict(address.removeprefix("?")), territory)
+    asked, sentences = parser.parse_filter(QueryDict(address.removeprefix("?")), territory)
     assert sentences == []
-    return paging.list_page(asked)
+    return pagination.get_page(asked)
 
 
-def walk(first: paging.ListPage) -> list[list[str]]:
+def walk(first: pagination.ListPage) -> list[list[str]]:
     """The titles of every page from this one to the last."""
     pages = [first]
     while pages[-1].next:

@@ -20,10 +20,10 @@ def loaded() -> None:
 
 
 def template(slug: str = "coupures-electricite") -> Template:
-    found = queries.template(slug)
+    found = queries.find_template(slug)
     if found is None:
         loaded()
-        found = queries.template(slug)
+        found = queries.find_template(slug)
     assert found is not None
     return found
 
@@ -33,7 +33,7 @@ def situation(
     *,
     by: User | None = None,
     slug: str = "coupures-electricite",
-    **fields: Unpack[queries.Fields],
+    **fields: Unpack[queries.SituationFields],
 ) -> Situation:
     """An open situation, from the template of this slug; each has a name of its own unless `fields` gives one."""
     place = territory or contributions.commune()

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 from typing import Any
 
-from boucle.during.watch.enums import SourceVariety
+from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Source
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
@@ -24,7 +24,7 @@ BRON = "<area><areaDesc>Bron</areaDesc><circle>45.73,4.91 5</circle></area>"
 BREST = "<area><areaDesc>Brest</areaDesc><circle>48.39,-4.49 5</circle></area>"
 
 
-def watch(territory: Territory, address: str, variety: SourceVariety = SourceVariety.FEED, query: str = "") -> Source:
+def watch(territory: Territory, address: str, variety: SourceType = SourceType.FEED, query: str = "") -> Source:
     return Source.objects.create(
         territory=territory, variety=variety, name="Source", address=address, query=query, next_at=clock.now()
     )

@@ -23,8 +23,8 @@ def task(
     fields.setdefault("title", f"Amener le groupe mobile {next(numbers)}")
     if "owner" not in fields:
         fields.setdefault("role", "Logistique")
-    draft = actions.Draft(**fields)
-    return actions.make(territory=place or contributions.commune(), draft=draft, by=by, situation=situation)
+    draft = actions.TaskDraft(**fields)
+    return actions.create_task(territory=place or contributions.commune(), draft=draft, by=by, situation=situation)
 
 
 def late(place: Territory | None = None, **fields: Any) -> Task:

@@ -59,7 +59,7 @@ COMMUNES = (
 
 def load() -> dict[str, Territory]:
     """Loads the small country; gives its territories by code."""
-    actions.load(places=(*WIDER, *COMMUNES))
+    actions.load_territories(places=(*WIDER, *COMMUNES))
     return {row.code: row for row in Territory.objects.all()}
 
 

@@ -3,15 +3,15 @@
 from dataclasses import dataclass
 
 from boucle.during.watch import actions
-from boucle.during.watch.checking import actions as checking
-from boucle.during.watch.checking.actions import Evidence
-from boucle.during.watch.enums import Origin, Rung
+from boucle.during.watch.enums import Origin, VerificationLevel
 from boucle.during.watch.models import Message, Room, Signal
-from boucle.during.watch.signals import arriving
-from boucle.during.watch.signals.arriving import MessageDraft
+from boucle.during.watch.signals.actions import ingest
+from boucle.during.watch.signals.actions.ingest import MessageDraft
+from boucle.during.watch.verification import actions as verification_actions
+from boucle.during.watch.verification.actions import Evidence
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions, situations
 
@@ -29,10 +29,10 @@ class Crew:
 
 
 def crew(*, is_exercise: bool = False) -> Crew:
-    here = territories.open_territory(territory=contributions.commune())
+    here = territories_actions.open_territory(territory=contributions.commune())
     mayor = accounts.coordinator(here, name="Mayor")
     make = situations.exercise if is_exercise else situations.situation
-    room = actions.open_room(make(here, by=mayor))
+    room = actions.get_or_create_room(make(here, by=mayor))
     people = {
         "phone": accounts.referent(here, rights=frozenset({Right.SEE}), name="Telephone"),
         "checker": accounts.referent(here, name="Checker"),
@@ -47,7 +47,7 @@ def crew(*, is_exercise: bool = False) -> Crew:
 def signal(room: Room, *texts: str, copied: str = "", origin: Origin = Origin.RESIDENT) -> Signal:
     """Said in these words by as many people, each by themselves; then by somebody who copies the words `copied`."""
     drafts = [MessageDraft(text, origin) for text in (*texts, *([copied] if copied else []))]
-    received = arriving.receive_messages(room=room, drafts=drafts)
+    received = ingest.ingest_messages(room=room, drafts=drafts)
     one = received[0].signal
     Message.objects.filter(pk__in=[message.pk for message in received]).update(signal=one, copies=None)
     if copied:
@@ -58,10 +58,10 @@ def signal(room: Room, *texts: str, copied: str = "", origin: Origin = Origin.RE
 
 def confirmed(territory: Territory) -> Signal:
     """A signal that two people reported, and that was found true; the same one again for the same territory."""
-    found = Signal.objects.filter(room__situation__territory=territory, rung=Rung.CONFIRMED).first()
+    found = Signal.objects.filter(room__situation__territory=territory, rung=VerificationLevel.CONFIRMED).first()
     if found is not None:
         return found
-    made = signal(actions.open_room(contributions.situation(territory)), "Pas d’eau", "Le robinet est à sec")
+    made = signal(actions.get_or_create_room(contributions.situation(territory)), "Pas d’eau", "Le robinet est à sec")
     evidence = Evidence(list(made.messages.values_list("pk", flat=True)))
     decider = contributions.standing_decider(territory)
-    return checking.confirm_signal(signal=made, user=decider, evidence=evidence)
+    return verification_actions.confirm_signal(signal=made, user=decider, evidence=evidence)

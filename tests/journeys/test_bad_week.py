@@ -11,9 +11,11 @@ pytestmark = pytest.mark.django_db
 
 
 def test_what_was_acknowledged_is_kept_and_each_letter_arrives(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(bad_week, "EVERY", 1.0)
-    monkeypatch.setattr(bad_week, "LONGEST_WRITE", 10.0)  # a machine that runs the whole suite; mail hangs for longer
-    monkeypatch.setattr(bad_week, "HANGS", 12.0)
+    monkeypatch.setattr(bad_week, "WRITE_INTERVAL_SECONDS", 1.0)
+    monkeypatch.setattr(
+        bad_week, "MAX_WRITE_SECONDS", 10.0
+    )  # a machine that runs the whole suite; mail hangs for longer
+    monkeypatch.setattr(bad_week, "MIN_HANG_SECONDS", 12.0)
     with serving.own_database(tmp_path) as environment:
         key = serving.small_commune(environment)
-        assert bad_week.play(environment, key, 2, (bad_week.mail_trouble, bad_week.kill_worker)) == []
+        assert bad_week.run_faults(environment, key, 2, (bad_week.disrupt_mail, bad_week.kill_worker)) == []

@@ -15,7 +15,7 @@ from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.conftest import opened
 from tests.factories import accounts, contributions, situations
@@ -25,7 +25,7 @@ from tests.site import axe
 @pytest.fixture
 def bron(transactional_db: None) -> Territory:
     situations.loaded()
-    return territories.open_territory(territory=contributions.commune("Bron"))
+    return territories_actions.open_territory(territory=contributions.commune("Bron"))
 
 
 def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
@@ -56,10 +56,10 @@ def fill(made: Situation, place: Territory) -> tuple[Contribution, Contribution,
     options = {"territory": place, "situation": made}
     kept = contributions.contribution(State.PUBLISHED, title="Soupe de midi", **options)
     gone = contributions.contribution(State.PUBLISHED, title="Prêt de lampes", theme="recharge", **options)
-    with clock.at(clock.now() - timedelta(hours=60)):
+    with clock.freeze(clock.now() - timedelta(hours=60)):
         stuck = contributions.proposed(place, title="Odeur de gaz", situation=made, theme="danger").contribution
     EmptySearch.objects.create(territory=place, words="dialyse", day=clock.today(), count=5)
-    while jobs.work():
+    while jobs.process_outbox():
         pass
     return kept, gone, stuck
 

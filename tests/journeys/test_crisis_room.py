@@ -10,12 +10,12 @@ from lxml import etree
 from playwright.sync_api import Browser, Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.before.plans.activation import playing
+from boucle.before.plans.activation.actions import injects
 from boucle.before.plans.models import Activation
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
-from boucle.site.actions import evening as story
+from boucle.site.actions import demo_exercise
 from tests.conftest import opened
 from tests.during.watch.test_alert_files import SCHEMA
 from tests.journeys.test_links import sign_in
@@ -46,18 +46,18 @@ def test_four_roles_play_from_the_first_signal_to_the_second_report(browser: Bro
 
     def reach_minute(minute: int) -> None:
         exercise.update(started_at=clock.now() - timedelta(minutes=minute))
-        playing.play_due_injects()
+        injects.play_due_injects()
 
     with ExitStack() as stack:
         size = {"width": 375, "height": 800}
         windows = [stack.enter_context(opened(browser, live_server, viewport=size)) for _role in ROLES]
-        for page, member in zip(windows, story.MEMBERS, strict=True):
+        for page, member in zip(windows, demo_exercise.MEMBERS, strict=True):
             page.context.set_default_timeout(PATIENCE)
             sign_in(page, live_server, User.objects.get(email=member.email))
             page.goto("/account/")
             page.get_by_role("link", name="Salle de crise").first.click()
         play_evening(Evening(*windows, reach_minute, check_page))
-    facts = {str(fact.what): fact.figure for fact in registry.facts(exercise.get().situation)}
+    facts = {str(fact.what): fact.figure for fact in registry.list_facts(exercise.get().situation)}
     assert (facts["Signaux confirmés"], facts["Signaux démentis"]) == (1, 1)
 
 

@@ -12,10 +12,10 @@ from playwright.sync_api import BrowserContext, Page, expect
 from pytest_django import Settings
 
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.territories.basemap import loading, tilefile
+from boucle.foundation.territories.basemap import loader, tilefile
 from boucle.foundation.territories.models import Territory
 from config import translations
-from tests.factories import initiatives as factory
+from tests.factories import initiatives as initiatives_factories
 from tests.factories import streets
 from tests.site import axe
 from tests.site.reading import read
@@ -32,7 +32,7 @@ LONG = (
 def lyon() -> Territory:
     translations.compile_all()
     cache.clear()
-    return factory.metropole()
+    return initiatives_factories.metropole()
 
 
 def weigh(client: Client, address: str) -> int:
@@ -60,15 +60,15 @@ def find_a_fiche(page: Page, row: Contribution) -> None:
 
 
 def test_somebody_finds_help_with_scripts(page: Page, lyon: Territory) -> None:
-    find_a_fiche(page, factory.published(lyon))
+    find_a_fiche(page, initiatives_factories.published(lyon))
 
 
 def test_somebody_finds_help_without_scripts(page_without_scripts: Page, lyon: Territory) -> None:
-    find_a_fiche(page_without_scripts, factory.published(lyon))
+    find_a_fiche(page_without_scripts, initiatives_factories.published(lyon))
 
 
 def test_on_a_telephone_what_was_found_is_on_the_first_screen(page_without_scripts: Page, lyon: Territory) -> None:
-    page, row = page_without_scripts, factory.published(lyon)
+    page, row = page_without_scripts, initiatives_factories.published(lyon)
     page.set_viewport_size({"width": 375, "height": 667})
     page.goto(f"{LIST}?q=recharger")
     found = page.get_by_role("link", name=row.title).first.bounding_box()
@@ -80,7 +80,7 @@ def test_on_a_telephone_what_was_found_is_on_the_first_screen(page_without_scrip
 
 
 def test_the_table_and_the_map_are_one_press_away(page_without_scripts: Page, lyon: Territory) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     page = page_without_scripts
     page.goto(LIST)
     expect(page.locator("[hidden]:visible")).to_have_count(0)  # what needs a script, as the moving map does
@@ -93,7 +93,7 @@ def test_the_table_and_the_map_are_one_press_away(page_without_scripts: Page, ly
 
 
 def test_pages_follow_one_another(page: Page, lyon: Territory) -> None:
-    factory.several(lyon, 23)
+    initiatives_factories.several(lyon, 23)
     page.goto(LIST)
     page.get_by_role("link", name="Suivante").click()
     expect(page.get_by_text("21 à 23 sur 23")).to_be_visible()
@@ -102,7 +102,7 @@ def test_pages_follow_one_another(page: Page, lyon: Territory) -> None:
 
 
 def test_the_moving_map_loads_on_a_press_and_works_by_keyboard(page: Page, lyon: Territory) -> None:
-    rows = factory.several(lyon, 3, apart=0.02)
+    rows = initiatives_factories.several(lyon, 3, apart=0.02)
     asked: list[str] = []
     page.on("request", lambda request: asked.append(request.url))
     page.goto(LIST)
@@ -126,8 +126,8 @@ def test_the_map_shows_streets_and_says_how_far_things_are(
 ) -> None:
     settings.DATA = tmp_path
     extract = streets.write_extract(tmp_path / "bron.osm", south=45.7344 - 0.003, west=4.9117 - 0.008)
-    loading.load_basemap(extract, lambda *said: None)
-    factory.published(lyon)
+    loader.load_basemap(extract, lambda *said: None)
+    initiatives_factories.published(lyon)
     page.context.grant_permissions(["geolocation"])
     page.context.set_geolocation({"latitude": 45.7344, "longitude": 4.9117})
     page.goto(f"{LIST}?vue=carte")
@@ -138,14 +138,14 @@ def test_the_map_shows_streets_and_says_how_far_things_are(
     expect(page.locator(".leaflet-tile-loaded").first).to_be_visible()
     page.get_by_role("button", name="Chercher ici").click()
     expect(page).to_have_url(re.compile("zone="))
-    tilefile.forget_basemap()
+    tilefile.clear_basemap_cache()
 
 
 def test_nobody_is_located_before_they_ask(page: Page, lyon: Territory) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     context: BrowserContext = page.context
     context.grant_permissions(["geolocation"])
-    context.set_geolocation({"latitude": factory.BRON[0], "longitude": factory.BRON[1]})
+    context.set_geolocation({"latitude": initiatives_factories.BRON[0], "longitude": initiatives_factories.BRON[1]})
     page.goto(LIST)
     expect(page).not_to_have_url(re.compile("lat="))
     page.get_by_role("button", name="Autour de moi").click()
@@ -155,7 +155,7 @@ def test_nobody_is_located_before_they_ask(page: Page, lyon: Territory) -> None:
 
 
 def test_an_empty_list_leads_on(page_without_scripts: Page, lyon: Territory) -> None:
-    row = factory.published(lyon, lat=45.7705, lon=4.8889, territory="69266")
+    row = initiatives_factories.published(lyon, lat=45.7705, lon=4.8889, territory="69266")
     page = page_without_scripts
     page.goto(f"{LIST}?ou=Bron&distance=1")
     page.get_by_role("link", name="Chercher jusqu’à 5").click()
@@ -168,8 +168,8 @@ def test_an_empty_list_leads_on(page_without_scripts: Page, lyon: Territory) -> 
 @pytest.mark.parametrize("query", ["", "?vue=tableau", "?ou=Bron&theme=recharge", "?q=licorne"])
 @pytest.mark.look
 def test_the_list_is_accessible_wide_narrow_and_dark(page: Page, lyon: Territory, query: str) -> None:
-    factory.several(lyon, 3)
-    factory.published(lyon, title=LONG, hours="", theme="manger")
+    initiatives_factories.several(lyon, 3)
+    initiatives_factories.published(lyon, title=LONG, hours="", theme="manger")
     page.goto(LIST + query)
     axe.assert_accessible(page)
     page.set_viewport_size({"width": 375, "height": 800})
@@ -178,7 +178,7 @@ def test_the_list_is_accessible_wide_narrow_and_dark(page: Page, lyon: Territory
 
 @pytest.mark.look
 def test_the_fiche_is_accessible_wide_narrow_and_dark(page: Page, lyon: Territory) -> None:
-    row = factory.published(lyon, title=LONG, hours="Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00")
+    row = initiatives_factories.published(lyon, title=LONG, hours="Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00")
     page.goto(f"/f/{row.reference}/")
     axe.assert_accessible(page)
     page.set_viewport_size({"width": 375, "height": 800})
@@ -186,14 +186,14 @@ def test_the_fiche_is_accessible_wide_narrow_and_dark(page: Page, lyon: Territor
 
 
 def test_a_first_view_weighs_less_than_fifty_kilobytes(client: Client, lyon: Territory) -> None:
-    rows = factory.several(lyon, 22, title=LONG)
+    rows = initiatives_factories.several(lyon, 22, title=LONG)
     assert weigh(client, LIST) < FIRST_VIEW_BYTES
     assert weigh(client, f"/f/{rows[0].reference}/") < FIRST_VIEW_BYTES
     assert weigh(client, "/t/metropole-de-lyon/propose/") < FIRST_VIEW_BYTES
 
 
 def test_a_fiche_printed_keeps_what_is_useful(page: Page, lyon: Territory) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     page.goto(f"/f/{row.reference}/")
     page.emulate_media(media="print")
     expect(page.get_by_role("button", name="Imprimer")).to_be_hidden()
@@ -202,7 +202,7 @@ def test_a_fiche_printed_keeps_what_is_useful(page: Page, lyon: Territory) -> No
 
 
 def test_a_visitor_reports_and_writes(page_without_scripts: Page, lyon: Territory) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     page = page_without_scripts
     page.goto(f"/f/{row.reference}/")
     page.get_by_role("link", name="Signaler un problème").click()

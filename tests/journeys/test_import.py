@@ -11,8 +11,8 @@ from pytest_django.live_server_helper import LiveServer
 
 from boucle.commons.opendata import jobs
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations import actions as situations
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions
 
@@ -21,8 +21,8 @@ ROWS = 120
 
 @pytest.fixture
 def bron(transactional_db: None) -> Territory:
-    situations.load_themes()
-    return territories.open_territory(territory=contributions.commune("Bron"))
+    situations_actions.load_themes()
+    return territories_actions.open_territory(territory=contributions.commune("Bron"))
 
 
 @pytest.fixture
@@ -50,14 +50,14 @@ def bring_in(page: Page, live_server: LiveServer, territory: Territory, file: Pa
     assert page.input_value("[name=column_0]") == "title"
     page.click("button[name=try]")
     assert page.locator("progress").count() == 1
-    while jobs.work_imports():
+    while jobs.process_imports():
         pass
     page.wait_for_selector("#essai")
     assert "chronobiologie" in page.inner_text("section:has(#essai)")
     page.select_option("[name=theme_1]", "soins")
     page.check("[name=publishes]")
     page.click("button[name=go]")
-    while jobs.work_imports():
+    while jobs.process_imports():
         pass
     page.wait_for_selector("#bilan")
     assert str(ROWS + 1) in page.inner_text("dl.counts")

@@ -12,19 +12,18 @@ from pytest_django.fixtures import Settings
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.during.watch.models import Signal
-from boucle.foundation.accounts import actions as accounts
+from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle import queries as lifecycle
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-from boucle.site.actions import demo as story
-from boucle.site.actions import winter
+from boucle.site.actions import demo, demo_plan
 from boucle.together.consultations.actions.demo import consent, short_rounds
 from tests.journeys import letters
 from tests.journeys.walking import INCOMPLETE, Walk, view_of
@@ -35,7 +34,7 @@ Reader = tuple[User | None, list[str]]
 def doors() -> Iterator[str]:
     """Where everybody may begin: the homes, and each situation, running, trained or over."""
     yield "/"
-    for place in territories.open_territories():
+    for place in territories_queries.list_open_territories():
         yield reverse("site:territory", args=[place.slug])
     for situation in Situation.objects.select_related("territory"):
         yield reverse("moderation:situation_public", args=[situation.territory.slug, situation.slug])
@@ -44,7 +43,7 @@ def doors() -> Iterator[str]:
 def visitor() -> Reader:
     """Without an account: by the homes, by codes, by the private link of one contribution of each kind and state."""
     rows = {(row.kind, row.state): row for row in Contribution.objects.filter(erased_at=None).order_by("pk")}
-    private = [path for row in rows.values() if (path := lifecycle.private_path(row))]
+    private = [path for row in rows.values() if (path := lifecycle_queries.build_private_path(row))]
     return None, private + [
         reverse("consultations:take_part", args=[code]) for code in (consent.CODE, short_rounds.CODE)
     ]
@@ -56,33 +55,37 @@ def member(email: str) -> User:
 
 def referent() -> Reader:
     """In charge of one commune, which has no home of its own."""
-    return member(story.MEMBERS[1].email), [reverse("moderation:queue")]
+    return member(demo.MEMBERS[1].email), [reverse("moderation:queue")]
 
 
 def coordinator() -> Reader:
-    return member(story.MEMBERS[0].email), [reverse("moderation:queue")]
+    return member(demo.MEMBERS[0].email), [reverse("moderation:queue")]
 
 
 def keeper() -> Reader:
     """Coordinates the basin whose plan, exercises and lessons are told."""
-    return member(winter.MEMBERS[0].email), [reverse("moderation:queue")]
+    return member(demo_plan.MEMBERS[0].email), [reverse("moderation:queue")]
 
 
 def service() -> Reader:
-    return member(winter.MEMBERS[1].email), [reverse("tasks:mine")]
+    return member(demo_plan.MEMBERS[1].email), [reverse("tasks:mine")]
 
 
 def staff() -> Reader:
     """Sits in the crisis staff of a commune: sees everything there, decides on nothing."""
-    user = accounts.create_member(email="cellule@boucle.example", name="Cellule de crise", password=story.PASSWORD)
-    trooz = Territory.objects.get(code=winter.TROOZ)
-    accounts.give(user=user, offer=accounts_rules.Offer(territory=trooz, rights=frozenset({Right.SEE})))
+    user = accounts_actions.create_member(
+        email="cellule@boucle.example", name="Cellule de crise", password=demo.PASSWORD
+    )
+    trooz = Territory.objects.get(code=demo_plan.TROOZ)
+    accounts_actions.grant_scope(
+        user=user, offer=accounts_rules.ScopeOffer(territory=trooz, rights=frozenset({Right.SEE}))
+    )
     return user, [reverse("tasks:mine")]
 
 
 def crisis_room() -> Reader:
     """The others stop at the door of a room; this walk goes through one that has a signal and a report."""
-    basin, user = Territory.objects.get(name=story.BASIN), member(story.MEMBERS[0].email)
+    basin, user = Territory.objects.get(name=demo.BASIN_NAME), member(demo.MEMBERS[0].email)
     letters.of_reports(basin, user)
     letters.of_rooms(basin, user)
     return user, [reverse("watch:board", args=[Signal.objects.latest("pk").room_id])]

@@ -11,10 +11,10 @@ from playwright.sync_api import Page, expect
 from pytest_django import Settings
 
 from boucle.foundation.lifecycle import jobs
-from boucle.foundation.territories.basemap import loading, tilefile
+from boucle.foundation.territories.basemap import loader, tilefile
 from boucle.foundation.territories.models import Territory
 from boucle.site.actions import demo
-from tests.factories import demo as story
+from tests.factories import demo as demo_factories
 from tests.journeys.test_screenshots import FOLDER, IS_FOR_README, PLAIN
 
 GAP, COLOURS, HEIGHT = 6, 96, 350
@@ -27,15 +27,15 @@ FORMS = {"desk": 900, "phone": 375}  # widths of a window
 def territory(request: pytest.FixtureRequest, settings: Settings, tmp_path: Path) -> Iterator[Territory]:
     if IS_FOR_README:
         request.getfixturevalue("transactional_db")
-        story.told(None)
-        while jobs.work():
+        demo_factories.told(None)
+        while jobs.process_outbox():
             pass
     else:
         request.getfixturevalue("own_demo")
     settings.DATA = tmp_path
-    loading.load_basemap(demo.DATA / "streets.geojson.gz", lambda *said: None)
-    yield Territory.objects.get(name=demo.BASIN)
-    tilefile.forget_basemap()
+    loader.load_basemap(demo.DATA_DIR / "streets.geojson.gz", lambda *said: None)
+    yield Territory.objects.get(name=demo.BASIN_NAME)
+    tilefile.clear_basemap_cache()
 
 
 @pytest.mark.look

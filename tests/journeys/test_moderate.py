@@ -8,7 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import ContactReading, Contribution
@@ -36,7 +36,7 @@ def scene(live_server: LiveServer) -> Scene:
     other = accounts.referent(bron, food, name="Référent voisin")
     coordinator = accounts.coordinator(bron)
     titles = ("Soupe populaire, quai de la Gare", "Soupe populaire du quai de la Gare", "Prêt de lampes frontales")
-    details = lifecycle.ContactDetails("Une voisine", "voisine@bron.example")
+    details = lifecycle_actions.ContactDetails("Une voisine", "voisine@bron.example")
     rows = [contributions.contribution(territory=bron, title=title, contact=details) for title in titles]
     return Scene(one, other, coordinator, rows)
 
@@ -179,13 +179,13 @@ def test_a_stale_decision_keeps_the_question_and_can_be_sent_again(
     browser: Browser, live_server: LiveServer, scene: Scene
 ) -> None:
     bron = contributions.commune()
-    owner = lifecycle.ContactDetails(email="cafe@example.org")
+    owner = lifecycle_actions.ContactDetails(email="cafe@example.org")
     made = contributions.proposed(bron, title="Café chaud du quai", contact=owner)
     with opened(browser, live_server, viewport=WIDE) as page:
         sign_in(page, scene.one)
         page.goto(f"/moderation/{made.contribution.reference}/")
-        by = rules.By(secret=made.secret)
-        lifecycle.revise(contribution=made.contribution, content={"address": "12 quai de la Gare"}, by=by)
+        by = rules.Principal(secret=made.secret)
+        lifecycle_actions.revise(contribution=made.contribution, content={"address": "12 quai de la Gare"}, by=by)
         page.locator("summary", has_text="Renvoyer avec une question").click()
         page.get_by_label("Votre question à l’auteur").fill("Est-ce chauffé ?")
         page.get_by_role("button", name="Envoyer la question").click()
@@ -199,9 +199,12 @@ def test_a_stale_decision_keeps_the_question_and_can_be_sent_again(
 
 def test_a_revision_is_compared_and_published(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     made = contributions.proposed(title="Salle chauffée", text="Ouvert tous les soirs, soupe et pain.")
-    row = contributions.walk(made.contribution, State.PUBLISHED, rules.By(secret=made.secret), scene.coordinator)
+    row = contributions.walk(made.contribution, State.PUBLISHED, rules.Principal(secret=made.secret), scene.coordinator)
     row = contributions.with_revision(
-        row, rules.By(secret=made.secret), text="Ouvert tous les soirs, soupe et fruits.", address="rue du Ruisseau"
+        row,
+        rules.Principal(secret=made.secret),
+        text="Ouvert tous les soirs, soupe et fruits.",
+        address="rue du Ruisseau",
     )
     with opened(browser, live_server, viewport=WIDE) as page:
         sign_in(page, scene.one)

@@ -12,7 +12,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from config import translations
 from tests.factories import accounts
-from tests.factories import exchange as factory
+from tests.factories import exchange as exchange_factories
 from tests.site import axe
 from tests.site.reading import read
 
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 @pytest.fixture
 def place() -> Territory:
     translations.compile_all()
-    return factory.place()
+    return exchange_factories.place()
 
 
 def send(page: Page, button: str) -> str:

@@ -9,12 +9,12 @@ from django.utils.translation import pgettext
 
 from boucle.after.lessons.models import Lesson
 from boucle.before.plans.models import Measure, Plan
-from boucle.before.plans.paper import packs
-from boucle.before.plans.paper import whole_plan as paper_whole_plan
+from boucle.before.plans.printing import content as printing_content
+from boucle.before.plans.printing import packs
 from boucle.foundation.core import clock
-from boucle.foundation.guard import forms as guard
+from boucle.foundation.guard import forms as guard_forms
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, plans
@@ -26,12 +26,12 @@ WORKS, FIRE, WITNESS, ROADS = "travaux@bron.example", "garde@secours.example", "
 
 @pytest.fixture(autouse=True)
 def quick_hands(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(guard, "FASTEST", 0)
+    monkeypatch.setattr(guard_forms, "MIN_FORM_AGE_SECONDS", 0)
 
 
 @scenes.scene
 def place() -> Territory:
-    return territories.open_territory(territory=contributions.commune("Bron"))
+    return territories_actions.open_territory(territory=contributions.commune("Bron"))
 
 
 @scenes.scene
@@ -70,12 +70,12 @@ def add_lines(keeper: Reader, *lines: dict[str, str]) -> None:
 def test_a_blank_plan_becomes_packs_that_hold_the_numbers_and_the_means_of_each_role(plan: Plan) -> None:
     keeper = Reader(plans.keeper(plan))
     keeper.open(f"/plans/{plan.slug}/").go(_("Pack of the role %(role)s") % {"role": "Maire"})
-    whole = paper_whole_plan.read_whole_plan(plan, is_staff=True)
-    mayor, logistics = packs.make_pack(whole, "Maire"), packs.make_pack(whole, "Logistique")
+    whole = printing_content.load_plan_content(plan, is_staff=True)
+    mayor, logistics = packs.build_pack(whole, "Maire"), packs.build_pack(whole, "Logistique")
     assert mayor is not None and logistics is not None
     assert [str(row.entry) for row in mayor.people] == ["Officier de garde"]
     assert [str(link.row.entry) for link in logistics.chain] == ["Officier de garde"]
-    assert [str(row.entry) for placed in logistics.lists if placed.listed for row in placed.listed.rows] == [
+    assert [str(row.entry) for placed in logistics.lists if placed.entry_list for row in placed.entry_list.rows] == [
         "Groupe n° 2"
     ]
 

@@ -8,7 +8,7 @@ from django.core.cache import cache
 from playwright.sync_api import Page, expect
 
 from boucle.foundation.guard import actions, rules
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -16,7 +16,7 @@ from boucle.foundation.messages.models import Letter
 from boucle.foundation.territories.models import Territory
 from config import translations
 from tests.factories import accounts
-from tests.factories import initiatives as factory
+from tests.factories import initiatives as initiatives_factories
 from tests.site import axe
 from tests.site.reading import read
 
@@ -28,7 +28,7 @@ PROPOSE = "/t/metropole-de-lyon/propose/"
 def lyon() -> Territory:
     translations.compile_all()
     cache.clear()
-    return factory.metropole()
+    return initiatives_factories.metropole()
 
 
 def fill(page: Page) -> None:
@@ -89,7 +89,7 @@ def test_an_error_leads_to_its_field_and_keeps_everything(page_without_scripts: 
 
 
 def test_similar_fiches_appear_while_somebody_types(page: Page, lyon: Territory) -> None:
-    other = factory.published(lyon, title="Recharge de téléphones, garage des Lampistes")
+    other = initiatives_factories.published(lyon, title="Recharge de téléphones, garage des Lampistes")
     page.goto(PROPOSE)
     page.get_by_label("Un titre court").fill("Recharge de téléphones au garage")
     page.get_by_label("Ce que les gens trouveront").click()
@@ -99,7 +99,7 @@ def test_similar_fiches_appear_while_somebody_types(page: Page, lyon: Territory)
 def test_without_scripts_similar_fiches_are_shown_once_before_sending(
     page_without_scripts: Page, lyon: Territory
 ) -> None:
-    factory.published(lyon, title="Recharge de téléphones, garage des Lampistes")
+    initiatives_factories.published(lyon, title="Recharge de téléphones, garage des Lampistes")
     page = page_without_scripts
     fill(page)
     page.get_by_role("button", name="Envoyer ma fiche").click()
@@ -127,7 +127,7 @@ def test_a_draft_is_kept_on_the_device_only_when_asked_and_forgotten_once_sent(p
 
 def test_a_photo_is_sent_with_its_description(page: Page, tmp_path: Path) -> None:
     file = tmp_path / "porte.jpg"
-    file.write_bytes(factory.picture())
+    file.write_bytes(initiatives_factories.picture())
     fill(page)
     page.get_by_text("Pour qui, et une photo").click()
     page.get_by_label("Une photo").set_input_files(file)
@@ -143,16 +143,16 @@ def test_on_a_warm_network_the_browser_shows_a_proof_of_work_even_over_plain_htt
     page.context.route(
         "**/proof.js", lambda route: route.fulfill(body=insecure + route.fetch().text(), content_type="text/javascript")
     )
-    for _ in range(rules.WARM):
-        actions.count_sending(network=rules.network_hash("127.0.0.1"))
+    for _ in range(rules.PROOF_THRESHOLD):
+        actions.record_submission(network=rules.hash_network("127.0.0.1"))
     fill(page)
     page.get_by_role("button", name="Envoyer ma fiche").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée", timeout=60_000)
 
 
 def test_on_a_warm_network_without_scripts_the_link_of_a_mail_confirms(page_without_scripts: Page) -> None:
-    for _ in range(rules.WARM):
-        actions.count_sending(network=rules.network_hash("127.0.0.1"))
+    for _ in range(rules.PROOF_THRESHOLD):
+        actions.record_submission(network=rules.hash_network("127.0.0.1"))
     page = page_without_scripts
     fill(page)
     page.get_by_role("button", name="Envoyer ma fiche").click()
@@ -163,9 +163,9 @@ def test_on_a_warm_network_without_scripts_the_link_of_a_mail_confirms(page_with
 
 
 def test_a_referents_question_is_answered(page_without_scripts: Page, lyon: Territory) -> None:
-    made = factory.proposed(lyon)
-    by = lifecycle_rules.By(user=accounts.coordinator(lyon))
-    lifecycle.return_to_author(contribution=made.contribution, by=by, question="À quelle heure ouvrez-vous ?")
+    made = initiatives_factories.proposed(lyon)
+    by = lifecycle_rules.Principal(user=accounts.coordinator(lyon))
+    lifecycle_actions.return_to_author(contribution=made.contribution, by=by, question="À quelle heure ouvrez-vous ?")
     page = page_without_scripts
     page.goto(f"/follow/{made.secret}/")
     expect(page.get_by_text("À quelle heure ouvrez-vous ?").first).to_be_visible()
@@ -176,8 +176,8 @@ def test_a_referents_question_is_answered(page_without_scripts: Page, lyon: Terr
 
 
 def test_one_press_says_still_true(page_without_scripts: Page, lyon: Territory) -> None:
-    made = factory.proposed(lyon)
-    factory.publish(made, lyon)
+    made = initiatives_factories.proposed(lyon)
+    initiatives_factories.publish(made, lyon)
     page = page_without_scripts
     page.goto(f"/follow/{made.secret}/verify/")
     page.get_by_role("button", name="Oui, toujours vrai").click()
@@ -187,8 +187,8 @@ def test_one_press_says_still_true(page_without_scripts: Page, lyon: Territory) 
 @pytest.mark.parametrize("step", ["propose", "error", "receipt", "follow", "revise", "erase", "message", "claim"])
 @pytest.mark.look
 def test_pages_of_proposing_are_accessible_wide_narrow_and_dark(page: Page, lyon: Territory, step: str) -> None:
-    made = factory.proposed(lyon)
-    row = factory.publish(made, lyon)
+    made = initiatives_factories.proposed(lyon)
+    row = initiatives_factories.publish(made, lyon)
     addresses = {
         "propose": PROPOSE,
         "error": PROPOSE,

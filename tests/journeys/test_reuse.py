@@ -10,20 +10,20 @@ from playwright.sync_api import Page
 
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.situations import actions as situations
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions
 
 
 @pytest.fixture
 def bron(transactional_db: None) -> Territory:
-    situations.load_themes()
-    place = territories.open_territory(territory=contributions.commune("Bron"))
+    situations_actions.load_themes()
+    place = territories_actions.open_territory(territory=contributions.commune("Bron"))
     for number in range(5):
         contributions.contribution(State.PUBLISHED, title=f"Soupe {number}", lat=45.73, lon=4.91 + number / 1000)
     contributions.contribution(State.PUBLISHED, title="Vélos", theme="trajets")
-    while jobs.work(limit=500):
+    while jobs.process_outbox(limit=500):
         pass
     return place
 

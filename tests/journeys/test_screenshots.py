@@ -18,9 +18,9 @@ from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
-from boucle.site.actions import demo, winter
+from boucle.site.actions import demo, demo_plan
 from config import translations
-from tests.factories import demo as story
+from tests.factories import demo as demo_factories
 
 IS_FOR_README = os.environ.get("BOUCLE_SCREENSHOTS") == "1"
 FOLDER = Path(__file__).parents[2] / "docs" / "screenshots"
@@ -33,11 +33,11 @@ def plan(request: pytest.FixtureRequest, transactional_db: None) -> Plan:
     """The winter's, in a demo that is told; with every fiche for the README."""
     if not IS_FOR_README:
         request.getfixturevalue("own_demo")
-        return story.winter_plan()
+        return demo_factories.winter_plan()
     translations.compile_all()
-    story.told(None)
-    made = story.told_winter()
-    while jobs.work():
+    demo_factories.told(None)
+    made = demo_factories.told_winter()
+    while jobs.process_outbox():
         pass
     return made
 
@@ -46,7 +46,7 @@ def plan(request: pytest.FixtureRequest, transactional_db: None) -> Plan:
 def test_the_pictures_of_the_readme_come_from_the_story(
     page: Page, live_server: LiveServer, tmp_path: Path, plan: Plan
 ) -> None:
-    territory = Territory.objects.get(name=demo.BASIN)
+    territory = Territory.objects.get(name=demo.BASIN_NAME)
     page.set_viewport_size({"width": WIDTH, "height": HEIGHT})
     folder = FOLDER if IS_FOR_README else tmp_path
     take(page, "/", folder / "home.png")
@@ -56,7 +56,7 @@ def test_the_pictures_of_the_readme_come_from_the_story(
     take(page, "/moderation/", folder / "moderation.png")
     page.context.clear_cookies()
     take(page, f"/plans/{plan.slug}/", folder / "plan.png")
-    take(page, reverse("dominos:run", args=[dominos_slug(), winter.EVENING]), folder / "dominos.png")
+    take(page, reverse("dominos:run", args=[dominos_slug(), demo_plan.SCHEDULE_SLUG]), folder / "dominos.png")
     basin = plan.shared_with.get()
     take(page, reverse("lessons:loop", args=[basin.slug]), folder / "loop.png")
     take(page, reverse("library:list", args=[basin.slug]), folder / "library.png", top="form.filters")

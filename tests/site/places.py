@@ -3,7 +3,7 @@
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations import actions as situations
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
@@ -27,10 +27,10 @@ def opened(territory: Territory) -> Territory:
 
 
 def crisis(territory: Territory, name: str = "Coupures d’électricité", nature: Nature = Nature.REAL) -> Situation:
-    situations.load_themes()
-    situations.load_templates()
-    template = queries.template("coupures-electricite")
-    return situations.activate(territory=territory, by=None, template=template, name=name, nature=nature)
+    situations_actions.load_themes()
+    situations_actions.load_templates()
+    template = queries.find_template("coupures-electricite")
+    return situations_actions.activate(territory=territory, by=None, template=template, name=name, nature=nature)
 
 
 def published(place: Territory, situation: Situation | None = None, **changes: object) -> Contribution:
@@ -42,5 +42,5 @@ def published(place: Territory, situation: Situation | None = None, **changes: o
 
 
 def indexed() -> None:
-    while jobs.work():
+    while jobs.process_outbox():
         pass

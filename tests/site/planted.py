@@ -11,17 +11,17 @@ from typing import Any
 from django.test import Client
 from django.urls import URLPattern, URLResolver, get_resolver
 
-from boucle.after.library.reports import publishing
-from boucle.commons.search.counts import searches
+from boucle.after.library.reports.actions import publish
+from boucle.commons.search.counts import actions as counts_actions
 from boucle.during.initiatives.actions import visitors
 from boucle.foundation.core import counters
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.actions import ContactDetails
-from boucle.foundation.situations import actions as situations
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType
-from boucle.together.consultations.sheets import actions as sheets_actions
 from tests.before.plans.test_entries_leaks import SECRET, SHOWN, everything
 from tests.factories import (
     accounts,
@@ -35,10 +35,10 @@ from tests.factories import (
     plan_pages,
     plans,
 )
-from tests.site import planted_files as files
+from tests.site import planted_files
 
 POINT = "45.731913"  # of a home
-PHONE = files.PHONE
+PHONE = planted_files.PHONE
 PERSON = ContactDetails(name=f"{SECRET} Anne", phone=PHONE, email=f"{SECRET}@exemple.fr")
 SERVICES = f"""id,name,kind,people,vulnerability,lat,lon
 home,Respirateur {SECRET},devices,1,devices,{POINT},4.9101
@@ -77,14 +77,14 @@ class Town:
 
 def plant() -> Town:
     """Each room with something public beside what is not."""
-    situations.load_themes()
-    town = Town(territories.open_territory(territory=contributions.commune("Bron")))
+    situations_actions.load_themes()
+    town = Town(territories_actions.open_territory(territory=contributions.commune("Bron")))
     for room in (plant_plan, plant_dominos, plant_lessons, plant_library, plant_fiches, plant_people):
         room(town)
     for number in range(4):
-        searches.note_empty_search(territory=town.place, q=f"{SECRET} Anne", address=f"192.0.2.{number}")
+        counts_actions.record_empty_search(territory=town.place, q=f"{SECRET} Anne", address=f"192.0.2.{number}")
     counters.flush()
-    while jobs.work():
+    while jobs.process_outbox():
         pass
     return town
 
@@ -92,7 +92,7 @@ def plant() -> Town:
 def plant_plan(town: Town) -> None:
     plan = plans.plan(town.place)
     sections = everything(plan)
-    files.bring_means(plan)
+    planted_files.bring_means(plan)
     note = plan_pages.note(sections[0], email=PERSON.email)
     town.slugs["plans"] = plan.slug
     town.references |= {"s": [each.contribution.reference for each in sections], "n": [note.contribution.reference]}
@@ -100,11 +100,11 @@ def plant_plan(town: Town) -> None:
 
 
 def plant_dominos(town: Town) -> None:
-    from boucle.before.dominos.files import importing, incoming
+    from boucle.before.dominos.files import imports, parser
 
     made = dominos.town(town.place)
-    read = incoming.read_files(made, io.BytesIO(SERVICES.encode()), None, f"registre {SECRET}")
-    importing.import_files(inventory=made, user=dominos.keeper(made), read=read)
+    read = parser.parse_files(made, io.BytesIO(SERVICES.encode()), None, f"registre {SECRET}")
+    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read)
     home = made.services.get(code="home")
     dominos.need(home, made.services.get(code="feeder"), likely=60)
     town.slugs["dominos"] = made.slug
@@ -121,23 +121,23 @@ def plant_lessons(town: Town) -> None:
 def plant_library(town: Town) -> None:
     keeper = accounts.coordinator(town.place)
     draft = library.draft(REPORT, territory=town.place, user=keeper)
-    report = publishing.publish_draft(draft=draft, user=keeper)
+    report = publish.publish_draft(draft=draft, user=keeper)
     sheets = report.sheet.parts.select_related("contribution")
     every = [report, *(each.contribution for each in sheets)]
     every += [part.contribution for each in sheets for part in each.parts.select_related("contribution")]
-    town.references["b"] = [*(each.reference for each in every), files.bring_reference(town.place)]
+    town.references["b"] = [*(each.reference for each in every), planted_files.bring_reference(town.place)]
 
 
 def plant_fiches(town: Town) -> None:
     fiche = initiatives.published(town.place, title=f"Soupe {SHOWN}", email=PERSON.email)
-    visitors.report(contribution=fiche, text=f"{SECRET} habite au 14.", form_key=uuid.uuid4())
-    visitors.claim(
+    visitors.create_report(contribution=fiche, text=f"{SECRET} habite au 14.", form_key=uuid.uuid4())
+    visitors.create_claim(
         contribution=fiche, organisation="Croix", reason=f"{SECRET} le dit.", contact=PERSON, form_key=uuid.uuid4()
     )
     town.references["f"] = [fiche.reference]
     opened = {"initiative": "f", "sheet": "b", "actor": "a"}
-    for kind in files.importable():
-        town.references.setdefault(opened[kind.code], []).extend(files.bring_fiches(town.place, kind))
+    for kind in planted_files.importable():
+        town.references.setdefault(opened[kind.code], []).extend(planted_files.bring_fiches(town.place, kind))
 
 
 def plant_people(town: Town) -> None:
@@ -146,15 +146,15 @@ def plant_people(town: Town) -> None:
     row = consultations.consultation(territory=town.place, access=Access.PUBLIC)
     item = consultations.item(row)
     opened = consultations.open_round(row, [item, consultations.item(row, ItemType.OPEN)])
-    files.bring_people(row)
+    planted_files.bring_people(row)
     for _ in range(6):
         voice, code = consultations.voice(row)
         for asked in opened.asked.select_related("item"):
             value = f"{SECRET} écrit." if asked.item.type == ItemType.OPEN else 7
-            sheets_actions.keep_answer(
-                voice=voice, item=asked.item, value=value, reason=f"{SECRET} pense.", may_quote=False
+            answers.save_answer(
+                participant=voice, item=asked.item, value=value, reason=f"{SECRET} pense.", may_quote=False
             )
-        sheets_actions.send_sheet(voice=voice, code=code)
+        answers.submit_ballot(participant=voice, code=code)
     consultations.close_round(opened)
     town.references.setdefault("a", []).append(actor.contribution.reference)
     town.references["c"] = [row.contribution.reference]

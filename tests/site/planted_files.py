@@ -7,14 +7,14 @@ from boucle.after.library.references import actions as references_actions
 from boucle.before.plans.entries import importer
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan
-from boucle.commons.opendata import actions as imports
+from boucle.commons.opendata import actions as opendata_actions
 from boucle.commons.opendata import queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.draw import actions as draw_actions
-from boucle.together.consultations.draw import files as draw_files
+from boucle.together.consultations.draw import files
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.panel import lists
+from boucle.together.consultations.panel import imports
 from tests.before.plans.test_entries_leaks import SECRET
 from tests.factories import accounts, consultations, plan_entries, plans
 
@@ -47,14 +47,14 @@ def fiches(kind: registry.Kind) -> str:
 
 def bring_fiches(place: Territory, kind: registry.Kind) -> list[str]:
     """Published at once by whoever answers for them; their references."""
-    run = imports.read_file(
+    run = opendata_actions.create_run(
         file=file(fiches(kind)), name="liste.csv", territory=place, situation=None,
         kind=kind.code, user=accounts.coordinator(place),
     )  # fmt: skip
     columns = {**run.mapping, **{name: name for name in OF_KIND.get(kind.code, {})}}
-    imports.set_choices(run=run, choices=imports.Choices(columns=columns, publishes=True))
-    imports.go(run=run)
-    while imports.take_batch(run_id=run.pk):
+    opendata_actions.save_choices(run=run, choices=opendata_actions.ImportChoices(columns=columns, publishes=True))
+    opendata_actions.start_import(run=run)
+    while opendata_actions.process_batch(run_id=run.pk):
         pass
     row = run.rows.get()
     assert row.contribution is not None, (kind.code, row.sentence)
@@ -62,7 +62,7 @@ def bring_fiches(place: Territory, kind: registry.Kind) -> list[str]:
 
 
 def importable() -> list[registry.Kind]:
-    return queries.importable_kinds()
+    return queries.list_importable_kinds()
 
 
 def bring_means(plan: Plan) -> str:
@@ -76,16 +76,16 @@ def bring_means(plan: Plan) -> str:
 def bring_people(row: Consultation) -> None:
     """A list of those who are invited, and those among whom some are drawn."""
     keeper = consultations.facilitator(row)
-    invited = lists.invite_many(consultation=row, user=keeper, people=lists.read_people(file(PANEL)))
+    invited = imports.invite_many(consultation=row, user=keeper, people=imports.parse_people(file(PANEL)))
     assert [one.is_new for one in invited] == [True]
-    draw = draw_actions.ask_draw(
-        consultation=row, user=keeper, files=draw_files.read_draw_files(file(POOL), file(QUOTAS), size=1), seed=2031
+    draw = draw_actions.queue_draw(
+        consultation=row, user=keeper, files=files.parse_draw_files(file(POOL), file(QUOTAS), size=1), seed=2031
     )
-    draw_actions.finish_draw(draw=draw, drawn_panel=draw_files.draw_panel(draw))
+    draw_actions.finish_draw(draw=draw, drawn_panel=files.draw_panel(draw))
 
 
 def bring_reference(place: Territory) -> str:
-    taken = references_actions.take_reference(
-        territory=place, user=accounts.coordinator(place), item=formats.read(REFERENCE)[1].items[0]
+    taken = references_actions.import_reference(
+        territory=place, user=accounts.coordinator(place), item=formats.parse_references(REFERENCE)[1].items[0]
     )
-    return taken.row.reference
+    return taken.contribution.reference

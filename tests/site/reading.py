@@ -5,13 +5,13 @@ from datetime import timedelta
 from playwright.sync_api import Page
 
 from boucle.foundation.core import clock
-from boucle.foundation.guard.forms import stamp
+from boucle.foundation.guard.forms import sign_timestamp
 
 
 def read(page: Page) -> None:
     """The form on this page was given out ten seconds earlier."""
-    with clock.at(clock.now() - timedelta(seconds=10)):
-        earlier = stamp()
+    with clock.freeze(clock.now() - timedelta(seconds=10)):
+        earlier = sign_timestamp()
     fields = page.locator("input[name=stamp]")
     fields.first.wait_for(state="attached")
     fields.evaluate_all("(fields, earlier) => fields.forEach(field => { field.value = earlier })", earlier)

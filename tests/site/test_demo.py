@@ -5,18 +5,18 @@ from collections import Counter
 import pytest
 from django.core.management import CommandError, call_command
 
-from boucle.before.plans.demo import beginning
+from boucle.before.plans.demo import plan
 from boucle.before.plans.models import Plan
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations import actions as situations
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.models import Situation, Theme
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-from boucle.site.actions import demo, winter
-from tests.factories import demo as story
+from boucle.site.actions import demo, demo_plan
+from tests.factories import demo as demo_factories
 
 
 class Interrupted(Exception):
@@ -28,49 +28,49 @@ def interrupt(sentence: str) -> None:
 
 
 def test_the_story_has_at_least_one_hundred_and_fifty_fiches_none_of_them_twice() -> None:
-    titles = [row["title"] for row in demo.read_fiches()]
+    titles = [row["title"] for row in demo.iter_fiche_rows()]
     assert len(titles) >= 150
     assert [title for title, count in Counter(titles).items() if count > 1] == []
 
 
 def test_a_part_of_the_story_is_spread_over_all_of_it() -> None:
-    rows = list(demo.read_fiches())
-    assert demo.spread_rows(rows, None) == rows
-    assert demo.spread_rows(rows, 2) == [rows[0], rows[len(rows) // 2]]
-    assert demo.spread_rows(rows, 10_000) == rows
+    rows = list(demo.iter_fiche_rows())
+    assert demo.sample_evenly(rows, None) == rows
+    assert demo.sample_evenly(rows, 2) == [rows[0], rows[len(rows) // 2]]
+    assert demo.sample_evenly(rows, 10_000) == rows
 
 
 def test_the_whole_story_speaks_of_every_theme(db: None) -> None:
-    situations.load_themes()
+    situations_actions.load_themes()
     leaves = Theme.objects.filter(children__isnull=True)
-    assert {row["theme"] for row in demo.read_fiches()} == set(leaves.values_list("slug", flat=True))
+    assert {row["theme"] for row in demo.iter_fiche_rows()} == set(leaves.values_list("slug", flat=True))
 
 
 def test_the_story_is_told_whole_or_not_at_all_and_once(db: None) -> None:
-    story.lists()
+    demo_factories.lists()
     with pytest.raises(Interrupted):
-        demo.tell_fiches(say=interrupt)
-    assert not demo.is_told()
+        demo.seed_fiches(progress=interrupt)
+    assert not demo.is_seeded()
     assert not Situation.objects.exists()
-    situation = demo.tell_fiches(limit=3)
-    assert demo.is_told()
-    assert demo.tell_fiches(limit=3) == situation
+    situation = demo.seed_fiches(limit=3)
+    assert demo.is_seeded()
+    assert demo.seed_fiches(limit=3) == situation
     assert (Contribution.objects.count(), Scope.objects.count()) == (3, len(demo.MEMBERS))
 
 
 def test_the_winter_is_told_whole_or_not_at_all(db: None) -> None:
     def break_off(sentence: str) -> None:
-        if sentence != beginning.name_plan():
+        if sentence != plan.get_plan_name():
             raise Interrupted
 
-    story.winter_lists()
+    demo_factories.winter_lists()
     with pytest.raises(Interrupted):
-        winter.tell_winter(say=break_off)
+        demo_plan.seed_plan(progress=break_off)
     assert (Plan.objects.count(), User.objects.count()) == (0, 0)
 
 
 def test_the_story_shows_every_state_and_root_theme_and_stays_in_the_basin(db: None) -> None:
-    situation = story.told()
+    situation = demo_factories.told()
     fiches = Contribution.objects.select_related("theme", "territory")
     assert {fiche.state for fiche in fiches} == set(State)
     assert {fiche.theme.parent_id for fiche in fiches if fiche.theme} == roots()
@@ -83,13 +83,17 @@ def roots() -> set[int]:
 
 
 def in_basin(fiche: Contribution, basin: Territory) -> bool:
-    if not territories.is_within(fiche.territory_id, basin.pk):
+    if not territories_queries.is_within(fiche.territory_id, basin.pk):
         return False
-    return fiche.lat is None or fiche.lon is None or territories.contains(fiche.territory, fiche.lat, fiche.lon)
+    return (
+        fiche.lat is None
+        or fiche.lon is None
+        or territories_queries.contains_point(fiche.territory, fiche.lat, fiche.lon)
+    )
 
 
 def test_the_story_has_three_referents_and_one_coordinator(db: None) -> None:
-    story.told(1)
+    demo_factories.told(1)
     assert Counter(Scope.objects.values_list("post", flat=True)) == {Post.REFERENT: 3, Post.COORDINATOR: 1}
 
 

@@ -16,7 +16,7 @@ from playwright.sync_api import Page
 from pytest_django import DjangoAssertNumQueries, Settings
 
 from boucle.foundation.core import counters
-from boucle.foundation.running.queries import installation
+from boucle.foundation.running.queries import diagnostics
 from boucle.site.views import errors
 from config import translations
 from tests.site import axe, places
@@ -145,11 +145,11 @@ def test_refusals_are_accessible(page: Page) -> None:
 
 @pytest.mark.django_db
 def test_a_page_that_breaks_says_that_it_is_noted_and_whoever_runs_the_site_finds_it(visitor: Client) -> None:
-    assert installation.failed_pages().level == "ok"
+    assert diagnostics.diagnose_server_errors().level == "ok"
     for _ in range(2):
         assert "notée pour qui tient le site" in visitor.get("/broken/").content.decode()
     counters.flush()
-    told = installation.failed_pages()
+    told = diagnostics.diagnose_server_errors()
     assert told.level == "advice"
     assert "RuntimeError at test_errors.py:" in told.what and "(× 2)" in told.what
     assert "secret" not in told.what

@@ -12,16 +12,16 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import PUBLIC_NATURES
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 
 def public(kind: registry.Kind, place: Territory) -> set[str]:
     """What may leave, as the rows themselves say it."""
     rows = Contribution.objects.filter(kind=kind.code, state=State.PUBLISHED, nature__in=PUBLIC_NATURES)
-    rows = rows.filter(territory__outward__outside=place).exclude(registry.withheld())
-    if kind.shared:
-        rows = kind.filters[kind.shared](rows, "1")
+    rows = rows.filter(territory__outward__outside=place).exclude(registry.match_hidden())
+    if kind.open_data_filter:
+        rows = kind.filters[kind.open_data_filter](rows, "1")
     return {str(uid) for uid in rows.values_list("uid", flat=True)}
 
 
@@ -44,7 +44,7 @@ def of_pages(address: str) -> list[str]:
 @pytest.mark.usefixtures("demo", "db")
 def test_every_export_holds_every_row_once() -> None:
     empty = []
-    for place in territories.open_territories():
+    for place in territories_queries.list_open_territories():
         for kind in registry.KINDS.values():
             address = f"/api/v1/fiches?territory={place.slug}&kind={kind.code}&format="
             expected = sorted(public(kind, place))

@@ -12,9 +12,8 @@ from django.utils import translation
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.models import Theme
-from boucle.site.registry import duties, navigation
-from boucle.site.templatetags import boucle as tags
-from boucle.site.templatetags import icons
+from boucle.site.registry import navigation, staff_menu
+from boucle.site.templatetags import boucle, icons
 from config import translations
 from tests.factories import accounts, contributions, library
 
@@ -78,13 +77,13 @@ def test_a_form_without_a_mistake_raises_no_alarm() -> None:
 
 
 def test_a_state_has_a_word_and_a_shape() -> None:
-    assert tags.mark("published", "Publiée") == '<span class="mark published">Publiée</span>'
-    assert tags.mark("proposed", "<b>") == '<span class="mark proposed">&lt;b&gt;</span>'
+    assert boucle.mark("published", "Publiée") == '<span class="mark published">Publiée</span>'
+    assert boucle.mark("proposed", "<b>") == '<span class="mark proposed">&lt;b&gt;</span>'
 
 
 def test_an_icon_is_hidden_from_screen_readers_and_an_unknown_one_is_drawn_too() -> None:
-    assert 'aria-hidden="true"' in tags.icon("eau")
-    assert icons.ICONS["liens"] in tags.icon("dragon")
+    assert 'aria-hidden="true"' in boucle.icon("eau")
+    assert icons.ICONS["liens"] in boucle.icon("dragon")
 
 
 def test_every_theme_has_its_icon(db: None) -> None:
@@ -95,20 +94,20 @@ def test_every_theme_has_its_icon(db: None) -> None:
 def test_a_room_without_routes_is_not_shown(db: None) -> None:
     place = contributions.commune("Bron")
     nowhere = navigation.Entry("Nowhere", ("nowhere:list",))
-    assert [str(room.url) for room in navigation.list_shown_entries([nowhere, *navigation.ROOMS], place)] == [
+    assert [str(room.url) for room in navigation.build_links([nowhere, *navigation.MAIN_MENU], place)] == [
         "/t/bron/plans/",
         "/t/bron/list/",
         "/t/bron/lessons/",
         "/t/bron/consultations/",
     ]
-    assert navigation.list_shown_entries(navigation.ROOMS, None) == []
+    assert navigation.build_links(navigation.MAIN_MENU, None) == []
 
 
 def test_a_room_is_current_on_the_pages_of_its_folder(db: None) -> None:
     place = contributions.commune("Bron")
-    rooms = navigation.list_shown_entries(navigation.ROOMS, place, "boucle.during.initiatives.views.fiche")
+    rooms = navigation.build_links(navigation.MAIN_MENU, place, "boucle.during.initiatives.views.fiche")
     assert [room.is_current for room in rooms] == [False, True, False, False]
-    rooms = navigation.list_shown_entries(navigation.ROOMS, place, "boucle.site.views.pages")
+    rooms = navigation.build_links(navigation.MAIN_MENU, place, "boucle.site.views.pages")
     assert not any(room.is_current for room in rooms)
 
 
@@ -123,7 +122,7 @@ def offered(user: User | AnonymousUser) -> list[str]:
     request = RequestFactory().get("/")
     request.user = user
     with translation.override("en"):
-        return [str(duty.label) for duty in duties.duties(request)]
+        return [str(duty.label) for duty in staff_menu.build_staff_menu(request)]
 
 
 def test_a_stranger_has_no_duty(db: None) -> None:
@@ -161,11 +160,11 @@ def test_an_entry_is_current_on_every_page_of_its_work(db: None, route: str, arg
     request = RequestFactory().get(path)
     request.user, request.resolver_match = accounts.coordinator(place), resolve(path)
     with translation.override("en"):
-        assert [str(duty.label) for duty in duties.duties(request) if duty.is_current] == [label]
+        assert [str(duty.label) for duty in staff_menu.build_staff_menu(request) if duty.is_current] == [label]
 
 
 def test_no_entry_is_current_on_a_page_that_everybody_reads(db: None) -> None:
     path = reverse("plans:plan", args=["plan"])
     request = RequestFactory().get(path)
     request.user, request.resolver_match = accounts.coordinator(contributions.commune("Bron")), resolve(path)
-    assert not any(duty.is_current for duty in duties.duties(request))
+    assert not any(duty.is_current for duty in staff_menu.build_staff_menu(request))

@@ -3,11 +3,11 @@
 import pytest
 from django.test import Client
 
-from boucle.during.watch import actions as rooms
-from boucle.during.watch.alerts import actions as alerts
+from boucle.during.watch import actions as watch_actions
+from boucle.during.watch.alerts.actions import publication
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Nature
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.during.watch import test_alerts
 from tests.factories import accounts, contributions, situations
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def basin() -> Territory:
     communes = [contributions.commune("Bron"), contributions.commune("Oullins")]
-    made = territories.make_basin(name="Vallée", communes=communes)
+    made = territories_actions.save_basin(name="Vallée", communes=communes)
     Territory.objects.update(is_open=False)
     return places.opened(made)
 
@@ -31,8 +31,10 @@ def find(slug: str) -> Territory:
 def test_the_crisis_and_the_alert_of_a_commune_are_on_the_home_of_its_basin(basin: Territory, client: Client) -> None:
     mayor = accounts.coordinator(find("bron"))
     crisis = situations.situation(find("bron"), by=mayor, name="Crue du Thier", instructions=["Coupez le gaz."])
-    alert = alerts.write_alert(room=rooms.open_room(crisis), user=mayor, draft=test_alerts.draft())
-    alerts.approve_alert(alert=alert, user=mayor, override_reason="Seul")
+    alert = publication.create_alert(
+        room=watch_actions.get_or_create_room(crisis), user=mayor, draft=test_alerts.draft()
+    )
+    publication.approve_alert(alert=alert, user=mayor, override_reason="Seul")
     places.crisis(find("oullins"), "Nuit noire", Nature.EXERCISE)
     for url in ("/t/vallee/", "/t/bron/"):
         page = client.get(url).text
@@ -45,7 +47,7 @@ def test_the_crisis_and_the_alert_of_a_commune_are_on_the_home_of_its_basin(basi
 def test_a_later_event_does_not_hide_a_real_crisis(basin: Territory, client: Client) -> None:
     crisis = places.crisis(basin, "Crue de la vallée")
     places.crisis(places.opened(find("bron")), "Fête du pont", Nature.PLANNED)
-    assert queries.current(find("bron")) == crisis
+    assert queries.get_current_situation(find("bron")) == crisis
     for url in ("/t/vallee/", "/t/bron/"):
         page = client.get(url).text
         assert page.index("Crue de la vallée") < page.index("Fête du pont")

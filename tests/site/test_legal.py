@@ -7,19 +7,19 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
-from boucle.during.initiatives import actions as initiatives
+from boucle.during.initiatives import actions as initiatives_actions
 from boucle.during.initiatives.actions import visitors
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose, State
 from boucle.foundation.lifecycle.models import Contact, Contribution
-from boucle.foundation.messages import actions as messages
-from boucle.foundation.messages.enums import Rhythm
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Frequency
 from boucle.site.views import legal
 from tests.factories import contributions
 
 pytestmark = pytest.mark.django_db
-SOMEBODY = lifecycle.ContactDetails(name="Awa", email="awa@prive.example")
+SOMEBODY = lifecycle_actions.ContactDetails(name="Awa", email="awa@prive.example")
 
 
 def read(client: Client, address: str, language: str = "fr") -> str:
@@ -29,17 +29,17 @@ def read(client: Client, address: str, language: str = "fr") -> str:
 
 
 def save(purpose: Purpose) -> Callable[[Contribution], object]:
-    return lambda row: lifecycle.save_contact(contribution=None, purpose=purpose, details=SOMEBODY)
+    return lambda row: lifecycle_actions.save_contact(contribution=None, purpose=purpose, details=SOMEBODY)
 
 
 def invite(row: Contribution) -> None:
     """To what stays public for years."""
-    lifecycle.save_contact(contribution=row, purpose=Purpose.PANEL, details=SOMEBODY)
+    lifecycle_actions.save_contact(contribution=row, purpose=Purpose.PANEL, details=SOMEBODY)
 
 
 def subscribe(row: Contribution) -> None:
-    messages.subscribe(
-        email="awa@prive.example", territory=row.territory, theme=None, rhythm=Rhythm.DAILY, language="fr"
+    messages_actions.subscribe(
+        email="awa@prive.example", territory=row.territory, theme=None, rhythm=Frequency.DAILY, language="fr"
     )
 
 
@@ -48,7 +48,7 @@ def subscribe(row: Contribution) -> None:
     [
         ("alone", save(Purpose.DIRECTORY)),
         ("alone", invite),
-        ("sender", lambda row: visitors.keep_sender(row, "awa@prive.example")),
+        ("sender", lambda row: visitors.save_sender(row, "awa@prive.example")),
         ("unconfirmed", subscribe),
     ],
 )
@@ -58,29 +58,29 @@ def test_what_somebody_gives_goes_on_the_day_that_the_page_says(
     row = contributions.contribution(State.PUBLISHED)
     Contact.objects.all().delete()
     give(row)
-    days = legal.kept()[name]
+    days = legal.get_retention_days()[name]
     assert f"{days} jours" in read(client, "/rights/")
     left = []
     for later in (days, days + 1):
-        with clock.at(clock.now() + timedelta(days=later)):
-            initiatives.purge()
-            lifecycle.purge_contacts()
+        with clock.freeze(clock.now() + timedelta(days=later)):
+            initiatives_actions.purge_expired()
+            lifecycle_actions.purge_contacts()
         left.append(Contact.objects.count())
     assert left == [1, 0]
 
 
 @pytest.mark.parametrize("language", ["fr", "en"])
 def test_the_page_says_each_delay_of_the_code(client: Client, monkeypatch: pytest.MonkeyPatch, language: str) -> None:
-    known = {name: str(7001 + place) for place, name in enumerate(legal.kept())}
-    monkeypatch.setattr(legal, "kept", lambda: known)
+    known = {name: str(7001 + place) for place, name in enumerate(legal.get_retention_days())}
+    monkeypatch.setattr(legal, "get_retention_days", lambda: known)
     page = read(client, "/rights/", language)
     assert [name for name, days in known.items() if f"{days} " not in page] == []
 
 
 def test_the_author_of_what_is_public_can_be_reached(client: Client) -> None:
     row = contributions.contribution(State.PUBLISHED, contact=SOMEBODY)
-    with clock.at(clock.now() + timedelta(days=2 * legal.kept()["alone"])):
-        lifecycle.purge_contacts()
+    with clock.freeze(clock.now() + timedelta(days=2 * legal.get_retention_days()["alone"])):
+        lifecycle_actions.purge_contacts()
     assert row.contacts.count() == 1
     assert "tant que la fiche est publiée" in read(client, "/rights/")
 

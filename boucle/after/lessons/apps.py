@@ -7,8 +7,8 @@ from boucle.foundation.situations.enums import Phase
 if TYPE_CHECKING:
     from boucle.foundation.lifecycle import registry
 
-THREE_YEARS = 3 * 365  # days: what was learnt is looked at again, and stays
-REMINDED_EVERY = 60 * 60  # seconds
+REVIEW_DAYS = 3 * 365  # due for review then, but never auto-archived
+REMINDER_INTERVAL_SECONDS = 60 * 60
 
 
 class LessonsConfig(AppConfig):
@@ -16,17 +16,19 @@ class LessonsConfig(AppConfig):
     label = "lessons"
 
     def ready(self) -> None:
-        from boucle.after.lessons.loop import reminders as loop_reminders
-        from boucle.after.lessons.queries import learnt
+        from boucle.after.lessons.loop import reminders
+        from boucle.after.lessons.queries import related
         from boucle.foundation.lifecycle import registry
 
-        registry.register_kind(testimony_kind())
-        registry.register_kind(lesson_kind())
-        registry.register_learnt("lessons", learnt.list_learnt)
-        registry.register_periodic(registry.Periodic("lesson reminders", REMINDED_EVERY, loop_reminders.remind_keepers))
+        registry.register_kind(_build_testimony_kind())
+        registry.register_kind(_build_lesson_kind())
+        registry.register_lessons("lessons", related.list_related_lessons)
+        registry.register_periodic(
+            registry.PeriodicTask("lesson reminders", REMINDER_INTERVAL_SECONDS, reminders.send_reminders)
+        )
 
 
-def testimony_kind() -> "registry.Kind":
+def _build_testimony_kind() -> "registry.Kind":
     from django.utils.translation import gettext_lazy as _
 
     from boucle.after.lessons import exports
@@ -43,23 +45,23 @@ def testimony_kind() -> "registry.Kind":
         label=_("testimony"),
         plural=_("testimonies"),
         model=Testimony,
-        content=fields.testimony_content,
+        content=fields.get_testimony_content,
         apply=content.apply_testimony,
         labels=exports.LABELS,
         columns=exports.TESTIMONY_COLUMNS,
         lookups=exports.TESTIMONY_LOOKUPS,
         url_name="lessons:testimony",
         follow_name="lessons:follow",
-        review_days=THREE_YEARS,
-        is_archived_by_silence=False,
-        words=fields.say_lesson_field,
+        review_days=REVIEW_DAYS,
+        archives_when_overdue=False,
+        words=fields.format_field,
         is_silent=lambda contribution: not contribution.testimony.may_quote,
-        panels=(fields.panel,),
-        check=testimonies_rules.check_verb,
+        panels=(fields.build_testimony_panel,),
+        check=testimonies_rules.check_embargo,
     )
 
 
-def lesson_kind() -> "registry.Kind":
+def _build_lesson_kind() -> "registry.Kind":
     from django.utils.translation import gettext_lazy as _
 
     from boucle.after.lessons import exports
@@ -76,16 +78,16 @@ def lesson_kind() -> "registry.Kind":
         label=_("lesson"),
         plural=_("lessons"),
         model=Lesson,
-        content=fields.lesson_content,
+        content=fields.get_lesson_content,
         apply=content.apply_lesson,
         labels=exports.LABELS,
-        searched=fields.lesson_searched,
-        whole=publication.write_lesson,
+        search_text=fields.get_lesson_search_text,
+        whole=publication.render_lesson,
         columns=exports.COLUMNS,
         lookups=exports.LOOKUPS,
         url_name="lessons:lesson",
         is_moderated=False,
-        review_days=THREE_YEARS,
-        is_archived_by_silence=False,
-        words=fields.say_lesson_field,
+        review_days=REVIEW_DAYS,
+        archives_when_overdue=False,
+        words=fields.format_field,
     )

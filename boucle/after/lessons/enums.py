@@ -1,4 +1,4 @@
-"""Words of the loop."""
+"""Choices for testimonies, lessons and reviews."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -6,7 +6,7 @@ from django.utils.translation import pgettext_lazy
 
 
 class Speaker(models.TextChoices):
-    """Who saw it, by their own word."""
+    """The witness's self-declared role."""
 
     RESIDENT = "resident", _("resident")
     FIELD = "field", _("field staff")
@@ -14,7 +14,7 @@ class Speaker(models.TextChoices):
 
 
 class Channel(models.TextChoices):
-    """How a testimony came."""
+    """How a testimony was received."""
 
     FORM = "form", pgettext_lazy("testimony", "by form")
     PHONE = "phone", pgettext_lazy("testimony", "by telephone")
@@ -22,7 +22,7 @@ class Channel(models.TextChoices):
 
 
 class Stage(models.TextChoices):
-    """Where a lesson is on its way round; beside its state, which says who reads it."""
+    """A lesson's progress, independent of its publication state."""
 
     OBSERVED = "observed", _("Observed")
     ANALYSED = "analysed", _("Understood")
@@ -33,11 +33,11 @@ class Stage(models.TextChoices):
     REFUSED = "refused", _("Refused with its reason")
 
 
-ENDED = (Stage.VERIFIED, Stage.REFUSED)
+FINAL_STAGES = (Stage.VERIFIED, Stage.REFUSED)
 
 
 class Loop(models.TextChoices):
-    """What is questioned (Argyris and Schön, 1978): what is done, why it is done, how we learn."""
+    """Learning loop (Argyris and Schön, 1978): questions what is done, why it is done, or how we learn."""
 
     SINGLE = "single", _("single loop: a procedure changes")
     DOUBLE = "double", _("double loop: an assumption, a goal or a rule is questioned")
@@ -45,7 +45,7 @@ class Loop(models.TextChoices):
 
 
 class Degree(models.IntegerChoices):
-    """How new, how serious."""
+    """Scale for novelty and severity."""
 
     LOW = 1, pgettext_lazy("degree", "little")
     MEDIUM = 2, pgettext_lazy("degree", "clearly")
@@ -68,7 +68,7 @@ class Target(models.TextChoices):
 
 
 class Method(models.TextChoices):
-    """How it is checked that the change holds."""
+    """How a change is verified."""
 
     EXERCISE = "exercise", _("exercise")
     RETEST = "retest", _("test done again")
@@ -77,7 +77,7 @@ class Method(models.TextChoices):
 
 
 class ReviewFormat(models.TextChoices):
-    """The formats of the sheets to print, by the same names."""
+    """Values match the names of the printable formats."""
 
     DEBRIEF = "debrief", _("debrief of half a day")
     GROUP = "group", _("working group")

@@ -1,8 +1,8 @@
-"""THE table of the stages: from each, where a lesson may go, and by which act."""
+"""Allowed transitions between lesson stages."""
 
 from boucle.after.lessons.enums import Stage
 
-WAYS: dict[Stage, frozenset[Stage]] = {
+TRANSITIONS: dict[Stage, frozenset[Stage]] = {
     Stage.OBSERVED: frozenset({Stage.ANALYSED, Stage.REFUSED}),
     Stage.ANALYSED: frozenset({Stage.DECIDED, Stage.REFUSED}),
     Stage.DECIDED: frozenset({Stage.UNDER_WAY}),
@@ -13,5 +13,5 @@ WAYS: dict[Stage, frozenset[Stage]] = {
 }
 
 
-def leads(source: Stage, target: Stage) -> bool:
-    return target in WAYS[source]
+def is_allowed(source: Stage, target: Stage) -> bool:
+    return target in TRANSITIONS[source]

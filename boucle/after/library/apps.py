@@ -1,6 +1,6 @@
 from django.apps import AppConfig
 
-A_DAY, TEN_MINUTES = 24 * 60 * 60, 10 * 60  # seconds
+PURGE_INTERVAL_SECONDS, LINK_CHECK_INTERVAL_SECONDS = 24 * 60 * 60, 10 * 60
 
 
 class LibraryConfig(AppConfig):
@@ -12,12 +12,13 @@ class LibraryConfig(AppConfig):
 
         from boucle.after.library import exports
         from boucle.after.library.actions import content
+        from boucle.after.library.articles import forms, images
+        from boucle.after.library.articles import queries as articles_queries
+        from boucle.after.library.articles.views import listing
         from boucle.after.library.exports import columns
         from boucle.after.library.models import Sheet
         from boucle.after.library.queries import fields
-        from boucle.after.library.sheets import forms, list_views, listing
-        from boucle.after.library.sheets import pictures as sheets_pictures
-        from boucle.foundation.core import ready
+        from boucle.foundation.core import page_cache
         from boucle.foundation.lifecycle import registry
 
         registry.register_kind(
@@ -27,33 +28,36 @@ class LibraryConfig(AppConfig):
                 label=_("sheet of the library"),
                 plural=_("sheets of the library"),
                 model=Sheet,
-                content=fields.read_sheet_content,
-                apply=content.apply,
+                content=fields.get_article_content,
+                apply=content.apply_article,
                 labels=exports.LABELS,
-                searched=fields.list_searched_words,
-                filters=listing.FILTERS,
+                search_text=fields.get_search_text,
+                filters=articles_queries.FILTERS,
                 columns=exports.COLUMNS,
                 lookups=columns.LOOKUPS,
-                review_months=fields.read_review_months,
-                is_archived_by_silence=False,
+                review_months=fields.get_review_months,
+                archives_when_overdue=False,
                 url_name="library:sheet",
                 follow_name="library:follow",
-                form_class="boucle.after.library.sheets.forms.SheetForm",
-                initial=forms.fill_form,
-                words=fields.say_sheet_field,
-                panels=(sheets_pictures.make_picture_panel,),
+                form_class="boucle.after.library.articles.forms.ArticleForm",
+                initial=forms.get_form_initial,
+                words=fields.format_field,
+                panels=(images.build_image_panel,),
             )
         )
-        register_work()
-        ready.register_data(r"/t/(?P<slug>[-\w]+)/library/", "format=json", list_views.show_library)
+        _register_periodic_tasks()
+        page_cache.register_fast_route(r"/t/(?P<slug>[-\w]+)/library/", "format=json", listing.article_list)
 
 
-def register_work() -> None:
-    """What the worker does for the library."""
+def _register_periodic_tasks() -> None:
     from boucle.after.library import jobs
-    from boucle.after.library.reports import checking
+    from boucle.after.library.reports.actions import drafts
     from boucle.foundation.lifecycle import registry
 
-    registry.register_periodic(registry.Periodic("library reports", 1, jobs.publish_drafts))
-    registry.register_periodic(registry.Periodic("library drafts", A_DAY, checking.purge_drafts, is_final=True))
-    registry.register_periodic(registry.Periodic("library links", TEN_MINUTES, jobs.check_links, threads=1))
+    registry.register_periodic(registry.PeriodicTask("library reports", 1, jobs.publish_drafts))
+    registry.register_periodic(
+        registry.PeriodicTask("library drafts", PURGE_INTERVAL_SECONDS, drafts.purge_drafts, is_irreversible=True)
+    )
+    registry.register_periodic(
+        registry.PeriodicTask("library links", LINK_CHECK_INTERVAL_SECONDS, jobs.check_links, threads=1)
+    )

@@ -1,13 +1,11 @@
-"""Words of the library."""
+"""Choices for the library."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 
-class Variety(models.TextChoices):
-    """What a sheet is."""
-
+class ArticleType(models.TextChoices):
     LEAD = "lead", pgettext_lazy("sheet", "lead")
     FIELDWORK = "fieldwork", pgettext_lazy("sheet", "fieldwork")
     REFERENCE = "reference", pgettext_lazy("sheet", "reference")
@@ -20,39 +18,39 @@ class Variety(models.TextChoices):
 
 
 PLURALS = {
-    Variety.LEAD: _("leads"),
-    Variety.FIELDWORK: _("fieldwork"),
-    Variety.REFERENCE: _("references"),
-    Variety.PORTRAIT: _("portraits"),
-    Variety.ARTICLE: _("articles"),
-    Variety.METHOD: _("methods"),
-    Variety.DATASET: _("data sets"),
-    Variety.KIT: _("kits"),
-    Variety.SESSION: _("sessions"),
+    ArticleType.LEAD: _("leads"),
+    ArticleType.FIELDWORK: _("fieldwork"),
+    ArticleType.REFERENCE: _("references"),
+    ArticleType.PORTRAIT: _("portraits"),
+    ArticleType.ARTICLE: _("articles"),
+    ArticleType.METHOD: _("methods"),
+    ArticleType.DATASET: _("data sets"),
+    ArticleType.KIT: _("kits"),
+    ArticleType.SESSION: _("sessions"),
 }
 
 
 class Licence(models.TextChoices):
-    """SPDX identifiers; what people write here is free to reuse, under one of these."""
+    """SPDX identifiers of the open licences offered to authors."""
 
     ETALAB = "etalab-2.0", _("Licence Ouverte 2.0")
     CC_BY = "CC-BY-4.0", _("Creative Commons, attribution")
     CC_BY_SA = "CC-BY-SA-4.0", _("Creative Commons, attribution, share alike")
     CC0 = "CC0-1.0", _("Creative Commons zero")
     ODBL = "ODbL-1.0", _("Open Database Licence")
-    NOT_GIVEN = "NOASSERTION", _("not said: ask its authors")  # somebody else's work, that a reference only names
+    NOT_GIVEN = "NOASSERTION", _("not said: ask its authors")  # third-party work that a reference only cites
 
     @property
     def alone(self) -> str:
-        """Where no word beside it says that this is a licence."""
+        """The label to use where nothing else indicates that it is a licence."""
         return str(_("Licence not said: ask its authors") if self == Licence.NOT_GIVEN else self.label)
 
 
-GIVEN = [(value, label) for value, label in Licence.choices if value != Licence.NOT_GIVEN]
+OPEN_LICENCE_CHOICES = [(value, label) for value, label in Licence.choices if value != Licence.NOT_GIVEN]
 
 
 class DraftStage(models.TextChoices):
-    """Where a report that was read stands."""
+    """Progress of an imported report."""
 
     CHECKING = "checking", _("to be checked")
     WAITING = "waiting", _("being published")
@@ -60,7 +58,7 @@ class DraftStage(models.TextChoices):
 
 
 class LinkState(models.TextChoices):
-    """Whether the page that a sheet leads to still answers."""
+    """Result of checking an article's link."""
 
     ANSWERS = "answers", _("answers")
     MOVED = "moved", _("has moved")

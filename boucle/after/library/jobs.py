@@ -1,45 +1,46 @@
-"""What the worker does for the library: it publishes the reports that were checked, a session a round, and visits the
-links of sheets, one host at a time, slowly."""
+"""Periodic tasks: publish reviewed reports one session at a time, and check article links with throttling."""
 
 import logging
 
 from django.conf import settings
 from django.utils.translation import gettext as _
 
-from boucle.after.library.references import links as references_links
-from boucle.after.library.reports import drafts, publishing
+from boucle.after.library.references import links
+from boucle.after.library.reports import queries as reports_queries
+from boucle.after.library.reports.actions import publish
 
 logger = logging.getLogger("boucle.work")
-AT_ONCE = 20  # links a run
+LINK_BATCH_SIZE = 20
 
 
 def publish_drafts() -> int:
-    """Publishes the next session of the report that was asked for first, and no more: a round of the worker is one
-    transaction, and others write between two. Returns how many sheets it has; a report that is given back lets the
-    next one come."""
-    for draft_id in drafts.list_waiting_drafts():
-        written = next_session(draft_id)
-        if written:
-            return written
+    """Publish one session of the oldest queued report and return its number of articles.
+
+    Only one per run, because a run is one transaction and would block other writers. A failed report is skipped.
+    """
+    for draft_id in reports_queries.list_queued_draft_ids():
+        count = _publish_next_session(draft_id)
+        if count:
+            return count
     return 0
 
 
-def next_session(draft_id: int) -> int:
-    """How many sheets it has; 0 when the report is given back, or in another worker's hands."""
+def _publish_next_session(draft_id: int) -> int:
+    """Return the number of articles published; 0 if the report failed or another worker holds it."""
     try:
-        return publishing.publish_next(draft_id=draft_id)
-    except Exception as error:  # one report that cannot be written must not stop those behind it
+        return publish.publish_next(draft_id=draft_id)
+    except Exception as error:  # one failing report must not block the queue
         logger.warning("report given back", extra={"draft": draft_id, "error": type(error).__name__})
         problem = _(
             "Something unexpected happened in the next session, which is not in the library. Publish again; if it "
             "stops again, tell whoever looks after this site."
         )
-        publishing.give_back(draft_id=draft_id, problem=problem)
+        publish.return_to_review(draft_id=draft_id, problem=problem)
         return 0
 
 
 def check_links() -> int:
-    """Visits the links that were not visited for a month; how many. Nothing leaves where the setting is off."""
+    """Check the links not visited for a month and return how many. Makes no request if CHECK_LINKS is off."""
     if not settings.BOUCLE["CHECK_LINKS"]:
         return 0
-    return references_links.check_links(limit=AT_ONCE)
+    return links.check_links(limit=LINK_BATCH_SIZE)

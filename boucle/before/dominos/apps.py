@@ -2,8 +2,8 @@ from django.apps import AppConfig
 
 from boucle.foundation.situations.enums import Phase
 
-A_YEAR = 365  # days: a challenge is part of the inventory's memory
-TURN = 10  # seconds: what waits is begun
+CHALLENGE_REVIEW_DAYS = 365  # challenges are part of the inventory's history
+POLL_SECONDS = 10  # between checks for pending computations
 
 
 class DominosConfig(AppConfig):
@@ -11,24 +11,24 @@ class DominosConfig(AppConfig):
     label = "dominos"
 
     def ready(self) -> None:
-        from boucle.before.dominos.runs import computing
+        from boucle.before.dominos.runs import actions as runs_actions
         from boucle.before.dominos.sections import panel
-        from boucle.before.plans import registry as plans
-        from boucle.foundation.core import recomputing
+        from boucle.before.plans import registry as plans_registry
+        from boucle.foundation.core import recompute_registry
         from boucle.foundation.lifecycle import registry
 
-        register_kinds()
-        recomputing.register("dominos", "boucle.before.dominos.management.recompute.dominos")
-        registry.register_periodic(registry.Periodic("dominos", TURN, computing.start_computations))
-        plans.register_panel(panel.make_panel)
+        _register_kinds()
+        recompute_registry.register("dominos", "boucle.before.dominos.management.recompute.dominos")
+        registry.register_periodic(registry.PeriodicTask("dominos", POLL_SECONDS, runs_actions.start_computations))
+        plans_registry.register_panel(panel.build_panel)
 
 
-def register_kinds() -> None:
+def _register_kinds() -> None:
     from django.utils.translation import gettext_lazy as _
 
     from boucle.before.dominos import exports
     from boucle.before.dominos.challenges import actions as challenges_actions
-    from boucle.before.dominos.inventory import contents
+    from boucle.before.dominos.inventory import queries as inventory_queries
     from boucle.before.dominos.models import Challenge
     from boucle.foundation.lifecycle import registry
 
@@ -40,7 +40,7 @@ def register_kinds() -> None:
             label=_("figure contested"),
             plural=_("figures contested"),
             model=Challenge,
-            content=challenges_actions.read_challenge,
+            content=challenges_actions.serialize_challenge,
             apply=challenges_actions.apply_challenge,
             labels=exports.LABELS,
             columns=exports.COLUMNS,
@@ -48,8 +48,8 @@ def register_kinds() -> None:
             url_name="dominos:challenge",
             follow_name="dominos:follow_challenge",
             is_correctable=False,
-            review_days=A_YEAR,
-            is_archived_by_silence=False,
-            closed=contents.CLOSED_CHALLENGES,
+            review_days=CHALLENGE_REVIEW_DAYS,
+            archives_when_overdue=False,
+            closed=inventory_queries.CLOSED_CHALLENGES,
         )
     )

@@ -1,4 +1,4 @@
-"""Kinds of service, gates, who is vulnerable, what a measure changes, how sure a figure is."""
+"""Service kinds, gate types, vulnerabilities, measure changes and confidence levels."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -6,7 +6,7 @@ from django.utils.translation import pgettext_lazy
 
 
 class Gate(models.TextChoices):
-    """How many suppliers a service needs: the gate holds, or its reserve is drawn."""
+    """How many suppliers must be up; otherwise the service draws on its reserve."""
 
     ALL = "all", _("all of them")
     ANY = "any", _("any one of them")
@@ -40,15 +40,15 @@ class Kind(models.TextChoices):
     OTHER = "other", pgettext_lazy("kind of service", "other")
 
 
-# Functions that a territory cannot be without, where a file does not say it of each service.
-VITAL = (
+# Vital by default, when a file does not specify it.
+VITAL_KINDS = (
     Kind.MAST, Kind.EXCHANGE, Kind.PUMP, Kind.RESERVOIR, Kind.TREATMENT, Kind.HOSPITAL, Kind.CARE_HOME, Kind.DEVICES,
     Kind.EMERGENCY,
 )  # fmt: skip
 
 
 class Vulnerability(models.TextChoices):
-    """Who the people served are."""
+    """The population that a service serves."""
 
     EVERYBODY = "everybody", _("everybody")
     ELDERLY = "elderly", _("elderly people")
@@ -59,19 +59,19 @@ class Vulnerability(models.TextChoices):
     ISOLATED = "isolated", _("people who live alone or far")
 
 
-# Closed by nature: where people live, what keeps them alive, and a few people whose health or age is said.
+# Always private: homes, life-support devices, and small groups identified by health or age.
 HOME_KINDS = (Kind.HOMES, Kind.DEVICES)
-AT_HOME = (Vulnerability.DEVICES, Vulnerability.ISOLATED)  # of a service of no other kind
-FRAIL = (
+HOME_VULNERABILITIES = (Vulnerability.DEVICES, Vulnerability.ISOLATED)  # for services of kind "other"
+FRAIL_VULNERABILITIES = (
     Vulnerability.ELDERLY, Vulnerability.PATIENTS, Vulnerability.DISABLED, Vulnerability.DEVICES,
     Vulnerability.ISOLATED,
 )  # fmt: skip
-RECEIVING = (Kind.HOSPITAL, Kind.CARE_HOME, Kind.EMERGENCY, Kind.SCHOOL, Kind.SHOP, Kind.PHARMACY)  # known to everybody
-FEWEST_TOGETHER = 10  # people: from there on a group without a point names nobody
+PUBLIC_FACILITY_KINDS = (Kind.HOSPITAL, Kind.CARE_HOME, Kind.EMERGENCY, Kind.SCHOOL, Kind.SHOP, Kind.PHARMACY)
+MIN_ANONYMOUS_GROUP = 10  # people; an unlocated group this large identifies nobody
 
 
 class Change(models.TextChoices):
-    """What a measure changes of a service."""
+    """The parameter of a service that a measure changes."""
 
     AUTONOMY = "autonomy", _("autonomy, in hours")
     REFILL = "refill", _("hours of supply that give an hour of autonomy back")
@@ -81,7 +81,7 @@ class Change(models.TextChoices):
 
 
 class Confidence(models.TextChoices):
-    """How sure a figure is."""
+    """How reliable a figure is."""
 
     MEASURED = "measured", _("measured")
     DECLARED = "declared", _("told by who runs it")

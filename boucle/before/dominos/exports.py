@@ -1,4 +1,4 @@
-"""What is published of contested figures: columns and their labels."""
+"""Open data columns and field labels of challenges (contested figures)."""
 
 from operator import attrgetter
 

@@ -1,35 +1,34 @@
-"""A coordinator of the territory keeps its inventory; the crisis staff sees what is closed to the public."""
+"""Inventory permissions: coordinators manage it, and crisis staff see its private services."""
 
 from django.utils.translation import gettext as _
 
 from boucle.before.dominos.models import Inventory
-from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.lifecycle.rules import NotAllowed
+from boucle.foundation.lifecycle.rules import ForbiddenError
 
 
-def can_keep(inventory: Inventory, user: accounts.Somebody) -> bool:
+def can_manage(inventory: Inventory, user: accounts_queries.AnyUser) -> bool:
     return accounts_rules.can_coordinate(user, inventory.territory_id)
 
 
-def check_keep(inventory: Inventory, user: accounts.Somebody) -> None:
-    if not can_keep(inventory, user):
-        raise NotAllowed(_("This inventory is kept by the coordinators of its territory."))
+def check_manage(inventory: Inventory, user: accounts_queries.AnyUser) -> None:
+    if not can_manage(inventory, user):
+        raise ForbiddenError(_("This inventory is kept by the coordinators of its territory."))
 
 
-def is_staff(inventory: Inventory, user: accounts.Somebody) -> bool:
-    """Members who see everything in the territory: closed services, whole runs, whole exports."""
+def is_staff(inventory: Inventory, user: accounts_queries.AnyUser) -> bool:
+    """Return whether the user sees all themes in the territory, and so private services and full results."""
     if not (user.is_authenticated and user.is_active):
         return False
     return accounts_rules.can(user, Right.SEE, territory_id=inventory.territory_id, theme_id=None)
 
 
-def check_staff(inventory: Inventory, user: accounts.Somebody) -> None:
+def check_staff(inventory: Inventory, user: accounts_queries.AnyUser) -> None:
     if not is_staff(inventory, user):
-        raise NotAllowed(_("This page names sensitive sites: it is for the crisis staff of the territory."))
+        raise ForbiddenError(_("This page names sensitive sites: it is for the crisis staff of the territory."))
 
 
-def can_read(inventory: Inventory, user: accounts.Somebody) -> bool:
-    """Everybody, once it is open to the public."""
+def can_read(inventory: Inventory, user: accounts_queries.AnyUser) -> bool:
     return inventory.is_open or is_staff(inventory, user)

@@ -1,4 +1,4 @@
-"""A plan begins, is opened to the public, and lives through dated facts."""
+"""Create, update and publish plans, and record their regimes and milestones."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -12,17 +12,16 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import queries, rules
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Milestone, Plan, Regime
-from boucle.commons.search.indexing import shelves
-from boucle.foundation.accounts import rules as accounts
+from boucle.commons.search.indexing.actions import update
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
-from boucle.foundation.core import text as texts
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
 SLUG_LENGTH = 60
-RESERVED = ("new",)
+RESERVED_SLUGS = ("new",)
 
 
 @transaction.atomic
@@ -36,22 +35,22 @@ def create_plan(
     form_key: UUID | None = None,
     **fields: Any,
 ) -> Plan:
-    """An empty plan that only its staff sees; the same form sent twice makes one.
+    """Create an empty, unpublished plan; idempotent on `form_key`.
 
-    Raises PermissionDenied for whoever does not coordinate the territory, NotPossible without a name.
+    Raises PermissionDenied for non-coordinators, NotAllowedError without a name.
     """
-    accounts.check_coordinate(user, territory.pk)
-    made = Plan.objects.filter(form_key=form_key).first() if form_key else None
-    if made is not None:
-        return made
-    name = texts.clean_line(name)[:120]
+    accounts_rules.check_coordinate(user, territory.pk)
+    row = Plan.objects.filter(form_key=form_key).first() if form_key else None
+    if row is not None:
+        return row
+    name = text.clean_line(name)[:120]
     if not name:
-        raise NotPossible(_("Give the plan a name."))
+        raise NotAllowedError(_("Give the plan a name."))
     plan = Plan.objects.create(
         territory=territory,
-        slug=find_free_slug(name),
+        slug=_find_free_slug(name),
         name=name,
-        introduction=texts.clean(introduction),
+        introduction=text.clean(introduction),
         form_key=form_key,
         created_at=clock.now(),
         created_by=user,
@@ -61,83 +60,85 @@ def create_plan(
     return plan
 
 
-def find_free_slug(name: str) -> str:
+def _find_free_slug(name: str) -> str:
     base = slugify(name.replace("’", " ").replace("'", " "))[: SLUG_LENGTH - 5].strip("-") or "plan"
-    taken = {*RESERVED, *Plan.objects.filter(slug__startswith=base).values_list("slug", flat=True)}
+    taken = {*RESERVED_SLUGS, *Plan.objects.filter(slug__startswith=base).values_list("slug", flat=True)}
     numbered = (f"{base}-{number}" for number in range(2, len(taken) + 3))
     return next(slug for slug in (base, *numbered) if slug not in taken)
 
 
 @transaction.atomic
-def change_plan(*, plan: Plan, user: User, shared_with: Iterable[Territory] | None = None, **fields: Any) -> Plan:
-    """Its name, its introduction, the territories that share it. Its address stays."""
-    rules.check_keep(plan, user)
+def update_plan(*, plan: Plan, user: User, shared_with: Iterable[Territory] | None = None, **fields: Any) -> Plan:
+    """The slug does not change."""
+    rules.check_manage(plan, user)
     for name, value in fields.items():
         setattr(plan, name, value)
-    if not texts.clean_line(plan.name):
-        raise NotPossible(_("Give the plan a name."))
+    if not text.clean_line(plan.name):
+        raise NotAllowedError(_("Give the plan a name."))
     plan.save()
     if shared_with is not None:
         plan.shared_with.set(shared_with)
-        vars(plan).pop("place_ids", None)  # read before the change
-    refresh_pages(plan)
+        vars(plan).pop("place_ids", None)  # drop the cached property
+    invalidate_pages(plan)
     return plan
 
 
 @transaction.atomic
 def open_to_public(*, plan: Plan, user: User) -> Plan:
-    """From now on everybody reads its published sections; opened already, nothing changes."""
-    rules.check_keep(plan, user)
+    """Make the plan's published sections public; no-op if it is already open."""
+    rules.check_manage(plan, user)
     if plan.opened_at is None:
         plan.opened_at = clock.now()
         plan.save(update_fields=["opened_at"])
-        show_or_hide(plan)
+        _reindex_plan(plan)
     return plan
 
 
 @transaction.atomic
 def close_to_public(*, plan: Plan, user: User) -> Plan:
-    """Only its staff reads it again, with everything as it was: opened once more, the same sections are public."""
-    rules.check_keep(plan, user)
+    """Restrict the plan to its staff again; reopening restores the same public sections."""
+    rules.check_manage(plan, user)
     if plan.opened_at is not None:
         plan.opened_at = None
         plan.save(update_fields=["opened_at"])
-        show_or_hide(plan)
+        _reindex_plan(plan)
     return plan
 
 
-def show_or_hide(plan: Plan) -> None:
-    """At once, in searches and exports too: not when the worker comes round."""
-    shelves.index_contributions(ids=list(queries.list_plan_contributions(plan).values_list("pk", flat=True)))
-    refresh_pages(plan)
+def _reindex_plan(plan: Plan) -> None:
+    """Update the search index and cached pages now, without waiting for the worker."""
+    update.index_contributions(ids=list(queries.list_plan_contributions(plan).values_list("pk", flat=True)))
+    invalidate_pages(plan)
 
 
 @transaction.atomic
-def answer_to(*, plan: Plan, user: User, code: str, version: date) -> Regime:
-    """The plan answers to a legal checklist, in the version of a date; another version takes the place of the one
-    before. Whether the code and the date exist is asked above, see law.lists."""
-    rules.check_keep(plan, user)
-    made, _new = Regime.objects.update_or_create(plan=plan, code=code, defaults={"version": version})
-    refresh_pages(plan)
-    return made
+def set_regime(*, plan: Plan, user: User, code: str, version: date) -> Regime:
+    """Subject the plan to a version of a legal checklist, replacing any other version.
+
+    The caller validates `code` and `version`.
+    """
+    rules.check_manage(plan, user)
+    row, _new = Regime.objects.update_or_create(plan=plan, code=code, defaults={"version": version})
+    invalidate_pages(plan)
+    return row
 
 
 @transaction.atomic
 def add_milestone(*, plan: Plan, user: User, type: MilestoneType, on: date, note: str = "") -> Milestone:  # noqa: A002  # the field's name
-    """A dated fact; the same one again changes nothing. Raises NotPossible for a day that is still to come."""
-    rules.check_keep(plan, user)
+    """Idempotent. Raises NotAllowedError for a future date."""
+    rules.check_manage(plan, user)
     if on > clock.today():
-        raise NotPossible(_("This day is still to come: write it once it has happened."))
-    made, _new = Milestone.objects.get_or_create(
+        raise NotAllowedError(_("This day is still to come: write it once it has happened."))
+    row, _new = Milestone.objects.get_or_create(
         plan=plan,
         type=MilestoneType(type),
         on=on,
-        defaults={"note": texts.clean_line(note)[:300], "written_at": clock.now(), "written_by": user},
+        defaults={"note": text.clean_line(note)[:300], "written_at": clock.now(), "written_by": user},
     )
-    refresh_pages(plan)
-    return made
+    invalidate_pages(plan)
+    return row
 
 
-def refresh_pages(plan: Plan) -> None:
-    """Pages of its territories are made again."""
-    territories.bump_revisions(territory_ids=sorted(set(plan.place_ids)))
+def invalidate_pages(plan: Plan) -> None:
+    """Invalidate the cached pages of the plan's territories."""
+    territories_actions.bump_revisions(territory_ids=sorted(set(plan.place_ids)))

@@ -7,9 +7,9 @@ from boucle.foundation.situations.enums import Phase
 if TYPE_CHECKING:
     from boucle.foundation.lifecycle import registry
 
-A_YEAR = 365  # days: a note is part of the plan's memory
-REMINDED_EVERY = 60 * 60  # seconds
-PLAYED_EVERY = 15
+NOTE_REVIEW_DAYS = 365  # notes are part of the plan's history
+REMINDER_INTERVAL_SECONDS = 60 * 60
+INJECT_INTERVAL_SECONDS = 15
 
 
 class PlansConfig(AppConfig):
@@ -17,26 +17,28 @@ class PlansConfig(AppConfig):
     label = "plans"
 
     def ready(self) -> None:
-        from boucle.before.plans.activation import playing
-        from boucle.before.plans.entries import ready_words
+        from boucle.before.plans.activation.actions import injects
+        from boucle.before.plans.entries import presets
         from boucle.before.plans.law import reminders
         from boucle.foundation.lifecycle import registry
 
-        register_kinds()
-        register_activations()
-        registry.register_periodic(registry.Periodic("plan reminders", REMINDED_EVERY, reminders.send_reminders))
-        registry.register_ready_messages("plans", ready_words.list_ready_messages)
-        registry.register_periodic(registry.Periodic("injects", PLAYED_EVERY, playing.play_due_injects))
+        _register_kinds()
+        _register_activations()
+        registry.register_periodic(
+            registry.PeriodicTask("plan reminders", REMINDER_INTERVAL_SECONDS, reminders.send_reminders)
+        )
+        registry.register_preset_messages("plans", presets.list_preset_messages)
+        registry.register_periodic(registry.PeriodicTask("injects", INJECT_INTERVAL_SECONDS, injects.play_due_injects))
 
 
-def register_kinds() -> None:
+def _register_kinds() -> None:
     from boucle.foundation.lifecycle import registry
 
-    registry.register_kind(section_kind())
-    registry.register_kind(note_kind())
+    registry.register_kind(_build_section_kind())
+    registry.register_kind(_build_note_kind())
 
 
-def section_kind() -> "registry.Kind":
+def _build_section_kind() -> "registry.Kind":
     from django.utils.translation import gettext_lazy as _
 
     from boucle.before.plans import exports, queries, rules
@@ -51,28 +53,28 @@ def section_kind() -> "registry.Kind":
         label=_("section of a plan"),
         plural=_("sections of plans"),
         model=Section,
-        content=queries.read_section_content,
+        content=queries.serialize_section,
         apply=sections_actions.apply_section,
         labels=exports.LABELS,
-        searched=queries.read_section_words,
+        search_text=queries.get_section_search_text,
         columns=exports.COLUMNS,
         lookups=exports.LOOKUPS,
         url_name="plans:section",
         is_moderated=False,
-        review_months=queries.read_review_months,
-        is_archived_by_silence=False,
+        review_months=queries.get_review_months,
+        archives_when_overdue=False,
         check=rules.check_verb,
         closed=queries.CLOSED_SECTIONS,
     )
 
 
-def note_kind() -> "registry.Kind":
+def _build_note_kind() -> "registry.Kind":
     from django.utils.translation import gettext_lazy as _
 
     from boucle.before.plans import exports, queries
     from boucle.before.plans.models import Note
     from boucle.before.plans.notes import actions as notes_actions
-    from boucle.before.plans.notes import reading
+    from boucle.before.plans.notes import queries as notes_queries
     from boucle.foundation.lifecycle import registry
 
     return registry.Kind(
@@ -82,31 +84,31 @@ def note_kind() -> "registry.Kind":
         label=_("note on a plan"),
         plural=_("notes on plans"),
         model=Note,
-        content=queries.read_note_content,
+        content=queries.serialize_note,
         apply=notes_actions.apply_note,
         labels=exports.LABELS,
-        searched=queries.read_note_passage,
-        whole=reading.write_note,
+        search_text=queries.get_note_passage,
+        whole=notes_queries.render_note_markdown,
         columns=exports.NOTE_COLUMNS,
         lookups=exports.NOTE_LOOKUPS,
         url_name="plans:note",
         follow_name="plans:follow",
-        review_days=A_YEAR,
-        is_archived_by_silence=False,
-        words=reading.say_note_field,
-        panels=(reading.make_note_panel,),
+        review_days=NOTE_REVIEW_DAYS,
+        archives_when_overdue=False,
+        words=notes_queries.format_note_field,
+        panels=(notes_queries.build_note_panel,),
         closed=queries.CLOSED_NOTES,
     )
 
 
-def register_activations() -> None:
-    from boucle.before.plans.activation import alert, exercises
-    from boucle.before.plans.activation import board as activation_board
+def _register_activations() -> None:
+    from boucle.before.plans.activation import board
     from boucle.before.plans.activation import rules as activation_rules
+    from boucle.before.plans.activation.actions import alerts, exercises
     from boucle.foundation.lifecycle import registry
-    from boucle.foundation.tasks import registry as tasks
+    from boucle.foundation.tasks import registry as tasks_registry
 
-    registry.register_facts("plans", activation_board.list_facts)
+    registry.register_facts("plans", board.list_facts)
     registry.register_rehearsals("plans", exercises.list_rehearsals)
-    tasks.register_filling("plans", activation_rules.fills_role)
-    tasks.register_addresses("plans", alert.find_role_contacts)
+    tasks_registry.register_role_check("plans", activation_rules.fills_role)
+    tasks_registry.register_contact_provider("plans", alerts.find_role_contacts)

@@ -1,4 +1,4 @@
-"""Words of a plan."""
+"""Choices used by plans."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -19,7 +19,7 @@ class Discipline(models.TextChoices):
 
 
 class Content(models.TextChoices):
-    """What a section holds beside its text."""
+    """The type of entries that a section holds."""
 
     TEXT = "text", _("text only")
     RISKS = "risks", _("risks")
@@ -34,7 +34,7 @@ class Content(models.TextChoices):
 
 
 class EntryVerb(models.TextChoices):
-    """What somebody did to a line of a section."""
+    """A change to a section's entry."""
 
     ADDED = "added", pgettext_lazy("entry", "added")
     CHANGED = "changed", pgettext_lazy("entry", "changed")
@@ -44,7 +44,7 @@ class EntryVerb(models.TextChoices):
 
 
 class MilestoneType(models.TextChoices):
-    """Dated facts from which the legal clocks count."""
+    """Events from which legal deadlines are counted."""
 
     NOTICE = "notice", _("notice of the prefect or of the governor")
     ADOPTED = "adopted", _("adopted")
@@ -57,7 +57,7 @@ class MilestoneType(models.TextChoices):
 
 
 class Stage(models.TextChoices):
-    """When a letter about a deadline leaves."""
+    """When a deadline reminder is sent."""
 
     AHEAD = "ahead", _("two months before")
     CLOSE = "close", _("two weeks before")
@@ -65,7 +65,7 @@ class Stage(models.TextChoices):
 
 
 class Mark(models.TextChoices):
-    """How a section stands, said beside its title."""
+    """A section's status badge."""
 
     CURRENT = "current", _("up to date")
     SOON = "soon", _("to review soon")
@@ -74,13 +74,13 @@ class Mark(models.TextChoices):
     GONE = "gone", _("archived")
 
 
-class NoteVariety(models.TextChoices):
+class NoteType(models.TextChoices):
     REMARK = "remark", _("remark")
     CHANGE = "change", _("change of the text")
 
 
 class NoteFate(models.TextChoices):
-    """What became of a note, said to whoever wrote it."""
+    """The outcome of a note, shown to its author."""
 
     WAITING = "waiting", _("not answered yet")
     ANSWERED = "answered", _("answered")
@@ -89,7 +89,7 @@ class NoteFate(models.TextChoices):
 
 
 class Speaker(models.TextChoices):
-    """How the author of a note stands towards the plan, by their own word."""
+    """The self-declared role of a note's author."""
 
     RESIDENT = "resident", _("resident")
     FIELD = "field", _("field staff")
@@ -98,7 +98,7 @@ class Speaker(models.TextChoices):
     OTHER = "other", _("other")
 
 
-class StakeVariety(models.TextChoices):
+class StakeType(models.TextChoices):
     HOSPITAL = "hospital", _("hospital, clinic")
     CARE = "care", _("care home")
     SCHOOL = "school", _("school, nursery")
@@ -114,10 +114,10 @@ class StakeVariety(models.TextChoices):
 
 # The list of priority sites is not publishable (order of 5 July 1990), nor is the register of vulnerable people
 # (Code de l'action sociale et des familles, L121-6-1): no export, page or index may hold them.
-NEVER_OPEN_STAKES = (StakeVariety.PRIORITY, StakeVariety.VULNERABLE)
+NEVER_OPEN_STAKES = (StakeType.PRIORITY, StakeType.VULNERABLE)
 
 
-class MeansVariety(models.TextChoices):
+class MeansType(models.TextChoices):
     TRANSPORT = "transport", _("transport")
     LODGING = "lodging", _("lodging")
     SUPPLY = "supply", _("food and supply")

@@ -1,4 +1,4 @@
-"""The published columns of sections and of notes, after the shared ones."""
+"""Open data columns and field labels of sections and notes."""
 
 from operator import attrgetter
 

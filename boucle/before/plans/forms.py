@@ -1,4 +1,4 @@
-"""Fields that plans share, and the form of a plan itself."""
+"""The plan form, and form fields shared across the package."""
 
 import re
 from typing import Any
@@ -12,29 +12,29 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import LineField, TextField
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 
-class PlacesField(forms.CharField):
-    """Territories, one a line, by their name or their code."""
+class TerritoriesField(forms.CharField):
+    """Territories by name or code, one per line."""
 
     widget = forms.Textarea(attrs={"rows": 3})
 
     def to_python(self, value: Any) -> Any:
-        typed = super().to_python(value) or ""
-        names = [text.clean_line(name) for name in re.split(r"[\n;,]", typed)]
-        return [find_place(name) for name in names if name]
+        raw = super().to_python(value) or ""
+        names = [text.clean_line(name) for name in re.split(r"[\n;,]", raw)]
+        return [_resolve_territory(name) for name in names if name]
 
     def validate(self, value: Any) -> None:
-        """Nothing shared is fine: `to_python` has said what is not known."""
+        """An empty list is valid; `to_python` has already rejected unknown names."""
 
 
-def find_place(name: str) -> Territory:
-    """Raises ValidationError for none, or for several."""
-    exact = territories.by_code(name) or Territory.objects.filter(name__iexact=name).first()
-    territory = exact or territories.find(name, levels=tuple(Level)).only
+def _resolve_territory(name: str) -> Territory:
+    """Raises ValidationError if the name is unknown or ambiguous."""
+    exact = territories_queries.find_by_code(name) or Territory.objects.filter(name__iexact=name).first()
+    territory = exact or territories_queries.search_places(name, levels=tuple(Level)).only
     if territory is None:
         raise ValidationError(
             _("“%(name)s” is not known, or several places have this name: write its code.") % {"name": name}
@@ -43,7 +43,7 @@ def find_place(name: str) -> Territory:
 
 
 class MemberField(forms.EmailField):
-    """A member, by the address that they sign in with."""
+    """An email address, cleaned to the active user who has it."""
 
     def clean(self, value: Any) -> Any:
         address = super().clean(value)
@@ -71,12 +71,12 @@ class PlanForm(forms.Form):
         required=False,
         widget=forms.Textarea(attrs={"rows": 5}),
     )
-    shared_with = PlacesField(
+    shared_with = TerritoriesField(
         label=gettext_lazy("Shared with"),
         help_text=gettext_lazy("Territories that run the same risk, one a line, by name or code: they list it too."),
         required=False,
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
 
-    def fields_of_plan(self) -> dict[str, Any]:
+    def get_plan_fields(self) -> dict[str, Any]:
         return {name: self.cleaned_data[name] for name in ("name", "introduction", "shared_with")}

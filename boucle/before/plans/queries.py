@@ -1,4 +1,4 @@
-"""Plans, sections and notes as people name them, with their places, their addresses and their content."""
+"""Lookups of plans, sections and notes, with their territories, URLs and revision content."""
 
 from typing import Any
 
@@ -6,29 +6,29 @@ from django.db.models import Prefetch, Q, QuerySet
 from django.urls import NoReverseMatch, reverse
 
 from boucle.before.plans.models import Note, Plan, Section
-from boucle.foundation.lifecycle import queries as lifecycle
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
 
-# Contributions that belong to a plan in preparation, or closed again.
+# Contributions of unpublished plans.
 CLOSED_SECTIONS = Q(section__plan__opened_at=None)
 CLOSED_NOTES = Q(note__section__plan__opened_at=None)
 
 
-def list_plans() -> QuerySet[Plan]:
+def _list_plans() -> QuerySet[Plan]:
     return Plan.objects.select_related("territory").prefetch_related(
         Prefetch("shared_with", Territory.objects.order_by("name", "code"))
     )
 
 
 def find_plan(slug: str) -> Plan | None:
-    return list_plans().filter(slug=slug).first()
+    return _list_plans().filter(slug=slug).first()
 
 
 def list_territory_plans(place: Territory) -> QuerySet[Plan]:
-    """Those that it holds, then those that others share with it: a basin's plan is each of its communes'."""
-    return list_plans().filter(Q(territory=place) | Q(shared_with=place)).distinct().order_by("name", "id")
+    """Return the plans that a territory owns or shares, by name."""
+    return _list_plans().filter(Q(territory=place) | Q(shared_with=place)).distinct().order_by("name", "id")
 
 
 def list_sections() -> QuerySet[Section]:
@@ -36,8 +36,8 @@ def list_sections() -> QuerySet[Section]:
 
 
 def find_section(reference: str) -> Section | None:
-    """Takes small letters, and the signs that people confuse."""
-    contribution = lifecycle.by_reference(reference)
+    """Tolerates lower case and look-alike characters."""
+    contribution = lifecycle_queries.find_by_reference(reference)
     return (
         list_sections().filter(pk=contribution.pk).first()
         if contribution is not None and contribution.kind == "section"
@@ -46,7 +46,7 @@ def find_section(reference: str) -> Section | None:
 
 
 def list_plan_contributions(plan: Plan) -> QuerySet[Contribution]:
-    """Its sections and their notes."""
+    """Return the plan's sections and their notes."""
     return Contribution.objects.filter(Q(section__plan=plan) | Q(note__section__plan=plan))
 
 
@@ -57,7 +57,7 @@ def list_notes() -> QuerySet[Note]:
 
 
 def find_note(reference: str) -> Note | None:
-    contribution = lifecycle.by_reference(reference)
+    contribution = lifecycle_queries.find_by_reference(reference)
     return (
         list_notes().filter(pk=contribution.pk).first()
         if contribution is not None and contribution.kind == "note"
@@ -66,47 +66,46 @@ def find_note(reference: str) -> Note | None:
 
 
 def find_note_of_contribution(contribution: Contribution | None) -> Note | None:
-    """The note of a contribution found by its private link; None for another kind, or for one that was erased."""
+    """None for another kind or an erased note."""
     if contribution is None or contribution.kind != "note":
         return None
     return list_notes().filter(pk=contribution.pk).first()
 
 
-def list_plan_territories(plan: Plan) -> QuerySet[Territory]:
-    """The territories of the plan and everything inside them."""
+def _list_plan_territories(plan: Plan) -> QuerySet[Territory]:
+    """Return the plan's territories and their descendants."""
     held = Q(outside=plan.territory_id) | Q(outside__in=plan.shared_with.values("pk"))
     return Territory.objects.filter(pk__in=Within.objects.filter(held).values("inside"))
 
 
 def list_communes(plan: Plan) -> QuerySet[Territory]:
-    """By name, then code."""
-    return list_plan_territories(plan).filter(level=Level.COMMUNE).order_by("name", "code")
+    return _list_plan_territories(plan).filter(level=Level.COMMUNE).order_by("name", "code")
 
 
-def find_section_url(plan: Plan, reference: str) -> str:
-    return find_url("plans:section", reference) or find_law_url(plan)
+def build_section_url(plan: Plan, reference: str) -> str:
+    return _reverse_or_empty("plans:section", reference) or build_law_url(plan)
 
 
-def find_plan_url(plan: Plan) -> str:
-    return find_url("plans:plan", plan.slug) or find_law_url(plan)
+def build_plan_url(plan: Plan) -> str:
+    return _reverse_or_empty("plans:plan", plan.slug) or build_law_url(plan)
 
 
-def find_scenarios_url(plan: Plan) -> str:
-    return find_url("plans:scenarios", plan.slug) or find_law_url(plan)
+def build_scenarios_url(plan: Plan) -> str:
+    return _reverse_or_empty("plans:scenarios", plan.slug) or build_law_url(plan)
 
 
-def find_law_url(plan: Plan) -> str:
+def build_law_url(plan: Plan) -> str:
     return reverse("plans:law", args=[plan.slug])
 
 
-def find_url(route: str, argument: str) -> str:
+def _reverse_or_empty(route: str, argument: str) -> str:
     try:
         return reverse(route, args=[argument])
     except NoReverseMatch:
         return ""
 
 
-def read_section_content(contribution: Contribution) -> dict[str, Any]:
+def serialize_section(contribution: Contribution) -> dict[str, Any]:
     section = Section.objects.select_related("plan").filter(pk=contribution.pk).first()
     if section is None:
         return {}
@@ -122,8 +121,8 @@ def read_section_content(contribution: Contribution) -> dict[str, Any]:
     }
 
 
-def read_section_words(contribution: Contribution) -> str:
-    """Words of its own that people look for: what it prepares for, who keeps it, what it rests on."""
+def get_section_search_text(contribution: Contribution) -> str:
+    """Return the hazard, discipline, holder and evidence, for the search index."""
     section = Section.objects.filter(pk=contribution.pk).first()
     if section is None:
         return ""
@@ -132,12 +131,11 @@ def read_section_words(contribution: Contribution) -> str:
     )
 
 
-def read_review_months(contribution: Contribution) -> int:
-    """Months until its next check, as its keeper set them."""
+def get_review_months(contribution: Contribution) -> int:
     return Section.objects.values_list("review_months", flat=True).get(pk=contribution.pk)
 
 
-def read_note_content(contribution: Contribution) -> dict[str, Any]:
+def serialize_note(contribution: Contribution) -> dict[str, Any]:
     note = Note.objects.select_related("section__contribution").filter(pk=contribution.pk).first()
     if note is None:
         return {}
@@ -151,6 +149,5 @@ def read_note_content(contribution: Contribution) -> dict[str, Any]:
     }
 
 
-def read_note_passage(contribution: Contribution) -> str:
-    """The passage that it is about."""
+def get_note_passage(contribution: Contribution) -> str:
     return Note.objects.filter(pk=contribution.pk).values_list("passage", flat=True).first() or ""

@@ -1,4 +1,4 @@
-"""What other packages show on the page of a section, without plans knowing them."""
+"""Registry of the panels that other packages add to a section's page."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -9,7 +9,7 @@ from boucle.before.plans.models import Section
 
 @dataclass(frozen=True)
 class Panel:
-    """A template of the package that shows it, and what it names."""
+    """A template and its context."""
 
     template: str
     context: dict[str, Any]
@@ -19,7 +19,7 @@ PANELS: list[Callable[[Section], Panel | None]] = []
 
 
 def register_panel(panel: Callable[[Section], Panel | None]) -> None:
-    """`panel(section)` gives what stands below the section's text, or None; registered twice, it is shown once."""
+    """`panel(section)` returns a Panel to show below the section's text, or None. Idempotent."""
     if panel not in PANELS:
         PANELS.append(panel)
 

@@ -1,4 +1,4 @@
-"""What every page of a plan starts with: the plan or the section, who reads or writes it, the frame."""
+"""Lookups, permission checks and rendering shared by the plan views."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -16,56 +16,55 @@ from django.views.decorators.cache import never_cache
 from boucle.before.plans import queries, rules
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import who
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations.views import standing
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 
-PARTS = (
+TABS = (
     ("plan", gettext_lazy("Sections of the plan")),
     ("law", gettext_lazy("What the law asks")),
     ("scenarios", gettext_lazy("Scenarios")),
     ("papers", gettext_lazy("On paper")),
     ("ways", gettext_lazy("Ways of planning")),
-)  # each is shown where its route exists
-STAFF_ONLY = ("scenarios",)
-MOST_DIGITS = 8
+)  # each is shown only if its route exists
+STAFF_ONLY_TABS = ("scenarios",)
+MAX_DIGITS = 8
 View = Callable[..., HttpResponseBase]
 
 
 @dataclass(frozen=True)
-class PlanPart:
+class PlanTab:
     label: Any  # lazy
     url: str
     is_current: bool
 
 
-def find_plan(request: HttpRequest, slug: str) -> Plan:
-    """One that this reader may read. Raises Http404: a plan in preparation does not show that it exists."""
+def get_readable_plan(request: HttpRequest, slug: str) -> Plan:
+    """An unpublished plan is a 404 to non-staff, which hides its existence."""
     plan = queries.find_plan(slug)
     if plan is None or not rules.can_read(plan, request.user):
         raise Http404
-    standing.dress(request, plan.territory)
+    layout.set_nearest_page_context(request, plan.territory)
     return plan
 
 
-def find_section(request: HttpRequest, reference: str) -> Section:
-    """The same for a section; one that left the plan is found, its page says that it is gone."""
+def get_readable_section(request: HttpRequest, reference: str) -> Section:
+    """Also returns an archived section, so that its page can say that it is gone."""
     section = queries.find_section(reference)
-    if section is None or not (rules.can_see(section, request.user) or is_gone(section)):
+    if section is None or not (rules.can_see(section, request.user) or _is_gone(section)):
         raise Http404
-    standing.dress(request, section.plan.territory)
+    layout.set_nearest_page_context(request, section.plan.territory)
     return section
 
 
-def is_gone(section: Section) -> bool:
-    """The public has read it, and does not any more."""
+def _is_gone(section: Section) -> bool:
+    """Return whether the section was once public and is now archived."""
     contribution = section.contribution
     return section.plan.is_open and contribution.state == State.ARCHIVED and contribution.published_at is not None
 
 
-def find_note(reference: str) -> Note:
-    """A published one. Raises Http404."""
+def get_public_note_or_404(reference: str) -> Note:
     note = queries.find_note(reference)
     if note is None or not note.contribution.is_public or not note.section.plan.is_open:
         raise Http404
@@ -75,22 +74,23 @@ def find_note(reference: str) -> Note:
 def render_plan_page(
     request: HttpRequest, template: str, context: dict[str, Any], *, status: int = 200
 ) -> HttpResponse:
-    """With the ways to the parts of its plan, where it has one."""
+    """Adds the plan's tabs if the context has a plan."""
     found = context.get("plan")
-    context = {"parts": list_parts(request, found, context.get("is_staff")) if found is not None else [], **context}
-    return standing.render_page(request, template, context, status=status)
+    context = {"parts": list_tabs(request, found, context.get("is_staff")) if found is not None else [], **context}
+    return layout.render_page(request, template, context, status=status)
 
 
-def list_parts(request: HttpRequest, plan: Plan, is_staff: bool | None = None) -> list[PlanPart]:
-    """The ways to the parts of a plan; a section's page belongs to the first. Outside its crisis staff, those that
-    everybody reads."""
+def list_tabs(request: HttpRequest, plan: Plan, is_staff: bool | None = None) -> list[PlanTab]:
+    """Non-staff get only the public tabs; the first is current by default."""
     is_staff = rules.is_staff(plan, request.user) if is_staff is None else is_staff
-    urls = [(label, find_part_url(route, plan)) for route, label in PARTS if is_staff or route not in STAFF_ONLY]
-    here = max((url for _label, url in urls if url and request.path.startswith(url)), key=len, default=urls[0][1])
-    return [PlanPart(label, url, url == here) for label, url in urls if url]
+    urls = [(label, _build_tab_url(route, plan)) for route, label in TABS if is_staff or route not in STAFF_ONLY_TABS]
+    current_url = max(
+        (url for _label, url in urls if url and request.path.startswith(url)), key=len, default=urls[0][1]
+    )
+    return [PlanTab(label, url, url == current_url) for label, url in urls if url]
 
 
-def find_part_url(route: str, plan: Plan) -> str:
+def _build_tab_url(route: str, plan: Plan) -> str:
     try:
         return reverse(f"plans:{route}", args=[plan.slug])
     except NoReverseMatch:
@@ -99,7 +99,7 @@ def find_part_url(route: str, plan: Plan) -> str:
 
 @dataclass(frozen=True)
 class FormPage:
-    """What a page with one form says around it."""
+    """The labels and back link of a single-form page."""
 
     title: Any
     lede: Any
@@ -108,61 +108,61 @@ class FormPage:
 
 
 def require_sign_in(view: View) -> View:
-    """For somebody who is signed in; kept by no cache. Whether they may is said by what finds the row."""
+    """Require a login and disable caching; the lookup functions check permissions."""
     return never_cache(login_required(view))
 
 
-def find_kept_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
-    """A plan and who keeps it. Raises Http404 for none, NotAllowed for anybody else."""
+def get_managed_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
+    """Return (plan, user); raises Http404, or ForbiddenError for non-managers."""
     plan = queries.find_plan(slug)
     if plan is None:
         raise Http404
-    rules.check_keep(plan, request.user)
-    standing.dress(request, plan.territory)
-    return plan, who.member(request)
+    rules.check_manage(plan, request.user)
+    layout.set_nearest_page_context(request, plan.territory)
+    return plan, current_user.get_member(request)
 
 
-def find_kept_section(request: HttpRequest, reference: str) -> tuple[Section, User]:
-    """A section and who keeps its plan."""
-    section, user = find_any_section(request, reference)
-    rules.check_keep(section.plan, user)
+def get_managed_section(request: HttpRequest, reference: str) -> tuple[Section, User]:
+    """Return (section, user); the user must manage its plan."""
+    section, user = _get_section_and_user(request, reference)
+    rules.check_manage(section.plan, user)
     return section, user
 
 
-def find_written_section(request: HttpRequest, reference: str) -> tuple[Section, User]:
-    """A section and who writes it: its keeper too."""
-    section, user = find_any_section(request, reference)
+def get_writable_section(request: HttpRequest, reference: str) -> tuple[Section, User]:
+    """Return (section, user); the user must manage its plan or own the section."""
+    section, user = _get_section_and_user(request, reference)
     rules.check_write(section, user)
     return section, user
 
 
-def find_any_section(request: HttpRequest, reference: str) -> tuple[Section, User]:
+def _get_section_and_user(request: HttpRequest, reference: str) -> tuple[Section, User]:
     section = queries.find_section(reference)
     if section is None:
         raise Http404
-    standing.dress(request, section.plan.territory)
-    return section, who.member(request)
+    layout.set_nearest_page_context(request, section.plan.territory)
+    return section, current_user.get_member(request)
 
 
-def read_seen(request: HttpRequest) -> int | None:
-    """The last step that the page with the button showed."""
-    asked = request.POST.get("seen", "")
-    return int(asked) if asked.isdecimal() and asked.isascii() and len(asked) <= MOST_DIGITS else None
+def parse_seen(request: HttpRequest) -> int | None:
+    """Return the last transition number that the submitting page showed."""
+    raw = request.POST.get("seen", "")
+    return int(raw) if raw.isdecimal() and raw.isascii() and len(raw) <= MAX_DIGITS else None
 
 
 def render_form(
-    request: HttpRequest, form: Any, words: FormPage, context: dict[str, Any], template: str = "form"
+    request: HttpRequest, form: Any, labels: FormPage, context: dict[str, Any], template: str = "form"
 ) -> HttpResponse:
-    """A page with one form; sent in vain, it says why and everything is still there."""
-    status = attempts.status_of(form)
+    """Render a single-form page, with an error status if the form is invalid."""
+    status = form_actions.get_form_status(form)
     return render_plan_page(
-        request, f"plans/work/{template}.html", {"form": form, "sheet": words, **context}, status=status
+        request, f"plans/work/{template}.html", {"form": form, "sheet": labels, **context}, status=status
     )
 
 
-def say_saved(request: HttpRequest) -> None:
+def flash_saved(request: HttpRequest) -> None:
     messages.success(request, _("It is saved."))
 
 
-def return_to_section(section: Section) -> HttpResponse:
+def redirect_to_section(section: Section) -> HttpResponse:
     return redirect("plans:section", section.contribution.reference)

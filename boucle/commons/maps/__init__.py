@@ -1,3 +1,4 @@
-"""The map of a list, drawn by the server: the ground of a territory, a numbered pin for each row of the page, the rest
-in groups. Every kind's list has the same map, and no script is needed to read it.
+"""Server-rendered map of any list: borders, a numbered pin per row of the page, and clusters for the rest.
+
+It needs no JavaScript.
 """

@@ -1,4 +1,4 @@
-"""What the moving map of a list asks for: the rows that lie in a box, and the borders under them."""
+"""JSON for the interactive map: clusters in a box, and borders."""
 
 from typing import Any, NamedTuple
 
@@ -7,27 +7,27 @@ from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from boucle.commons.maps.queries import ground
-from boucle.commons.search.lists import filters, grids, reading
-from boucle.foundation.core import ready
-from boucle.foundation.territories import queries as territories
+from boucle.commons.maps.queries import background
+from boucle.commons.search.lists import clusters, filters, parser
+from boucle.foundation.core import page_cache
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-DEEPEST_ZOOM = 20
-A_DAY = 24 * 60 * 60  # seconds
-ROW = "ROW"  # in an address, where the reference of a row goes
+MAX_ZOOM = 20
+DAY_SECONDS = 24 * 60 * 60
+REFERENCE_PLACEHOLDER = "ROW"
 
 
-class Routes(NamedTuple):
-    """Names of the routes of a kind: its groups (of a territory), a page and its card (of a row)."""
+class MapRoutes(NamedTuple):
+    """A kind's route names: clusters (by territory), detail page and card (by reference)."""
 
     clusters: str
     page: str
     card: str
 
 
-def describe_map(search_filter: filters.Filter, routes: Routes) -> dict[str, object]:
-    """What the script of the moving map reads from the page."""
+def build_map_config(search_filter: filters.Filter, routes: MapRoutes) -> dict[str, object]:
+    """Return the URLs that the interactive map's script needs."""
     slug = search_filter.territory.slug
     return {
         "clusters": reverse(routes.clusters, args=[slug]) + search_filter.to_query(vue="", apres=""),
@@ -35,30 +35,32 @@ def describe_map(search_filter: filters.Filter, routes: Routes) -> dict[str, obj
     }
 
 
-def answer_clusters(
-    request: HttpRequest, place: Territory, kind: str, routes: Routes, *, by_commune: bool = False
+def build_clusters_response(
+    request: HttpRequest, place: Territory, kind: str, routes: MapRoutes, *, by_commune: bool = False
 ) -> HttpResponse:
-    """What lies in a box of the map, in groups or alone: `z`, `box` and the list's own parameters. `by_commune`: rows
-    without a point stand in the middle of their commune."""
+    """Return the clusters for `z`, `box` and the list's filters.
+
+    With `by_commune`, rows without a point are placed at their commune's centre.
+    """
     query = request.GET.copy()
     query["zone"] = request.GET.get("box") or request.GET.get("zone", "")
-    search_filter, sentences = reading.read_filter(query, place, kind)
-    typed = request.GET.get("z", "")
-    zoom = min(int(typed), DEEPEST_ZOOM) if typed.isascii() and typed.isdigit() else None
-    found = grids.list_clusters(search_filter, zoom)
-    # Hundreds of addresses, made from two: this answers each time that somebody moves the map.
-    page, card = (reverse(name, args=[ROW]) for name in (routes.page, routes.card))
-    spots = [describe_spot(cluster, page, card) for cluster in found]
-    if by_commune and (box := search_filter.box or grids.find_territory_box(search_filter.narrowest)):
-        spots += [
-            describe_commune(describe_spot(cluster, page, card), cluster, search_filter)
-            for cluster in grids.list_rows_by_commune(search_filter, box)
+    search_filter, notices = parser.parse_filter(query, place, kind)
+    zoom_param = request.GET.get("z", "")
+    zoom = min(int(zoom_param), MAX_ZOOM) if zoom_param.isascii() and zoom_param.isdigit() else None
+    found = clusters.list_clusters(search_filter, zoom)
+    # Reverse twice rather than hundreds of times: this runs at every pan.
+    page, card = (reverse(name, args=[REFERENCE_PLACEHOLDER]) for name in (routes.page, routes.card))
+    markers = [_serialize_cluster(cluster, page, card) for cluster in found]
+    if by_commune and (box := search_filter.box or clusters.find_territory_box(search_filter.narrowest)):
+        markers += [
+            _serialize_commune_cluster(_serialize_cluster(cluster, page, card), cluster, search_filter)
+            for cluster in clusters.list_commune_clusters(search_filter, box)
         ]
-    body = orjson.dumps({"clusters": spots, "said": sentences}, default=str)
-    return ready.public(HttpResponse(body, content_type="application/json"), place)
+    body = orjson.dumps({"clusters": markers, "said": notices}, default=str)
+    return page_cache.mark_public(HttpResponse(body, content_type="application/json"), place)
 
 
-def describe_spot(cluster: grids.Cluster, page: str, card: str) -> dict[str, Any]:
+def _serialize_cluster(cluster: clusters.Cluster, page: str, card: str) -> dict[str, Any]:
     box, row = cluster.box, cluster.row
     return {
         "lat": round(cluster.lat, 6),
@@ -67,24 +69,26 @@ def describe_spot(cluster: grids.Cluster, page: str, card: str) -> dict[str, Any
         "more": cluster.is_more,
         "box": [box.west, box.south, box.east, box.north],
         "title": row.title if row else "",
-        "url": page.replace(ROW, row.reference) if row else "",
-        "card": card.replace(ROW, row.reference) if row else "",
+        "url": page.replace(REFERENCE_PLACEHOLDER, row.reference) if row else "",
+        "card": card.replace(REFERENCE_PLACEHOLDER, row.reference) if row else "",
     }
 
 
-def describe_commune(spot: dict[str, Any], cluster: grids.Cluster, search_filter: filters.Filter) -> dict[str, Any]:
-    """Several rows of one place come no further apart: a press leads to their list."""
+def _serialize_commune_cluster(
+    marker: dict[str, Any], cluster: clusters.Cluster, search_filter: filters.Filter
+) -> dict[str, Any]:
+    """Rows at a commune's centre never separate on zoom, so the cluster links to their list."""
     row = cluster.row
     if cluster.count == 1 or row is None:
-        return spot
+        return marker
     query = search_filter.to_query(ou=row.territory_code, zone="")
-    return spot | {"title": f"{row.territory} ({cluster.count})", "url": "", "card": "", "list": query}
+    return marker | {"title": f"{row.territory} ({cluster.count})", "url": "", "card": "", "list": query}
 
 
 @require_safe
-def show_outline(request: HttpRequest, slug: str) -> HttpResponse:
-    """The borders of a territory's communes, for the ground of the moving maps."""
-    place = territories.by_slug(slug)
+def outline_detail(request: HttpRequest, slug: str) -> HttpResponse:
+    """Return the borders of a territory's communes as JSON, for the interactive map."""
+    place = territories_queries.find_by_slug(slug)
     if place is None:
         raise Http404
-    return ready.public(JsonResponse(ground.ground(place)), place, seconds=A_DAY)
+    return page_cache.mark_public(JsonResponse(background.serialize_background(place)), place, seconds=DAY_SECONDS)

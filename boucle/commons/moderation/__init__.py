@@ -1,6 +1,6 @@
-"""Moderation: who decides on what people bring, and how.
+"""Moderation queue, decisions, escalation, periodic reviews and the coordinators' dashboard.
 
-The *queue* is what waits for somebody's decision: asked of one of their scopes, or anywhere in the places and themes
-entrusted to them. An *item* is one contribution of it, with what changes, what resembles it and what happened to it.
-A *decision* is one verb of the lifecycle. A *review* asks the people behind a fiche whether it is still true.
+The *queue* holds the contributions awaiting a user's decision: assigned to one of their scopes, or anywhere in their
+territories and themes. An *item* is one of them, with its diff, possible duplicates and history. A *decision* is one
+lifecycle verb. A *review* asks an author whether a published fiche is still true.
 """

@@ -12,7 +12,7 @@ class ModerationConfig(AppConfig):
         from boucle.foundation.lifecycle import registry
 
         registry.register_facts("moderation", situation_facts.list_situation_facts)
-        registry.register_periodic(registry.Periodic("escalation", 60, jobs.tick))
-        registry.register_periodic(registry.Periodic("reviews", 3600, jobs.hourly, is_final=True))
-        registry.register_periodic(registry.Periodic("situations_closing", 5, close.finish_all))
-        registry.register_periodic(registry.Periodic("situations_due", 3600, situation_review.remind_all))
+        registry.register_periodic(registry.PeriodicTask("escalation", 60, jobs.run_escalation))
+        registry.register_periodic(registry.PeriodicTask("reviews", 3600, jobs.run_reviews, is_irreversible=True))
+        registry.register_periodic(registry.PeriodicTask("situations_closing", 5, close.process_pending))
+        registry.register_periodic(registry.PeriodicTask("situations_due", 3600, situation_review.remind_all))

@@ -1,4 +1,4 @@
-"""What changes between two texts, word by word (longest common blocks: J. W. Ratcliff and J. A. Obershelp, 1988)."""
+"""Word-level text diff (longest common blocks: J. W. Ratcliff and J. A. Obershelp, 1988)."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -6,79 +6,75 @@ from difflib import SequenceMatcher
 from itertools import zip_longest
 from typing import NamedTuple
 
-from boucle.foundation.documents import engine as documents
+from boucle.foundation.documents import engine as documents_engine
 
 WORD = re.compile(r"\S+\s*|\s+")
 PARAGRAPH = re.compile(r"[^\n]+\n*|\n+")
-ALIKE = 0.4  # below, crumbs of common words tell less than the two texts one after the other
+MIN_SIMILARITY = 0.4  # below this, showing both texts whole is clearer than a diff
 
 
-class Piece(NamedTuple):
-    """A stretch of text that stays (`same`), goes (`gone`) or comes (`new`)."""
+class DiffChunk(NamedTuple):
+    """A run of text that is unchanged (`same`), deleted (`gone`) or inserted (`new`)."""
 
     kind: str
     text: str
 
 
-def compare_texts(before: str, after: str) -> list[Piece]:
-    """The pieces that make `before` when the new ones are left out, `after` when the gone ones are.
-
-    Paragraphs first: a word that two paragraphs have in common by chance joins nothing.
-    """
+def diff_texts(before: str, after: str) -> list[DiffChunk]:
+    """Diff paragraph by paragraph, so that a word shared by chance does not align unrelated paragraphs."""
     old, new = PARAGRAPH.findall(before), PARAGRAPH.findall(after)
-    matcher = SequenceMatcher(None, bare(old), bare(new), autojunk=False)
-    pieces: list[Piece] = []
+    matcher = SequenceMatcher(None, _strip_all(old), _strip_all(new), autojunk=False)
+    chunks: list[DiffChunk] = []
     for tag, old_from, old_to, new_from, new_to in matcher.get_opcodes():
         if tag == "equal":
-            pieces.append(Piece("same", "".join(new[new_from:new_to])))
+            chunks.append(DiffChunk("same", "".join(new[new_from:new_to])))
             continue
         pairs = zip_longest(old[old_from:old_to], new[new_from:new_to], fillvalue="")
-        pieces += [piece for one, other in pairs for piece in compare_words(one, other)]
-    return pieces
+        chunks += [chunk for one, other in pairs for chunk in _diff_words(one, other)]
+    return chunks
 
 
-def compare_words(before: str, after: str) -> list[Piece]:
-    """The same inside one paragraph."""
+def _diff_words(before: str, after: str) -> list[DiffChunk]:
     old, new = WORD.findall(before), WORD.findall(after)
-    matcher = SequenceMatcher(None, bare(old), bare(new), autojunk=False)
-    if matcher.ratio() < ALIKE:
-        return [piece for piece in (Piece("gone", before), Piece("new", after)) if piece.text]
-    return [piece for piece in list_pieces(matcher, old, new) if piece.text]
+    matcher = SequenceMatcher(None, _strip_all(old), _strip_all(new), autojunk=False)
+    if matcher.ratio() < MIN_SIMILARITY:
+        return [chunk for chunk in (DiffChunk("gone", before), DiffChunk("new", after)) if chunk.text]
+    return [chunk for chunk in _iter_chunks(matcher, old, new) if chunk.text]
 
 
-def bare(words: Sequence[str]) -> list[str]:
+def _strip_all(words: Sequence[str]) -> list[str]:
     return [word.strip() for word in words]
 
 
-def list_pieces(matcher: "SequenceMatcher[str]", old: Sequence[str], new: Sequence[str]) -> Iterator[Piece]:
+def _iter_chunks(matcher: "SequenceMatcher[str]", old: Sequence[str], new: Sequence[str]) -> Iterator[DiffChunk]:
     for tag, old_from, old_to, new_from, new_to in matcher.get_opcodes():
         if tag == "equal":
-            yield Piece("same", "".join(new[new_from:new_to]))
+            yield DiffChunk("same", "".join(new[new_from:new_to]))
             continue
-        yield Piece("gone", "".join(old[old_from:old_to]))
-        yield Piece("new", "".join(new[new_from:new_to]))
+        yield DiffChunk("gone", "".join(old[old_from:old_to]))
+        yield DiffChunk("new", "".join(new[new_from:new_to]))
 
 
-def side(pieces: Sequence[Piece], without: str) -> list[Piece]:
-    """One side of a comparison: without the `new` pieces it is the text before, without the `gone` ones after."""
-    return [piece for piece in pieces if piece.kind != without]
+def exclude_chunks(chunks: Sequence[DiffChunk], without: str) -> list[DiffChunk]:
+    """Return one side of a diff: without `new` chunks the old text, without `gone` ones the new text."""
+    return [chunk for chunk in chunks if chunk.kind != without]
 
 
-def as_markdown(pieces: Iterable[Piece]) -> str:
-    """What goes is struck, what comes is strong; each paragraph by itself, for Markdown marks no text across two."""
-    return "".join(marked(piece) for piece in pieces)
+def render_markdown(chunks: Iterable[DiffChunk]) -> str:
+    """Strike deletions and embolden insertions, line by line: Markdown emphasis cannot span paragraphs."""
+    return "".join(_render_chunk(chunk) for chunk in chunks)
 
 
-def marked(piece: Piece) -> str:
-    sign = {"gone": "~~", "new": "**"}.get(piece.kind, "")
-    lines = piece.text.replace("**", "").split("\n")
-    return "\n".join(set_mark_around(line, sign) for line in lines)
+def _render_chunk(chunk: DiffChunk) -> str:
+    marker = {"gone": "~~", "new": "**"}.get(chunk.kind, "")
+    lines = chunk.text.replace("**", "").split("\n")
+    return "\n".join(_wrap_in_marker(line, marker) for line in lines)
 
 
-def set_mark_around(line: str, sign: str) -> str:
-    """A mark holds only against a word: the spaces at its ends stay outside."""
+def _wrap_in_marker(line: str, marker: str) -> str:
+    """Keep outer whitespace outside the markers: Markdown requires them to touch a word."""
     words = line.strip()
-    if not sign or not words:
-        return documents.escaped(line)
+    if not marker or not words:
+        return documents_engine.escape_markdown(line)
     start = line[: len(line) - len(line.lstrip())]
-    return f"{start}{sign}{documents.escaped(words)}{sign}{line[len(line.rstrip()) :]}"
+    return f"{start}{marker}{documents_engine.escape_markdown(words)}{marker}{line[len(line.rstrip()) :]}"

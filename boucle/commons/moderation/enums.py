@@ -1,11 +1,11 @@
-"""Parts of the queue."""
+"""Tabs of the moderation queue."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 
 class Tab(models.TextChoices):
-    """The value is what the address says: `?vue=perimetre`."""
+    """Values appear in the query string: `?vue=perimetre`."""
 
     MINE = "moi", _("Mine")
     SCOPE = "perimetre", _("Scope")

@@ -1,15 +1,15 @@
-"""What the worker does for moderation again and again."""
+"""Periodic moderation tasks."""
 
-from boucle.commons.moderation.actions import climb, review
-
-
-def tick() -> None:
-    """Every minute: what is overdue climbs, what nobody present is asked for finds somebody."""
-    climb.climb_overdue()
-    climb.ask_the_present()
+from boucle.commons.moderation.actions import escalation, review
 
 
-def hourly() -> None:
-    """Every hour: letters before a review, the archive after a silence."""
-    review.ask_reviews()
-    review.archive_silent()
+def run_escalation() -> None:
+    """Every minute: escalate overdue items and reassign those with no available referent."""
+    escalation.escalate_overdue()
+    escalation.reassign_unattended()
+
+
+def run_reviews() -> None:
+    """Every hour: email review requests and archive unconfirmed fiches."""
+    review.send_review_requests()
+    review.archive_unconfirmed()

@@ -1,4 +1,4 @@
-"""Routes."""
+"""Moderation, dashboard and situation routes."""
 
 from django.urls import URLPattern, path
 
@@ -21,28 +21,34 @@ app_name = "moderation"
 coordination: list[URLPattern] = [
     path("t/<slug:slug>/dashboard/", dashboard.dashboard, name="dashboard"),
     path("t/<slug:slug>/dashboard/<slug:name>.csv", dashboard.download_table, name="dashboard_table"),
-    path("t/<slug:slug>/dashboard/call/", dashboard.call, name="dashboard_call"),
-    path("t/<slug:slug>/dashboard/<slug:reference>/entrust/", dashboard.entrust, name="dashboard_entrust"),
-    path("t/<slug:slug>/dashboard/<slug:reference>/remind/", dashboard.remind, name="dashboard_remind"),
-    path("t/<slug:slug>/situations/", situation.show_situations, name="situations"),
-    path("t/<slug:slug>/situations/new/", situation.begin_situation, name="situation_new"),
-    path("t/<slug:slug>/situations/<slug:name>/", situation.manage, name="situation"),
-    path("t/<slug:slug>/situations/<slug:name>/phase/", situation.phase, name="situation_phase"),
-    path("t/<slug:slug>/situations/<slug:name>/end-review/", situation.end_review, name="situation_end_review"),
-    path("t/<slug:slug>/s/<slug:name>/", situation_public.show_situation, name="situation_public"),
-    path("t/<slug:slug>/s/<slug:name>/archive.<slug:extension>", situation_public.archive, name="situation_archive"),
+    path("t/<slug:slug>/dashboard/call/", dashboard.search_appeal, name="dashboard_call"),
+    path("t/<slug:slug>/dashboard/<slug:reference>/entrust/", dashboard.assign_fiche, name="dashboard_entrust"),
+    path("t/<slug:slug>/dashboard/<slug:reference>/remind/", dashboard.send_reminder, name="dashboard_remind"),
+    path("t/<slug:slug>/situations/", situation.situation_list, name="situations"),
+    path("t/<slug:slug>/situations/new/", situation.create_situation, name="situation_new"),
+    path("t/<slug:slug>/situations/<slug:name>/", situation.edit_situation, name="situation"),
+    path("t/<slug:slug>/situations/<slug:name>/phase/", situation.change_phase, name="situation_phase"),
+    path(
+        "t/<slug:slug>/situations/<slug:name>/end-review/", situation.postpone_end_review, name="situation_end_review"
+    ),
+    path("t/<slug:slug>/s/<slug:name>/", situation_public.situation_detail, name="situation_public"),
+    path(
+        "t/<slug:slug>/s/<slug:name>/archive.<slug:extension>",
+        situation_public.download_archive,
+        name="situation_archive",
+    ),
 ]
 
 urlpatterns: list[URLPattern] = [
     *coordination,
-    path("moderation/", queue.queue, name="queue"),
-    path("moderation/bulk/", bulk.bulk, name="bulk"),
-    path("moderation/export.csv", export.export, name="export"),
-    path("moderation/<str:reference>/", item.item, name="item"),
-    path("moderation/<str:reference>/contacts/", item.contacts, name="contacts"),
-    path("moderation/<str:reference>/hold/", item.hold, name="hold"),
-    path("moderation/<str:reference>/decide/", decide.decide_page, name="decide"),
-    path("moderation/<str:reference>/edit/", edit.correct_item, name="edit"),
-    path("moderation/<str:reference>/merge/<str:other>/", merge.merge, name="merge"),
-    path("still-true/<str:token>/", still_true.still_true, name="still_true"),
+    path("moderation/", queue.queue_list, name="queue"),
+    path("moderation/bulk/", bulk.bulk_decide, name="bulk"),
+    path("moderation/export.csv", export.download_csv, name="export"),
+    path("moderation/<str:reference>/", item.item_detail, name="item"),
+    path("moderation/<str:reference>/contacts/", item.item_contacts, name="contacts"),
+    path("moderation/<str:reference>/hold/", item.claim_item, name="hold"),
+    path("moderation/<str:reference>/decide/", decide.decide, name="decide"),
+    path("moderation/<str:reference>/edit/", edit.edit_item, name="edit"),
+    path("moderation/<str:reference>/merge/<str:other>/", merge.merge_items, name="merge"),
+    path("still-true/<str:token>/", still_true.confirm_still_true, name="still_true"),
 ]

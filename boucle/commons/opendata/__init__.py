@@ -1,7 +1,6 @@
-"""Open data: exports, the API, and the import of files.
+"""Open data: exports, the REST API and file imports.
 
-A *record* is one published contribution as reusers read it: the columns that all kinds share, then those of its kind.
-*Exports* are the list page in another format (JSON, CSV, GeoJSON, Atom): same filter, same rows, same order. The *API*
-also lets programs propose and follow, with a *key*. An *import run* takes a file in, row by row, and says of each
-*import row* whether it was taken, was already there, or was set aside and why.
+A *record* is a published contribution as reusers read it: the shared columns, then its kind's. *Exports* are the list
+page as JSON, CSV, GeoJSON or Atom, with the same filter, rows and order. With a *key*, the API also lets programs
+submit and track contributions. An *import run* processes a file and records each *import row*'s outcome.
 """

@@ -1,6 +1,6 @@
 from django.apps import AppConfig
 
-DAY = 24 * 60 * 60
+SECONDS_PER_DAY = 24 * 60 * 60
 
 
 class OpendataConfig(AppConfig):
@@ -11,6 +11,8 @@ class OpendataConfig(AppConfig):
         from boucle.commons.opendata import actions, jobs
         from boucle.foundation.lifecycle import registry
 
-        registry.register_periodic(registry.Periodic("imports", 1, jobs.work_imports))
-        registry.register_periodic(registry.Periodic("calls of keys", DAY, actions.drop_old_calls))
-        registry.register_periodic(registry.Periodic("forgotten imports", DAY, actions.drop_stale_runs, is_final=True))
+        registry.register_periodic(registry.PeriodicTask("imports", 1, jobs.process_imports))
+        registry.register_periodic(registry.PeriodicTask("calls of keys", SECONDS_PER_DAY, actions.purge_old_calls))
+        registry.register_periodic(
+            registry.PeriodicTask("forgotten imports", SECONDS_PER_DAY, actions.purge_stale_runs, is_irreversible=True)
+        )

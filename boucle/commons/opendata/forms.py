@@ -1,4 +1,4 @@
-"""The forms of an import: which file, then what its columns and its categories mean."""
+"""Import forms: upload a file, then map its columns, categories and places."""
 
 from typing import Any
 
@@ -7,14 +7,14 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.commons.opendata import queries
-from boucle.commons.opendata.actions import Choices
+from boucle.commons.opendata.actions import ImportChoices
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRun
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
-HEAVIEST = 50 * 1024 * 1024
+MAX_UPLOAD_BYTES = 50 * 1024 * 1024
 LICENCES = (
     ("etalab-2.0", gettext_lazy("Licence Ouverte 2.0")),
     ("ODbL-1.0", "ODbL 1.0 (OpenStreetMap)"),
@@ -23,7 +23,7 @@ LICENCES = (
 )
 
 
-class FileForm(forms.Form):
+class UploadForm(forms.Form):
     file = forms.FileField(
         label=gettext_lazy("The file"),
         help_text=gettext_lazy("A spreadsheet (xlsx, xls, ods), CSV, GeoJSON, KML or a JSON list. At most 50 MB."),
@@ -47,24 +47,24 @@ class FileForm(forms.Form):
 
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
-        active = situations.active(territory)
+        active = situations_queries.list_active_situations(territory)
         situation, kind = self.fields["situation"], self.fields["kind"]
         assert isinstance(situation, forms.ModelChoiceField)
         assert isinstance(kind, forms.ChoiceField)
         situation.queryset = Situation.objects.filter(pk__in=[each.pk for each in active])
         situation.initial = active[0].pk if active else None
-        kind.choices = [(each.code, each.plural) for each in queries.importable_kinds()]
+        kind.choices = [(each.code, each.plural) for each in queries.list_importable_kinds()]
         self.fields["file"].error_messages["required"] = _("Choose the file to import.")
 
     def clean_file(self) -> Any:
         file = self.cleaned_data["file"]
-        if file.size > HEAVIEST:
+        if file.size > MAX_UPLOAD_BYTES:
             raise forms.ValidationError(_("The file weighs more than 50 MB: cut it in several."))
         return file
 
 
-class ColumnsForm(forms.Form):
-    """One field per column, one per category; what was guessed is chosen already."""
+class MappingForm(forms.Form):
+    """One field per column, category and unknown place, prefilled with the guesses."""
 
     source = forms.CharField(
         label=gettext_lazy("Where the rows come from"),
@@ -89,77 +89,78 @@ class ColumnsForm(forms.Form):
     def __init__(self, *args: Any, run: ImportRun, **options: Any) -> None:
         super().__init__(*args, **options)
         self.run = run
-        if run.stage != Stage.TRIED or not run.rows.filter(has_personal_data=True).exists():
+        if run.stage != Stage.DRY_RUN_DONE or not run.rows.filter(has_personal_data=True).exists():
             del self.fields["publishes_personal_data"]  # offered only below its preview
         for name in ("source", "licence", "default_theme", "publishes"):
             self.fields[name].initial = getattr(run, name)
         self.categories = list(run.themes)
-        themes = theme_choices(run.situation)
+        themes = _list_theme_choices(run.situation)
         targets = [("", _("left out, never shown"))] + [
-            (name, str(label)) for name, label in queries.targets(run.kind).items()
+            (name, str(label)) for name, label in queries.get_targets(run.kind).items()
         ]
-        for place, column in enumerate(run.columns):
-            self.fields[f"column_{place}"] = choice(column, targets, run.mapping.get(column, ""))
-        for place, category in enumerate(self.categories):
-            self.fields[f"theme_{place}"] = choice(
+        for index, column in enumerate(run.columns):
+            self.fields[f"column_{index}"] = _build_choice_field(column, targets, run.mapping.get(column, ""))
+        for index, category in enumerate(self.categories):
+            self.fields[f"theme_{index}"] = _build_choice_field(
                 category or _("Rows whose theme nothing tells"), themes, run.themes[category]
             )
         self.places = list(run.places)
-        for place, said in enumerate(self.places):
-            self.fields[f"place_{place}"] = forms.CharField(
-                label=said, required=False, max_length=120, initial=run.places[said]
+        for index, place_name in enumerate(self.places):
+            self.fields[f"place_{index}"] = forms.CharField(
+                label=place_name, required=False, max_length=120, initial=run.places[place_name]
             )
         default = self.fields["default_theme"]
         assert isinstance(default, forms.ChoiceField)
         default.choices = [("", _("None: set them aside")), *themes[1:]]
 
     def column_fields(self) -> list[tuple[str, forms.BoundField]]:
-        return [(column, self[f"column_{place}"]) for place, column in enumerate(self.run.columns)]
+        return [(column, self[f"column_{index}"]) for index, column in enumerate(self.run.columns)]
 
     def theme_fields(self) -> list[forms.BoundField]:
-        return [self[f"theme_{place}"] for place, _category in enumerate(self.categories)]
+        return [self[f"theme_{index}"] for index, _category in enumerate(self.categories)]
 
     def place_fields(self) -> list[forms.BoundField]:
-        return [self[f"place_{place}"] for place, _said in enumerate(self.places)]
+        return [self[f"place_{index}"] for index, _name in enumerate(self.places)]
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        if "title" not in self.chosen(typed).values():
+        cleaned: dict[str, Any] = super().clean() or self.cleaned_data
+        if "title" not in self.chosen(cleaned).values():
             raise forms.ValidationError(_("Say which column holds the title."))
-        is_previewed = all(self.run.mapping.get(column, "") == target for column, target in self.chosen(typed).items())
-        if typed.get("publishes_personal_data") and "go" in self.data and not is_previewed:
+        is_previewed = all(
+            self.run.mapping.get(column, "") == target for column, target in self.chosen(cleaned).items()
+        )
+        if cleaned.get("publishes_personal_data") and "go" in self.data and not is_previewed:
             self.add_error("publishes_personal_data", _("The columns have changed: run the trial again first."))
-        return typed
+        return cleaned
 
-    def chosen(self, typed: dict[str, Any]) -> dict[str, str]:
-        return {column: typed.get(f"column_{place}", "") for place, column in enumerate(self.run.columns)}
+    def chosen(self, cleaned: dict[str, Any]) -> dict[str, str]:
+        return {column: cleaned.get(f"column_{index}", "") for index, column in enumerate(self.run.columns)}
 
-    def choices(self) -> Choices:
-        """What was decided, for `actions.set_choices`."""
-        typed = self.cleaned_data
-        return Choices(
-            columns=self.chosen(typed),
-            themes={category: typed[f"theme_{place}"] for place, category in enumerate(self.categories)},
-            places={said: typed[f"place_{place}"].strip() for place, said in enumerate(self.places)},
-            default_theme=typed["default_theme"],
-            source=typed["source"],
-            licence=typed["licence"],
-            publishes=typed["publishes"],
-            publishes_personal_data=typed.get("publishes_personal_data", False),
+    def choices(self) -> ImportChoices:
+        cleaned = self.cleaned_data
+        return ImportChoices(
+            columns=self.chosen(cleaned),
+            themes={category: cleaned[f"theme_{index}"] for index, category in enumerate(self.categories)},
+            places={place_name: cleaned[f"place_{index}"].strip() for index, place_name in enumerate(self.places)},
+            default_theme=cleaned["default_theme"],
+            source=cleaned["source"],
+            licence=cleaned["licence"],
+            publishes=cleaned["publishes"],
+            publishes_personal_data=cleaned.get("publishes_personal_data", False),
         )
 
 
-def choice(label: str, choices: list[tuple[str, str]], initial: str) -> forms.ChoiceField:
+def _build_choice_field(label: str, choices: list[tuple[str, str]], initial: str) -> forms.ChoiceField:
     return forms.ChoiceField(label=label, choices=choices, required=False, initial=initial)
 
 
-def theme_choices(situation: Situation | None) -> list[tuple[str, str]]:
+def _list_theme_choices(situation: Situation | None) -> list[tuple[str, str]]:
     found = [("", _("not known: set aside"))]
-    for branch in situations.offered_themes(situation):
-        found += below(branch, "")
+    for branch in situations_queries.list_offered_themes(situation):
+        found += _list_branch_choices(branch, "")
     return found
 
 
-def below(branch: situations.Branch, indent: str) -> list[tuple[str, str]]:
+def _list_branch_choices(branch: situations_queries.Branch, indent: str) -> list[tuple[str, str]]:
     own = [(branch.theme.slug, indent + branch.theme.name)]
-    return own + [line for child in branch.children for line in below(child, indent + "– ")]
+    return own + [line for child in branch.children for line in _list_branch_choices(child, indent + "– ")]

@@ -1,19 +1,19 @@
-"""What the worker does for imports."""
+"""Background processing of imports."""
 
 import time
 
 from boucle.commons.opendata import actions, queries
 
-AT_MOST = 2.0  # seconds in one go: letters and the outbox wait meanwhile
+TIME_BUDGET_SECONDS = 2.0  # emails and the outbox wait meanwhile
 
 
-def work_imports() -> int:
-    """Takes rows of the runs that wait, for two seconds at most; returns how many rows were looked at."""
-    end, taken = time.monotonic() + AT_MOST, 0
-    for run_id in queries.runs_to_do():
-        while time.monotonic() < end:
-            batch = actions.take_batch(run_id=run_id)
-            taken += batch
+def process_imports() -> int:
+    """Process pending runs within the time budget; return the number of rows examined."""
+    deadline, processed = time.monotonic() + TIME_BUDGET_SECONDS, 0
+    for run_id in queries.list_pending_run_ids():
+        while time.monotonic() < deadline:
+            batch = actions.process_batch(run_id=run_id)
+            processed += batch
             if not batch:
                 break
-    return taken
+    return processed

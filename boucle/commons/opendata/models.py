@@ -1,7 +1,7 @@
-"""Tables of open data.
+"""Import and API key models.
 
-An `ImportRun` is one file on its way in; an `ImportRow` is one row of it and what became of it. An `ApiKey` lets a
-program write; an `ApiCall` counts its writes by the hour.
+An `ImportRun` is one uploaded file, an `ImportRow` one of its rows with its outcome. An `ApiKey` lets a program write;
+`ApiCall` counts its writes per hour.
 """
 
 from django.conf import settings
@@ -23,20 +23,20 @@ class ImportRun(models.Model):
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
     file_name = models.CharField(max_length=200)
     encoding = models.CharField(max_length=20)
-    delimiter = models.CharField(max_length=1, blank=True)  # of CSV
+    delimiter = models.CharField(max_length=1, blank=True)  # CSV only
     columns = models.JSONField()  # names, in the file's order
-    notes = models.JSONField(default=list)  # what was understood of the file: pairs of a sentence and its values
+    notes = models.JSONField(default=list)  # parser notes, as (message, values) pairs
     mapping = models.JSONField(default=dict)  # column → target
-    themes = models.JSONField(default=dict)  # category as the file says it → slug of a theme; "": of a list without any
-    places = models.JSONField(default=dict)  # a place that nobody knows, as the file says it → what is meant
+    themes = models.JSONField(default=dict)  # category in the file → theme slug; key "" for rows without one
+    places = models.JSONField(default=dict)  # unrecognised place in the file → its correction
     namesakes = models.JSONField(
         default=list
-    )  # titles and identifiers that several rows share: alone, they recognise none
-    default_theme = models.CharField(max_length=40, blank=True)  # for the categories that nobody knows
+    )  # titles and identifiers shared by several rows, so unusable alone for matching
+    default_theme = models.CharField(max_length=40, blank=True)  # for unmapped categories
     source = models.CharField(max_length=200)
     licence = models.CharField(max_length=40)
-    publishes = models.BooleanField(default=False)  # the first wave, vouched for by whoever imports it
-    publishes_personal_data = models.BooleanField(default=False)  # else rows that show some wait for a referent
+    publishes = models.BooleanField(default=False)  # skip moderation: the importer vouches for the rows
+    publishes_personal_data = models.BooleanField(default=False)  # else rows with personal data are moderated
     lists_people = models.BooleanField(default=False)
     stage = models.CharField(max_length=7, choices=Stage.choices, default=Stage.READ)
     total = models.PositiveIntegerField(default=0)
@@ -59,12 +59,12 @@ class ImportRun(models.Model):
 
 class ImportRow(models.Model):
     run = models.ForeignKey(ImportRun, models.CASCADE, related_name="rows")
-    number = models.PositiveIntegerField()  # its line in the file, its place in a list for maps
-    cells = models.JSONField(default=dict)  # emptied when the run is done: a file may hold personal data
-    problem = models.CharField(max_length=10, blank=True)  # found while reading, see `files.Row`
+    number = models.PositiveIntegerField()  # line in the file, or position in a list of features
+    cells = models.JSONField(default=dict)  # cleared when the run ends: may hold personal data
+    problem = models.CharField(max_length=10, blank=True)  # parser error code, see `files.Row`
     key = models.CharField(max_length=200, blank=True)  # its identifier, or a hash of its title and place
-    outcome = models.CharField(max_length=7, choices=Outcome.choices, blank=True)  # empty: not looked at yet
-    sentence = models.CharField(max_length=500, blank=True)  # why it is set aside, or what was mended
+    outcome = models.CharField(max_length=7, choices=Outcome.choices, blank=True)  # empty: not processed yet
+    sentence = models.CharField(max_length=500, blank=True)  # why it was skipped, or what was fixed
     has_personal_data = models.BooleanField(default=False)  # in its public fields
     title = models.CharField(max_length=120, blank=True)
     contribution = models.ForeignKey(Contribution, models.SET_NULL, null=True, blank=True, related_name="+")

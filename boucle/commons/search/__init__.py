@@ -1,9 +1,9 @@
-"""Search: how people find what was published, as a list, on the map and by words.
+"""Lists, map queries and full-text search over published contributions.
 
-A contribution stands on shelves. A `Shelf` row is one contribution under one address: a lane (a kind, in public or in
-one situation), a territory among those it lies in, a theme among those it falls under. A list of any territory and
-theme is then one range of one index, at any size. A `Document` is what a contribution says, as stems; a `Term` is a
-stem with the number of documents that say it, and its `Neighbour`s lead a mistyped word back to it. A `Filter` is what
-somebody asked for in the URL. An `EmptySearch` is a search that found nothing: a need that shows. A `Visit` counts
-pages read, and nobody. An `Alert` is a saved search, compared with each new contribution when it comes.
+An `IndexRow` files a contribution under one key: a lane (a kind, in public or in one situation), one of its enclosing
+territories and one of its enclosing themes. Any list is then a single index range, at any size.
+
+A `Document` holds a contribution's stems, a `Term` a stem's document count, and a `Neighbour` leads from a typo to a
+term. A `Filter` is the query parsed from the URL. `EmptySearch` counts zero-result searches and `Visit` page views,
+both anonymously. An `Alert` is a saved search, matched against each new contribution.
 """

@@ -9,27 +9,32 @@ class SearchConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.commons.search import jobs
-        from boucle.commons.search.counts import overview, searches
-        from boucle.commons.search.everywhere import alerts
-        from boucle.commons.search.indexing import rebuild
-        from boucle.foundation.core import counters, ready
+        from boucle.commons.search.counts import actions as counts_actions
+        from boucle.commons.search.counts import queries as counts_queries
+        from boucle.commons.search.global_search import alerts
+        from boucle.commons.search.indexing.actions import rebuild
+        from boucle.foundation.core import counters, page_cache
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.lifecycle.enums import Verb
-        from boucle.foundation.messages import registry as followed
+        from boucle.foundation.messages import registry as messages_registry
 
-        registry.register_facts("search", searches.list_search_facts)
-        registry.register_job(registry.Job("index", jobs.index_changed, jobs.SHOWN))
+        registry.register_facts("search", counts_actions.list_search_facts)
+        registry.register_job(registry.Job("index", jobs.index_changed, jobs.INDEXED_VERBS))
         registry.register_job(registry.Job("alerts", jobs.alert_followers, frozenset({Verb.PUBLISH})))
-        registry.register_periodic(registry.Periodic("pieces of the full text", NIGHTLY, rebuild.join_pieces))
-        registry.register_periodic(registry.Periodic("told alerts", NIGHTLY, alerts.purge_alert_hits, is_final=True))
         registry.register_periodic(
-            registry.Periodic("searches in vain", NIGHTLY, searches.forget_searchers, is_final=True)
+            registry.PeriodicTask("pieces of the full text", NIGHTLY, rebuild.merge_fts_segments)
         )
-        ready.register(overview.read_revision)
-        followed.register_searches(
-            followed.Searches(
-                alerts.describe_alert, alerts.find_alert_address, alerts.list_news, alerts.note_told_news
+        registry.register_periodic(
+            registry.PeriodicTask("told alerts", NIGHTLY, alerts.purge_alert_hits, is_irreversible=True)
+        )
+        registry.register_periodic(
+            registry.PeriodicTask("searches in vain", NIGHTLY, counts_actions.purge_searchers, is_irreversible=True)
+        )
+        page_cache.register_revision_getter(counts_queries.get_revision)
+        messages_registry.register_search_provider(
+            messages_registry.SavedSearchProvider(
+                alerts.describe_alert, alerts.build_alert_url, alerts.list_pending_hits, alerts.mark_hits_notified
             ),
         )
-        counters.register(ready.VISITS, searches.keep_visits)
-        counters.register(searches.EMPTY_SEARCHES, searches.keep_searchers)
+        counters.register(page_cache.VISITS_COUNTER, counts_actions.save_visits)
+        counters.register(counts_actions.EMPTY_SEARCHES, counts_actions.save_searchers)

@@ -1,4 +1,4 @@
-"""Orders of a list, and the few distances and ages that a filter offers."""
+"""Sort orders, and the distances and ages that filters offer."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -10,6 +10,6 @@ class Sort(models.TextChoices):
     DISTANCE = "distance", _("Nearest first")
 
 
-DISTANCES = (1, 5, 15, 50)  # kilometres
-AGES = (1, 7, 30, 90)  # days since the last check
-FEWEST_SEARCHERS = 5  # people who look for the same words in vain: what fewer look for could name one of them
+DISTANCES_KM = (1, 5, 15, 50)
+AGES_DAYS = (1, 7, 30, 90)  # since the last verification
+MIN_SEARCHERS = 5  # k-anonymity: a zero-result query made by fewer people could identify one

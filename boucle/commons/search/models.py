@@ -1,9 +1,9 @@
-"""Tables of the search: the first four can be rebuilt from the contributions (`boucle reindex`).
+"""Search models; `boucle reindex` rebuilds the first four from the contributions.
 
-A `Shelf` row places one contribution under one address. A `Document` holds its stems, a `Term` counts those who say a
-stem, a `Neighbour` is a stem less one letter. An `EmptySearch` counts who found nothing, a `Visit` pages
-read. An `Alert` is a saved search as new contributions are compared with it, an `AlertKey` where they meet it, an
-`AlertHit` one that fits and was told of, or will be.
+An `IndexRow` files a contribution under one lane, territory and theme. A `Document` holds its stems, a `Term` counts
+the documents with a stem, a `Neighbour` is a stem minus one letter. `EmptySearch` counts zero-result searches, `Visit`
+page views. An `Alert` is a saved search, an `AlertKey` its lookup key, an `AlertHit` a match notified or to be
+notified.
 """
 
 from django.db import models
@@ -16,11 +16,11 @@ from boucle.foundation.territories.models import Territory
 
 
 class Shelf(models.Model):
-    lane = models.IntegerField()  # see engine.lane
-    territory_id = models.IntegerField()  # the contribution's own, or one that it lies in
-    theme_id = models.IntegerField()  # its own, one above it, or 0 for all themes
-    rank = models.BigIntegerField()  # last check of its truth, in milliseconds since 1970: fresh first
-    tile = models.BigIntegerField()  # see engine.shelf_tile
+    lane = models.IntegerField()  # see engine.compute_lane
+    territory_id = models.IntegerField()  # the contribution's own, or an enclosing one
+    theme_id = models.IntegerField()  # its own, an ancestor, or 0 for all themes
+    rank = models.BigIntegerField()  # last verification, in Unix milliseconds
+    tile = models.BigIntegerField()  # see engine.compute_index_tile
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="shelves")
 
     class Meta:
@@ -40,12 +40,12 @@ class Shelf(models.Model):
 
 class Document(models.Model):
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="document")
-    rank = models.BigIntegerField()  # as on its shelves
+    rank = models.BigIntegerField()  # as in its index rows
     tile = models.BigIntegerField()
     title = models.TextField(blank=True)  # stems, separated by spaces
     body = models.TextField(blank=True)
-    names = models.TextField(blank=True)  # of its theme and of the places that it lies in
-    shelf = models.TextField(blank=True)  # its addresses as words, see engine.address_word
+    names = models.TextField(blank=True)  # stems of its theme and enclosing territories
+    shelf = models.TextField(blank=True)  # scope tokens, see engine.scope_token
 
     class Meta:
         ordering = ["contribution"]
@@ -66,7 +66,7 @@ class Term(models.Model):
 
 
 class Neighbour(models.Model):
-    """A term less one letter (symmetric deletion, W. Garbe 2012)."""
+    """A term minus one letter (symmetric deletion, W. Garbe 2012)."""
 
     key = models.CharField(max_length=40)
     word = models.CharField(max_length=40)
@@ -80,12 +80,14 @@ class Neighbour(models.Model):
 
 
 class Searcher(models.Model):
-    """Somebody who looked for something in vain, as two prints that only this installation can make, and for a
-    fortnight: what fewer than five people look for is nowhere to be read."""
+    """One person's zero-result search, as two keyed hashes kept for 14 days.
+
+    A query made by fewer than five people is never stored in clear.
+    """
 
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     words = models.CharField(max_length=32)
-    person = models.CharField(max_length=32)  # another one for other words: two searches of one person cannot be joined
+    person = models.CharField(max_length=32)  # differs per query, so one person's searches cannot be linked
     day = models.DateField()
     is_counted = models.BooleanField(default=False)  # in an `EmptySearch`
 
@@ -98,7 +100,7 @@ class Searcher(models.Model):
 
 
 class EmptySearch(models.Model):
-    """How many people looked for these words in vain, five at least: no date finer than a day, no address, nobody."""
+    """Anonymous daily count of a zero-result query made by at least five people."""
 
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     words = models.CharField(max_length=80)
@@ -127,17 +129,17 @@ class Visit(models.Model):
 
 
 class Alert(models.Model):
-    """Nothing of a person: the subscription beside it knows whom it is for."""
+    """A saved search. Holds no personal data: its subscription knows the recipient."""
 
     subscription = models.OneToOneField(Subscription, models.CASCADE, primary_key=True, related_name="alert")
     kind = models.CharField(max_length=20, blank=True)  # empty: every kind
-    phase = models.CharField(max_length=6, blank=True)  # empty: every moment
+    phase = models.CharField(max_length=6, blank=True)  # empty: every phase
     theme = models.ForeignKey(Theme, models.CASCADE, null=True, blank=True, related_name="+")
     situation = models.ForeignKey(Situation, models.CASCADE, null=True, blank=True, related_name="+")
-    lat = models.FloatField(null=True, blank=True)  # of the middle of a circle
+    lat = models.FloatField(null=True, blank=True)  # centre of the circle
     lon = models.FloatField(null=True, blank=True)
     kilometres = models.PositiveSmallIntegerField(null=True, blank=True)
-    words = models.JSONField(default=list)  # for each word of the search, the stems by which it may be said
+    words = models.JSONField(default=list)  # stem variants of each query word
 
     class Meta:
         ordering = ["subscription"]
@@ -155,7 +157,7 @@ class Alert(models.Model):
 
 
 class AlertKey(models.Model):
-    """A contribution meets an alert when it lies in this territory and says this stem, its rarest; or says anything."""
+    """Finds candidate alerts for a contribution, by territory and the alert's rarest stem."""
 
     stem = models.CharField(max_length=40, blank=True)  # empty: the search has no word
     territory_id = models.IntegerField()

@@ -1,6 +1,6 @@
-"""Neighbours who help one another: needs, offers, and somebody who makes sure that it happened.
+"""Mutual aid between neighbours: needs, offers, and follow-up until help has happened.
 
-A *need* and an *offer* are contributions that no public page, list or file shows. A *match* joins them: proposed, then
-agreed by both, then told by each. Neither side ever sees the other's e-mail address or telephone number: what they
-write passes through their private pages. Whoever follows the needs of a territory is its *dispatcher*.
+A `Need` and an `Offer` are contributions that appear on no public page, list or export. A `Match` joins them: it is
+proposed, accepted by both, then confirmed by each. Neither side sees the other's email or phone number; messages are
+relayed through their private pages. A *dispatcher* follows a territory's needs.
 """

@@ -7,14 +7,14 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange import events, queries
-from boucle.during.exchange.enums import OPEN, Outcome, Stage
-from boucle.during.exchange.matching import people
+from boucle.during.exchange.enums import OPEN_STAGES, Outcome, Stage
+from boucle.during.exchange.matching import identity
 from boucle.during.exchange.models import Callee, Campaign, CircleNote, Need, Notification
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
@@ -23,13 +23,13 @@ from boucle.foundation.territories.models import Territory
 def flag_danger(key: str) -> None:
     """Raise the alarm for a text of `queries.list_recent_texts`, unless it was dealt with meanwhile."""
     kind, pk = key.split(":")
-    if kind == "need" and (need := queries.select_calm_needs().filter(pk=int(pk)).first()):
+    if kind == "need" and (need := queries.select_unflagged_needs().filter(pk=int(pk)).first()):
         flag_need(need=need, text=need.contribution.text)
-    elif kind == "note" and (note := queries.select_calm_notes().filter(pk=int(pk)).first()):
+    elif kind == "note" and (note := queries.select_unflagged_notes().filter(pk=int(pk)).first()):
         flag_need(need=note.match.need, text=note.text)
-    elif kind == "circle" and (posted := queries.select_calm_circle_notes().filter(pk=int(pk)).first()):
+    elif kind == "circle" and (posted := queries.select_unflagged_circle_notes().filter(pk=int(pk)).first()):
         flag_circle_note(note=posted)
-    elif kind == "call" and (attempt := queries.select_calm_attempts().filter(pk=int(pk)).first()):
+    elif kind == "call" and (attempt := queries.select_unflagged_attempts().filter(pk=int(pk)).first()):
         flag_callee(callee=attempt.callee)
 
 
@@ -38,10 +38,14 @@ def flag_need(*, need: Need, text: str) -> None:
     """Make a need an emergency because of `text`, reopening it if it was closed. A withdrawn one returns to staff."""
     locked = lock_need(need)
     row, was_urgent = locked.contribution, locked.is_urgent
-    if locked.stage not in OPEN:
+    if locked.stage not in OPEN_STAGES:
         update_need(need, stage=Stage.WAITING, ended_at=None, outcome="", service="")
-    known = locked.danger_text
-    update_need(need, attention_at=clock.now(), danger_text=known if text in known else f"{known}\n\n{text}".strip())
+    previous_text = locked.danger_text
+    update_need(
+        need,
+        attention_at=clock.now(),
+        danger_text=previous_text if text in previous_text else f"{previous_text}\n\n{text}".strip(),
+    )
     if not was_urgent:
         update_need(need, urgent_since=clock.now())
         summary = _("Possible danger in request for help %(reference)s.") % {"reference": row.reference}
@@ -53,35 +57,41 @@ def flag_circle_note(*, note: CircleNote) -> None:
     """Staff cannot read circles, so an alarming note is copied into an urgent need with the rest of its thread.
 
     The address or the phone number is often in another note than the alarm."""
-    if not queries.select_calm_circle_notes().filter(pk=note.pk).update(is_urgent=True):
+    if not queries.select_unflagged_circle_notes().filter(pk=note.pk).update(is_urgent=True):
         return
     note.is_urgent = True
     first = CircleNote.objects.select_for_update().get(pk=note.answers_id or note.pk)
     if first.need is None:
         first.need = _create_circle_need(note)
         first.save(update_fields=["need"])
-    known = lock_need(first.need).danger_text
-    others = [_quote(each) for each in (first, *first.replies.all()) if each != note and _quote(each) not in known]
+    previous_text = lock_need(first.need).danger_text
+    others = [
+        _quote(each) for each in (first, *first.replies.all()) if each != note and _quote(each) not in previous_text
+    ]
     flag_need(need=first.need, text="\n\n".join([*others, _quote(note)]))
 
 
 @transaction.atomic
 def forward_circle_reply(*, note: CircleNote) -> None:
     """Add a reply to the open need of its thread, if there is one, and notify staff again."""
-    need = Need.objects.filter(circle_notes__replies=note, stage__in=OPEN).first()
+    need = Need.objects.filter(circle_notes__replies=note, stage__in=OPEN_STAGES).first()
     if need is not None:
         update_need(need, attention_at=clock.now(), danger_text=f"{lock_need(need).danger_text}\n{_quote(note)}")
 
 
 def _create_circle_need(note: CircleNote) -> Need:
-    place, names = note.circle.territory, {"nickname": note.member.nickname, "circle": note.circle.name}
+    territory, names = note.circle.territory, {"nickname": note.member.nickname, "circle": note.circle.name}
     source = _("Written by %(nickname)s in the neighbours’ circle “%(circle)s”.") % names
     title = _("Message from a neighbours’ circle")
-    content = {"title": title, "text": f"{note.text}\n\n{source}", "lat": place.lat, "lon": place.lon}
-    made = lifecycle.propose(
-        kind="need", territory=place, content=content, by=rules.SYSTEM, situation=situations.current(place)
+    content = {"title": title, "text": f"{note.text}\n\n{source}", "lat": territory.lat, "lon": territory.lon}
+    submission = lifecycle_actions.propose(
+        kind="need",
+        territory=territory,
+        content=content,
+        by=rules.SYSTEM,
+        situation=situations_queries.get_current_situation(territory),
     )
-    return made.contribution.need
+    return submission.contribution.need
 
 
 def _quote(note: CircleNote) -> str:
@@ -102,7 +112,7 @@ def flag_callee(*, callee: Callee) -> None:
 
 
 def claim_need(*, need: Need, user: User) -> None:
-    """Become its owner, and acknowledge what has happened so far."""
+    """Assign the need to the user and acknowledge everything so far."""
     update_need(need, owner=user, acknowledged_at=clock.now(), attention_at=None, needs_review=False)
 
 
@@ -112,14 +122,14 @@ def lower_urgency(*, need: Need, user: User) -> None:
 
 
 def reset_unanswered(need: Need) -> None:
-    """Somebody has reached the requester, or checked on them."""
+    """Reset the count of unanswered calls once someone has reached or checked on the requester."""
     if need.notifications.filter(is_for_helper=False, unanswered__gt=0).exists():
         select_requester_calls(need).update(unanswered=0)
 
 
 def select_requester_calls(need: Need) -> QuerySet[Notification]:
-    """The notifications that no call has delivered, under any request of the same person."""
-    needs = people.find_same_author(need.contribution)
+    """Return the notifications not yet delivered by phone, across all of this person's requests."""
+    needs = identity.list_ids_by_same_author(need.contribution)
     return Notification.objects.filter(need__in=needs, is_for_helper=False, called_at=None)
 
 
@@ -141,5 +151,5 @@ def update_need(need: Need, **fields: Any) -> None:
 
 def _send_danger_reported(territory: Territory, situation: Situation | None, summary: str) -> None:
     if situation is None or situation.is_closed:
-        situation = situations.current(territory)
+        situation = situations_queries.get_current_situation(territory)
     events.danger_reported.send(sender=None, territory=territory, situation=situation, summary=summary)

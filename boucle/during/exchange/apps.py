@@ -1,3 +1,5 @@
+"""App configuration; registers the need and offer kinds and their jobs."""
+
 from typing import TYPE_CHECKING
 
 from django.apps import AppConfig
@@ -5,8 +7,8 @@ from django.apps import AppConfig
 if TYPE_CHECKING:
     from boucle.foundation.lifecycle import registry
 
-A_YEAR = 365  # days
-LOOKED_AT_EVERY = 5 * 60  # seconds
+REVIEW_DAYS = 365
+CHECK_INTERVAL_SECONDS = 5 * 60
 
 
 class ExchangeConfig(AppConfig):
@@ -14,36 +16,42 @@ class ExchangeConfig(AppConfig):
     label = "exchange"
 
     def ready(self) -> None:
-        from boucle.during.exchange.board import facts, listing
-        from boucle.during.exchange.matching import erasure, jobs, leaving
+        from boucle.during.exchange.board import facts
+        from boucle.during.exchange.board import queries as board_queries
+        from boucle.during.exchange.matching import jobs
+        from boucle.during.exchange.matching.actions import erasure, withdrawal
         from boucle.during.exchange.register.actions import purge_register
-        from boucle.foundation.core import recomputing
+        from boucle.foundation.core import recompute_registry
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.lifecycle.enums import Verb
 
-        registry.register_kind(need_kind())
-        registry.register_kind(offer_kind())
+        registry.register_kind(_build_need_kind())
+        registry.register_kind(_build_offer_kind())
         ended = frozenset({Verb.WITHDRAW})
         registry.register_job(
-            registry.Job("neighbours", leaving.follow_transition, ended, frozenset({"need", "offer"}))
+            registry.Job("neighbours", withdrawal.handle_transition, ended, frozenset({"need", "offer"}))
         )
         registry.register_facts("exchange", facts.list_facts)
-        registry.register_shortages("exchange", listing.list_shortages)
-        registry.register_periodic(registry.Periodic("neighbours", LOOKED_AT_EVERY, jobs.look_after_matches))
-        registry.register_periodic(registry.Periodic("help erasure", LOOKED_AT_EVERY, erasure.erase_released))
-        registry.register_periodic(registry.Periodic("register", 24 * 60 * 60, purge_register, is_final=True))
-        recomputing.register("matching", "boucle.during.exchange.management.recompute.matching")
+        registry.register_shortages("exchange", board_queries.list_shortages)
+        registry.register_periodic(registry.PeriodicTask("neighbours", CHECK_INTERVAL_SECONDS, jobs.process_matches))
+        registry.register_periodic(
+            registry.PeriodicTask("help erasure", CHECK_INTERVAL_SECONDS, erasure.run_pending_erasures)
+        )
+        registry.register_periodic(
+            registry.PeriodicTask("register", 24 * 60 * 60, purge_register, is_irreversible=True)
+        )
+        recompute_registry.register("matching", "boucle.during.exchange.management.recompute.matching")
 
 
-def need_kind() -> "registry.Kind":
-    """Closed, every one: who needs help is nobody's business."""
+def _build_need_kind() -> "registry.Kind":
+    """Needs are always private."""
     from django.db.models import Q
     from django.utils.translation import gettext_lazy as _
 
     from boucle.during.exchange import exports
-    from boucle.during.exchange.asking import content
-    from boucle.during.exchange.matching import erasure
+    from boucle.during.exchange.matching.actions import erasure
     from boucle.during.exchange.models import Need
+    from boucle.during.exchange.needs import content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
 
@@ -54,26 +62,26 @@ def need_kind() -> "registry.Kind":
         label=_("need"),
         plural=_("needs"),
         model=Need,
-        content=content.read_need,
-        apply=content.write_need,
-        forget=erasure.prepare_erasure,
+        content=content.get_need_content,
+        apply=content.apply_need_content,
+        before_erase=erasure.prepare_erasure,
         labels=exports.LABELS,
         follow_name="exchange:need",
         is_moderated=False,
-        review_days=A_YEAR,
+        review_days=REVIEW_DAYS,
         closed=Q(kind="need"),
     )
 
 
-def offer_kind() -> "registry.Kind":
-    """Closed as well: who can help, and when they are at home."""
+def _build_offer_kind() -> "registry.Kind":
+    """Offers are private too: they reveal when someone is at home."""
     from django.db.models import Q
     from django.utils.translation import gettext_lazy as _
 
     from boucle.during.exchange import exports
-    from boucle.during.exchange.matching import erasure
+    from boucle.during.exchange.matching.actions import erasure
     from boucle.during.exchange.models import Offer
-    from boucle.during.exchange.offering import content
+    from boucle.during.exchange.offers import content as offers_content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
 
@@ -84,12 +92,12 @@ def offer_kind() -> "registry.Kind":
         label=_("offer of help"),
         plural=_("offers of help"),
         model=Offer,
-        content=content.read_offer,
-        apply=content.write_offer,
-        forget=erasure.prepare_erasure,
+        content=offers_content.serialize_offer,
+        apply=offers_content.save_offer,
+        before_erase=erasure.prepare_erasure,
         labels=exports.LABELS,
         follow_name="exchange:offer",
         is_moderated=False,
-        review_days=A_YEAR,
+        review_days=REVIEW_DAYS,
         closed=Q(kind="offer"),
     )

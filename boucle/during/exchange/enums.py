@@ -1,4 +1,4 @@
-"""Where a need and a match stand, and how far somebody is known."""
+"""Statuses of needs, matches and calls; verification levels; availability."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -6,7 +6,7 @@ from django.utils.translation import pgettext_lazy
 
 
 class Stage(models.TextChoices):
-    """Of a need. It never disappears: it ends in one of the last three, or its author takes it back."""
+    """Stage of a need. It never disappears: it ends as met, referred or unmet, or its author withdraws it."""
 
     WAITING = "waiting", pgettext_lazy("need", "waits for somebody")
     PROPOSED = "proposed", pgettext_lazy("need", "somebody was asked")
@@ -16,23 +16,21 @@ class Stage(models.TextChoices):
     UNMET = "unmet", pgettext_lazy("need", "unmet")
 
 
-OPEN = (Stage.WAITING, Stage.PROPOSED, Stage.GOING)
+OPEN_STAGES = (Stage.WAITING, Stage.PROPOSED, Stage.GOING)
 
 
-class Standing(models.TextChoices):
-    """Of a match."""
-
+class MatchStatus(models.TextChoices):
     ASKED = "asked", pgettext_lazy("match", "both are asked")
     AGREED = "agreed", pgettext_lazy("match", "both said yes")
     DONE = "done", pgettext_lazy("match", "it happened")
     ENDED = "ended", pgettext_lazy("match", "it did not happen")
 
 
-RUNNING = (Standing.ASKED, Standing.AGREED)
+ACTIVE_STATUSES = (MatchStatus.ASKED, MatchStatus.AGREED)
 
 
-class Trust(models.IntegerChoices):
-    """What is known of somebody who offers help, and by whom."""
+class TrustLevel(models.IntegerChoices):
+    """Verification level of a volunteer."""
 
     NEW = 0, pgettext_lazy("trust", "not verified")
     REACHED = 1, _("their address or number was confirmed")
@@ -40,8 +38,8 @@ class Trust(models.IntegerChoices):
     CHECKED = 3, _("a service checked who they are")
 
 
-class Care(models.TextChoices):
-    """What asks for more trust."""
+class Sensitivity(models.TextChoices):
+    """An aspect of a request that requires a higher verification level."""
 
     HOME = "home", _("somebody enters the home, or is given a key or a door code")
     CHILDREN = "children", _("it is about children")
@@ -49,27 +47,27 @@ class Care(models.TextChoices):
     MEDICINE = "medicine", _("it is about medicines")
 
 
-NO_CARE = "none"  # the explicit answer that no `Care` applies, as opposed to no answer
-CARE_TRUST = {
-    Care.HOME: Trust.REACHED,
-    Care.CHILDREN: Trust.CHECKED,
-    Care.MONEY: Trust.VOUCHED,
-    Care.MEDICINE: Trust.VOUCHED,
+NOT_SENSITIVE = "none"  # explicitly none, as opposed to unanswered
+REQUIRED_TRUST = {
+    Sensitivity.HOME: TrustLevel.REACHED,
+    Sensitivity.CHILDREN: TrustLevel.CHECKED,
+    Sensitivity.MONEY: TrustLevel.VOUCHED,
+    Sensitivity.MEDICINE: TrustLevel.VOUCHED,
 }
 
 
 # By theme slug; a theme inherits from those above it.
-THEME_CARES = {
-    "enfants": (Care.CHILDREN,),
-    "soins": (Care.MEDICINE, Care.HOME),
-    "droits": (Care.MONEY,),
-    "liens": (Care.HOME,),
-    "logement": (Care.HOME,),
+THEME_SENSITIVITIES = {
+    "enfants": (Sensitivity.CHILDREN,),
+    "soins": (Sensitivity.MEDICINE, Sensitivity.HOME),
+    "droits": (Sensitivity.MONEY,),
+    "liens": (Sensitivity.HOME,),
+    "logement": (Sensitivity.HOME,),
 }
 
 
-class Means(models.TextChoices):
-    """How somebody gets there, with how far they usually go in kilometres (see REACH)."""
+class TravelMode(models.TextChoices):
+    """How a volunteer travels; see DEFAULT_RANGE_KM."""
 
     FOOT = "foot", _("on foot")
     BICYCLE = "bicycle", _("by bicycle")
@@ -77,11 +75,11 @@ class Means(models.TextChoices):
     CAR = "car", _("by car")
 
 
-REACH = {Means.FOOT: 1, Means.BICYCLE: 5, Means.TRANSPORT: 8, Means.CAR: 15}
+DEFAULT_RANGE_KM = {TravelMode.FOOT: 1, TravelMode.BICYCLE: 5, TravelMode.TRANSPORT: 8, TravelMode.CAR: 15}
 
 
-class Moment(models.IntegerChoices):
-    """When somebody can: a bit each, so that two people's moments are compared at once."""
+class TimeSlot(models.IntegerChoices):
+    """Availability as bit flags, so that two people's slots are compared with one AND."""
 
     WEEK_MORNING = 1, _("weekday mornings")
     WEEK_AFTERNOON = 2, _("weekday afternoons")
@@ -89,11 +87,11 @@ class Moment(models.IntegerChoices):
     WEEKEND = 8, _("weekends")
 
 
-ANY_MOMENT = sum(Moment.values)
+ANY_TIME_SLOT = sum(TimeSlot.values)
 
 
 class Outcome(models.TextChoices):
-    """Of a call."""
+    """Outcome of a welfare call."""
 
     WAITING = "waiting", pgettext_lazy("call", "to ring")
     AGAIN = "again", pgettext_lazy("call", "to ring again")
@@ -103,8 +101,8 @@ class Outcome(models.TextChoices):
     REFERRED = "referred", pgettext_lazy("call", "in somebody else’s care")
 
 
-TO_RING = (Outcome.WAITING, Outcome.AGAIN)
-SAFE = (Outcome.FINE, Outcome.REFERRED)
+OUTCOMES_TO_CALL = (Outcome.WAITING, Outcome.AGAIN)
+SAFE_OUTCOMES = (Outcome.FINE, Outcome.REFERRED)
 
 
 class Event(models.TextChoices):

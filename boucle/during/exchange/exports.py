@@ -1,4 +1,4 @@
-"""What the fields of a need and of an offer are called. None of them is in a public file."""
+"""Field labels of needs and offers, which are never exported publicly."""
 
 from django.utils.translation import gettext_lazy as _
 

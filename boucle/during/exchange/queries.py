@@ -9,7 +9,15 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.during.exchange.enums import OPEN, RUNNING, SAFE, TO_RING, Event, Outcome, Stage
+from boucle.during.exchange.enums import (
+    ACTIVE_STATUSES,
+    OPEN_STAGES,
+    OUTCOMES_TO_CALL,
+    SAFE_OUTCOMES,
+    Event,
+    Outcome,
+    Stage,
+)
 from boucle.during.exchange.models import CallAttempt, Callee, Campaign, CircleNote, Match, Need, Note, Notification
 from boucle.during.exchange.models.calls import MAX_UNANSWERED
 from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
@@ -19,12 +27,12 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages.models import MAX_PENDING
 
 EARLY_WARNING, DEADLINE_WARNING = timedelta(days=1), timedelta(hours=2)
-# Taking something on silences it for this long only: the owner may be called away.
+# Claiming an item silences it only for this long: its owner may be called away.
 URGENT_SNOOZE, SNOOZE = timedelta(hours=1), timedelta(hours=4)
 MAX_CAMPAIGN_IDLE = timedelta(hours=2)
 URGENT_CALLEE = Q(outcome=Outcome.EMERGENCY) | Q(unanswered__gte=MAX_UNANSWERED)
-UNRESOLVED_NEED = Q(stage__in=OPEN) & (~Q(contribution__state=State.WITHDRAWN) | Q(urgent_since__isnull=False))
-EVERY_ROW = Q(pk__isnull=False)
+UNRESOLVED_NEED = Q(stage__in=OPEN_STAGES) & (~Q(contribution__state=State.WITHDRAWN) | Q(urgent_since__isnull=False))
+ALL_ROWS = Q(pk__isnull=False)
 
 
 def list_item_sources() -> list[ItemSource]:
@@ -34,21 +42,21 @@ def list_item_sources() -> list[ItemSource]:
 def select_open_needs() -> QuerySet[Need]:
     """Emergencies first, even withdrawn ones, then by deadline; possible spam comes after the rest."""
     needs = Need.objects.filter(UNRESOLVED_NEED)
-    is_calm = Case(When(urgent_since=None, then=1), default=0)
-    return needs.select_related("contribution", "owner").order_by(is_calm, "needs_review", "due_at", "pk")
+    is_not_urgent = Case(When(urgent_since=None, then=1), default=0)
+    return needs.select_related("contribution", "owner").order_by(is_not_urgent, "needs_review", "due_at", "pk")
 
 
 def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
     matches = Match.objects.filter(need=OuterRef("pk"))
     return needs.annotate(
         is_reported=Exists(matches.filter(is_reported=True)),
-        is_on_hold=Exists(matches.filter(standing__in=RUNNING, offer__suspended_at__isnull=False)),
-        is_unconfirmed=Exists(matches.filter(standing__in=RUNNING, helper_says=True)),
+        is_on_hold=Exists(matches.filter(standing__in=ACTIVE_STATUSES, offer__suspended_at__isnull=False)),
+        is_unconfirmed=Exists(matches.filter(standing__in=ACTIVE_STATUSES, helper_says=True)),
     )
 
 
-def select_reports() -> QuerySet[Match]:
-    """Whatever became of the need."""
+def _select_reports() -> QuerySet[Match]:
+    """Return the reported matches, whatever became of their need."""
     return Match.objects.filter(is_reported=True).select_related("need__contribution", "need__owner").order_by("pk")
 
 
@@ -60,12 +68,12 @@ def select_callbacks() -> QuerySet[Notification]:
 
 
 def select_callees() -> QuerySet[Callee]:
-    """The most worrying first."""
+    """Return the people to call, the most urgent first."""
     rank = Case(
         When(outcome=Outcome.EMERGENCY, then=0),
         When(URGENT_CALLEE, then=1),
         When(outcome=Outcome.VISIT, then=2),
-        When(outcome__in=TO_RING, then=3),
+        When(outcome__in=OUTCOMES_TO_CALL, then=3),
         default=4,
     )
     return Callee.objects.select_related("campaign", "owner").order_by(rank, "-unanswered", "pk")
@@ -75,42 +83,42 @@ def get_unattended_since(need: Need) -> datetime | None:
     """The latest reason to notify staff that nobody has acknowledged."""
     acknowledged = need.acknowledged_at
     warnings = [] if need.stage == Stage.GOING else [need.due_at - EARLY_WARNING, need.due_at - DEADLINE_WARNING]
-    triggers = [at for at in warnings if at > need.contribution.created_at] + [need.due_at]
+    triggers = [timestamp for timestamp in warnings if timestamp > need.contribution.created_at] + [need.due_at]
     if acknowledged:
-        triggers = [at for at in triggers if at > acknowledged] or [acknowledged + SNOOZE]
+        triggers = [timestamp for timestamp in triggers if timestamp > acknowledged] or [acknowledged + SNOOZE]
         if need.urgent_since:
             triggers.append(acknowledged + URGENT_SNOOZE)
     if need.attention_at:
         triggers.append(need.attention_at)
-    return max((at for at in triggers if at <= clock.now()), default=None)
+    return max((timestamp for timestamp in triggers if timestamp <= clock.now()), default=None)
 
 
 def list_recent_texts(since: datetime) -> list[tuple[str, str]]:
     """Keys and texts for a second danger detector, which answers with `actions.flag_danger(key)`."""
     rows = {
-        "need": select_calm_needs().filter(text_changed_at__gte=since).values_list("pk", "contribution__text"),
-        "note": select_calm_notes().filter(at__gte=since).values_list("pk", "text"),
-        "circle": select_calm_circle_notes().filter(at__gte=since).values_list("pk", "text"),
-        "call": select_calm_attempts().filter(at__gte=since).values_list("pk", "note"),
+        "need": select_unflagged_needs().filter(text_changed_at__gte=since).values_list("pk", "contribution__text"),
+        "note": select_unflagged_notes().filter(at__gte=since).values_list("pk", "text"),
+        "circle": select_unflagged_circle_notes().filter(at__gte=since).values_list("pk", "text"),
+        "call": select_unflagged_attempts().filter(at__gte=since).values_list("pk", "note"),
     }
     return [(f"{kind}:{pk}", text) for kind, texts in rows.items() for pk, text in texts if text]
 
 
-def select_calm_needs() -> QuerySet[Need]:
+def select_unflagged_needs() -> QuerySet[Need]:
     is_unreviewed = Q(urgency_lowered_at=None) | Q(urgency_lowered_at__lt=F("text_changed_at"))
-    return Need.objects.filter(is_unreviewed, stage__in=OPEN, urgent_since=None)
+    return Need.objects.filter(is_unreviewed, stage__in=OPEN_STAGES, urgent_since=None)
 
 
-def select_calm_notes() -> QuerySet[Note]:
+def select_unflagged_notes() -> QuerySet[Note]:
     is_unreviewed = Q(match__need__urgency_lowered_at=None) | Q(match__need__urgency_lowered_at__lt=F("at"))
     return Note.objects.filter(is_unreviewed, match__need__urgent_since=None)
 
 
-def select_calm_circle_notes() -> QuerySet[CircleNote]:
+def select_unflagged_circle_notes() -> QuerySet[CircleNote]:
     return CircleNote.objects.filter(is_urgent=False)
 
 
-def select_calm_attempts() -> QuerySet[CallAttempt]:
+def select_unflagged_attempts() -> QuerySet[CallAttempt]:
     return CallAttempt.objects.filter(is_reviewed=False).exclude(callee__outcome=Outcome.EMERGENCY)
 
 
@@ -181,12 +189,12 @@ def _report_source() -> ItemSource:
     return ItemSource(
         kind="match_report",
         label=_("Problems reported between neighbours"),
-        rows=select_reports(),
+        rows=_select_reports(),
         build=_build_report_item,
         territory_field="need__contribution__territory",
         situation_field="need__contribution__situation",
-        urgent=EVERY_ROW,
-        unattended=EVERY_ROW,
+        urgent=ALL_ROWS,
+        unattended=ALL_ROWS,
     )
 
 
@@ -233,7 +241,7 @@ def _welfare_call_source() -> ItemSource:
     return ItemSource(
         kind="welfare_call",
         label=_("Vulnerable people to reach"),
-        rows=select_callees().filter(campaign__ended_at=None).exclude(outcome__in=SAFE),
+        rows=select_callees().filter(campaign__ended_at=None).exclude(outcome__in=SAFE_OUTCOMES),
         build=lambda callee: OpenItem(
             key=f"welfare_call:{callee.pk}",
             # Names appear only on pages that write to the register's access log.
@@ -258,7 +266,7 @@ def _welfare_call_source() -> ItemSource:
 def _idle_campaign_source() -> ItemSource:
     """One item when the calls have stopped, rather than one notification for each person not yet called."""
     cutoff = clock.now() - MAX_CAMPAIGN_IDLE
-    due = Callee.objects.filter(campaign=OuterRef("pk"), outcome__in=TO_RING).order_by("due_at")
+    due = Callee.objects.filter(campaign=OuterRef("pk"), outcome__in=OUTCOMES_TO_CALL).order_by("due_at")
     attempts = CallAttempt.objects.filter(callee__campaign=OuterRef("pk")).order_by("-at")
     campaigns = Campaign.objects.filter(ended_at=None).annotate(
         first_due=Subquery(due.values("due_at")[:1]), last_call=Subquery(attempts.values("at")[:1])
@@ -279,5 +287,5 @@ def _idle_campaign_source() -> ItemSource:
         ),
         territory_field="territory",
         situation_field="situation",
-        unattended=EVERY_ROW,
+        unattended=ALL_ROWS,
     )

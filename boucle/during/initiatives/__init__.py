@@ -1,7 +1,7 @@
-"""What people propose and find: initiatives and practical resources.
+"""Initiatives and practical resources that people propose and search for.
 
-An *initiative* is a contribution that helps, or looks for helpers; its *fiche* is its public page. Its *hours* are an
-OpenStreetMap expression, cut into *spans* of the week. A *photo* shows it. A *report* says that something is wrong
-with it, a *claim* that an organisation says it is theirs, a *waiting* proposal that its sender must still confirm by
-mail. A *relay* passes a visitor's message on without showing an address.
+An *initiative* is a contribution that offers help or seeks helpers; its *fiche* is its public page. Its *hours* are an
+OpenStreetMap expression, indexed as weekly *spans*. A *report* flags a problem with a fiche; a *claim* is an
+organisation's request to own it. A *pending proposal* awaits confirmation by email. A *relay* forwards a visitor's
+message without revealing the author's address.
 """

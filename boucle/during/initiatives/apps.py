@@ -2,8 +2,8 @@ from django.apps import AppConfig
 
 from boucle.foundation.situations.enums import Phase
 
-HOUR = 60 * 60  # seconds
-WEEKLY_CHECK = 6 * 60 * 60  # seconds: spans of hours that vary are cut anew well before a week has passed
+HOUR_SECONDS = 60 * 60
+SPAN_REFRESH_SECONDS = 6 * 60 * 60  # spans of varying hours must be rebuilt well within a week
 
 
 class InitiativesConfig(AppConfig):
@@ -15,11 +15,11 @@ class InitiativesConfig(AppConfig):
 
         from boucle.during.initiatives import actions, exports, queries
         from boucle.during.initiatives.actions import content
-        from boucle.during.initiatives.forms import initiative as form
+        from boucle.during.initiatives.forms import initiative
         from boucle.during.initiatives.models import Initiative
-        from boucle.during.initiatives.queries import deciding, facts, fields, filters
+        from boucle.during.initiatives.queries import facts, fields, filters, moderation
         from boucle.during.initiatives.views import listing
-        from boucle.foundation.core import ready
+        from boucle.foundation.core import page_cache
         from boucle.foundation.lifecycle import registry
 
         registry.register_kind(
@@ -30,21 +30,23 @@ class InitiativesConfig(AppConfig):
                 label=_("initiative"),
                 plural=_("initiatives"),
                 model=Initiative,
-                content=fields.read_initiative_content,
-                apply=content.apply_initiative,
+                content=fields.serialize_initiative,
+                apply=content.save_initiative,
                 labels=exports.LABELS,
-                searched=queries.searched,
+                search_text=queries.get_search_text,
                 filters=filters.FILTERS,
                 columns=exports.COLUMNS,
                 url_name="initiatives:fiche",
                 follow_name="initiatives:follow",
                 form_class="boucle.during.initiatives.forms.InitiativeForm",
-                initial=form.fill_initiative_form,
-                words=deciding.say_initiative_field,
-                panels=(deciding.make_visitors_panel,),
+                initial=initiative.build_initiative_initial,
+                words=moderation.format_field,
+                panels=(moderation.build_requests_panel,),
             )
         )
-        registry.register_facts("initiatives", facts.count_unanswered_needs)
-        ready.register_data(r"/t/(?P<slug>[-\w]+)/list/", "format=json", listing.listing_page)
-        registry.register_periodic(registry.Periodic("open spans", WEEKLY_CHECK, actions.refresh_spans))
-        registry.register_periodic(registry.Periodic("initiatives purge", HOUR, actions.purge, is_final=True))
+        registry.register_facts("initiatives", facts.list_unmet_need_facts)
+        page_cache.register_fast_route(r"/t/(?P<slug>[-\w]+)/list/", "format=json", listing.fiche_list)
+        registry.register_periodic(registry.PeriodicTask("open spans", SPAN_REFRESH_SECONDS, actions.refresh_spans))
+        registry.register_periodic(
+            registry.PeriodicTask("initiatives purge", HOUR_SECONDS, actions.purge_expired, is_irreversible=True)
+        )

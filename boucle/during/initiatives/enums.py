@@ -1,4 +1,4 @@
-"""What an initiative is, for whom, and which way help goes."""
+"""An initiative's type, side and audiences."""
 
 from functools import cache
 
@@ -6,13 +6,13 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 
-class Variety(models.TextChoices):
+class InitiativeType(models.TextChoices):
     INITIATIVE = "initiative", _("initiative")
     RESOURCE = "resource", _("practical resource")
 
 
 class Side(models.TextChoices):
-    """Who the fiche speaks to: whoever needs help, or whoever wants to help."""
+    """Whom the fiche addresses: people who need help, people who want to help, or both."""
 
     NEED = "need", _("I need help")
     GIVE = "give", _("I want to help")
@@ -33,16 +33,16 @@ class Audience(models.IntegerChoices):
 
 
 def audience_names(bits: int) -> list[str]:
-    """`["families", "elderly"]` for 3: the words of content, exports and URLs."""
-    return list(audience_words(bits)) if bits else []
+    """Return the names used in content, exports and URLs: `["families", "elderly"]` for 3."""
+    return list(_cached_audience_names(bits)) if bits else []
 
 
 @cache
-def audience_words(bits: int) -> tuple[str, ...]:
-    """One of 256: an export asks a million times."""
+def _cached_audience_names(bits: int) -> tuple[str, ...]:
+    """Cached: there are only 256 bitmasks, and an export may look up a million."""
     return tuple(audience.name.lower() for audience in Audience if bits & audience)
 
 
 def audience_bits(names: list[str]) -> int:
-    """Undoes `audience_names`; a name that is not known counts for nothing."""
+    """Inverse of `audience_names`; unknown names are ignored."""
     return sum(audience for audience in Audience if audience.name.lower() in names)

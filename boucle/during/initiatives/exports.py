@@ -1,4 +1,4 @@
-"""The published columns of initiatives, after the shared ones."""
+"""Export columns and field labels of initiatives. The columns follow the shared ones."""
 
 from collections.abc import Callable
 from operator import attrgetter
@@ -7,38 +7,37 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.initiatives import enums
-from boucle.during.initiatives.engine import meaning
+from boucle.during.initiatives.engine import semantics
 from boucle.foundation.lifecycle.registry import Column
 
 
-def read_initiative_field(name: str) -> Callable[[Any], Any]:
-    """Reads a field of the initiative that comes with a record."""
+def _build_field_getter(name: str) -> Callable[[Any], Any]:
     return attrgetter(f"initiative.{name}")
 
 
-def audiences(record: Any) -> list[str]:
+def _get_audiences(record: Any) -> list[str]:
     return enums.audience_names(record.initiative.audiences)
 
 
-def hours(record: Any) -> str:
-    return meaning.in_full(record.initiative.hours)
+def _get_hours(record: Any) -> str:
+    return semantics.add_explicit_unknown(record.initiative.hours)
 
 
 COLUMNS = (
-    Column("variety", _("initiative, or practical resource"), read_initiative_field("variety")),
+    Column("variety", _("initiative, or practical resource"), _build_field_getter("variety")),
     Column(
-        "side", _("need: for whoever needs help; give: for whoever wants to help; both"), read_initiative_field("side")
+        "side", _("need: for whoever needs help; give: for whoever wants to help; both"), _build_field_getter("side")
     ),
-    Column("audiences", _("for whom; empty: for everybody"), audiences),
-    Column("starts_on", _("first day"), read_initiative_field("starts_on")),
-    Column("ends_on", _("last day"), read_initiative_field("ends_on")),
-    Column("hours", _("opening hours, OpenStreetMap syntax"), hours),
-    Column("access", _("how to come in: steps, doors, parking"), read_initiative_field("access")),
-    Column("organisation", _("who holds it, when it is an organisation"), read_initiative_field("organisation")),
-    Column("phone", _("public telephone"), read_initiative_field("public_phone")),
-    Column("email", _("public e-mail"), read_initiative_field("public_email")),
-    Column("website", _("public page"), read_initiative_field("public_url")),
-    Column("is_full", _("enough helpers for now"), read_initiative_field("is_full")),
+    Column("audiences", _("for whom; empty: for everybody"), _get_audiences),
+    Column("starts_on", _("first day"), _build_field_getter("starts_on")),
+    Column("ends_on", _("last day"), _build_field_getter("ends_on")),
+    Column("hours", _("opening hours, OpenStreetMap syntax"), _get_hours),
+    Column("access", _("how to come in: steps, doors, parking"), _build_field_getter("access")),
+    Column("organisation", _("who holds it, when it is an organisation"), _build_field_getter("organisation")),
+    Column("phone", _("public telephone"), _build_field_getter("public_phone")),
+    Column("email", _("public e-mail"), _build_field_getter("public_email")),
+    Column("website", _("public page"), _build_field_getter("public_url")),
+    Column("is_full", _("enough helpers for now"), _build_field_getter("is_full")),
 )
 LABELS = {
     "title": _("Title"),

@@ -1,15 +1,14 @@
-"""Tables of initiatives.
+"""Models of initiatives.
 
-An `Initiative` is what its contribution adds for an initiative or a practical resource: which way help goes, for
-whom, when, and how to reach the people who hold it. An `OpenSpan` is one stretch of opening in a week, so that "open
-now" is an index range. A `Photo` is re-encoded and carries no metadata; a new one waits with its revision. A `Report`
-says that a fiche has a problem. A `Claim` says whose it is. A `Waiting` proposal exists once its sender confirms it.
+`Initiative` extends a contribution with its side, audiences, dates, hours and public contact details. `OpenSpan` is one
+opening interval of the week, so that "open now" is an index range. A `Photo` is re-encoded without metadata; a new one
+is moderated with its revision.
 """
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.initiatives.enums import Side, Variety
+from boucle.during.initiatives.enums import InitiativeType, Side
 from boucle.foundation.lifecycle.models import Contribution
 
 MINUTES_IN_WEEK = 7 * 24 * 60
@@ -17,25 +16,25 @@ MINUTES_IN_WEEK = 7 * 24 * 60
 
 class Initiative(models.Model):
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="initiative")
-    variety = models.CharField(max_length=10, choices=Variety.choices, default=Variety.INITIATIVE)
+    variety = models.CharField(max_length=10, choices=InitiativeType.choices, default=InitiativeType.INITIATIVE)
     side = models.CharField(max_length=4, choices=Side.choices, default=Side.NEED)
     audiences = models.PositiveSmallIntegerField(default=0)  # bits of enums.Audience; 0 is everybody
     starts_on = models.DateField(null=True, blank=True)
     ends_on = models.DateField(null=True, blank=True)
     hours = models.CharField(max_length=300, blank=True)  # OpenStreetMap opening_hours
-    has_varying_hours = models.BooleanField(default=False)  # seasons, holidays: its spans are cut anew every week
-    access = models.CharField(max_length=500, blank=True)  # how to come in: steps, doors, parking
-    organisation = models.CharField(max_length=120, blank=True)  # shown; an individual leaves it empty
+    has_varying_hours = models.BooleanField(default=False)  # seasons, holidays: spans are rebuilt every week
+    access = models.CharField(max_length=500, blank=True)  # accessibility: steps, doors, parking
+    organisation = models.CharField(max_length=120, blank=True)  # public; empty for an individual
     public_phone = models.CharField(max_length=30, blank=True)
     public_email = models.EmailField(blank=True)
     public_url = models.URLField(max_length=300, blank=True)
     is_full = models.BooleanField(default=False)  # "enough helpers, thank you"
-    photo_key = models.CharField(max_length=64, blank=True)  # of the photo that it shows
+    photo_key = models.CharField(max_length=64, blank=True)  # key of the displayed photo
 
     class Meta:
         constraints = [
             models.CheckConstraint(
-                condition=models.Q(side__in=Side.values, variety__in=Variety.values),
+                condition=models.Q(side__in=Side.values, variety__in=InitiativeType.values),
                 name="initiative_words_known",
                 violation_error_message=_("An initiative helps, or looks for helpers."),
             ),
@@ -55,7 +54,7 @@ class Initiative(models.Model):
 class OpenSpan(models.Model):
     initiative = models.ForeignKey(Initiative, models.CASCADE, related_name="spans")
     opens = models.PositiveSmallIntegerField()  # minutes since Monday 0:00, local time
-    closes = models.PositiveSmallIntegerField()  # excluded; a stretch over Sunday midnight is cut in two
+    closes = models.PositiveSmallIntegerField()  # exclusive; split in two at Sunday midnight
 
     class Meta:
         ordering = ["initiative", "opens"]
@@ -76,7 +75,7 @@ class Photo(models.Model):
     initiative = models.ForeignKey(Initiative, models.CASCADE, related_name="photos")
     key = models.CharField(max_length=64)  # SHA-256 of the bytes, in hexadecimal
     image = models.BinaryField()  # WebP, at most 1,600 pixels on its longer side
-    description = models.CharField(max_length=200)  # for whoever does not see it
+    description = models.CharField(max_length=200)  # alt text
     width = models.PositiveSmallIntegerField()
     height = models.PositiveSmallIntegerField()
 
@@ -106,7 +105,7 @@ class Report(models.Model):
 
 
 class Claim(models.Model):
-    """An organisation says that a fiche is theirs; a referent decides. Its contact is of purpose claimant."""
+    """An organisation's request to own a fiche, decided by a referent. Its contact has the purpose `claimant`."""
 
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="claims")
     contact = models.OneToOneField("lifecycle.Contact", models.SET_NULL, null=True, related_name="+")
@@ -114,7 +113,7 @@ class Claim(models.Model):
     reason = models.CharField(max_length=1000)
     at = models.DateTimeField()
     form_key = models.UUIDField(unique=True)
-    is_approved = models.BooleanField(null=True)  # null: nobody has decided yet
+    is_approved = models.BooleanField(null=True)  # null until decided
     decided_at = models.DateTimeField(null=True, blank=True)
     decided_by = models.ForeignKey("accounts.User", models.SET_NULL, null=True, blank=True, related_name="+")
 
@@ -134,9 +133,9 @@ class Claim(models.Model):
 
 
 class Waiting(models.Model):
-    """A proposal whose sender must open a link that was mailed: the way in without script when a network sends a lot.
+    """A proposal awaiting confirmation by an emailed link: the no-JavaScript path when a network sends many forms.
 
-    Its contact is personal data, apart; what is not confirmed in time is deleted with it.
+    If it is not confirmed in time, it is deleted with its contact.
     """
 
     secret_hash = models.CharField(max_length=64, unique=True)

@@ -1,4 +1,4 @@
-"""Routes."""
+"""URL routes of initiatives."""
 
 from django.urls import path
 
@@ -8,18 +8,18 @@ from boucle.during.initiatives.views.propose import PAGES
 app_name = "initiatives"
 
 urlpatterns = [
-    path("t/<slug:slug>/list/", listing.listing_page, name="list"),
-    path("t/<slug:slug>/clusters/", listing.clusters, name="clusters"),
+    path("t/<slug:slug>/list/", listing.fiche_list, name="list"),
+    path("t/<slug:slug>/clusters/", listing.map_clusters, name="clusters"),
     path("t/<slug:slug>/propose/", propose.propose_fiche, name="propose"),
-    path("t/<slug:slug>/similar/", propose.similar, name="similar"),
-    path("f/<str:reference>/", fiche.fiche, name="fiche"),
-    path("f/<str:reference>/card/", fiche.card, name="card"),
-    path("f/<str:reference>/photo.webp", fiche.photo, name="photo"),
-    path("f/<str:reference>/report/", visitors.report, name="report"),
-    path("f/<str:reference>/message/", visitors.message, name="message"),
-    path("f/<str:reference>/claim/", visitors.claim, name="claim"),
-    path("f/<str:reference>/requests/", requests.of_fiche, name="requests"),
-    path("requests/", requests.show_requests, name="waiting"),
+    path("t/<slug:slug>/similar/", propose.similar_fiches, name="similar"),
+    path("f/<str:reference>/", fiche.fiche_detail, name="fiche"),
+    path("f/<str:reference>/card/", fiche.fiche_card, name="card"),
+    path("f/<str:reference>/photo.webp", fiche.fiche_photo, name="photo"),
+    path("f/<str:reference>/report/", visitors.report_fiche, name="report"),
+    path("f/<str:reference>/message/", visitors.message_author, name="message"),
+    path("f/<str:reference>/claim/", visitors.claim_fiche, name="claim"),
+    path("f/<str:reference>/requests/", requests.fiche_requests, name="requests"),
+    path("requests/", requests.request_list, name="waiting"),
     path("confirm/<str:secret>/", propose.confirm_fiche, name="confirm"),
     path("follow/<str:secret>/", PAGES.follow, name="follow"),
     path("follow/<str:secret>/revise/", PAGES.revise, name="revise"),

@@ -1,4 +1,4 @@
-"""A room opens; people sit down in it and leave."""
+"""Create and lock rooms; take and leave seats."""
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -6,17 +6,15 @@ from django.utils.translation import gettext as _
 from boucle.during.watch import rules
 from boucle.during.watch.models import Room, Seat
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, rows
-from boucle.foundation.core import text as texts
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.core import clock, fast_select, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 
-LONGEST_ROLE = 60
+MAX_ROLE_LENGTH = 60
 
 
-def open_room(situation: Situation) -> Room:
-    """The room of a situation, made when it is missing."""
-    room = rows.by_key(Room, "situation", situation.pk)
+def get_or_create_room(situation: Situation) -> Room:
+    room = fast_select.get_by_unique_field(Room, "situation", situation.pk)
     if room is None:
         room = Room.objects.get_or_create(situation=situation, defaults={"opened_at": clock.now()})[0]
     room.situation = situation
@@ -24,31 +22,31 @@ def open_room(situation: Situation) -> Room:
 
 
 def lock_room(room: Room) -> Room:
-    """Held until the transaction ends: what is numbered has no gap."""
+    """Lock the room until the transaction ends, so that its sequence numbers have no gaps."""
     locked = Room.objects.select_for_update(of=("self",)).select_related("situation__territory")
     return locked.get(pk=room.pk)
 
 
 @transaction.atomic
 def take_seat(*, room: Room, user: User, role: str) -> Seat:
-    """From now on what they write says their role. Raises NotPossible without one."""
+    """Record the user's role, which then appears on what they write. Raise NotAllowedError if it is empty."""
     rules.check_enter(room, user)
-    named = texts.clean_line(role)[:LONGEST_ROLE]
-    if not named:
-        raise NotPossible(_("Say what you do here: telephone, checking, communication…"))
+    clean_role = text.clean_line(role)[:MAX_ROLE_LENGTH]
+    if not clean_role:
+        raise NotAllowedError(_("Say what you do here: telephone, checking, communication…"))
     locked = lock_room(room)
     now = clock.now()
     seat = locked.seats.filter(user=user, until=None).first()
-    if seat is not None and seat.role == named:
+    if seat is not None and seat.role == clean_role:
         return seat
     locked.seats.filter(user=user, until=None).update(until=now)
-    if named not in locked.roles:
-        locked.roles = [*locked.roles, named]
+    if clean_role not in locked.roles:
+        locked.roles = [*locked.roles, clean_role]
         locked.save(update_fields=["roles"])
-    return Seat.objects.create(room=locked, user=user, role=named, since=now)
+    return Seat.objects.create(room=locked, user=user, role=clean_role, since=now)
 
 
 @transaction.atomic
 def leave_seat(*, room: Room, user: User) -> None:
-    """Nothing when they sat nowhere."""
+    """End the user's current seat, if any."""
     room.seats.filter(user=user, until=None).update(until=clock.now())

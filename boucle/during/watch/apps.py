@@ -5,9 +5,9 @@ from django.apps import AppConfig
 if TYPE_CHECKING:
     from boucle.foundation.lifecycle import registry
 
-A_MINUTE = 60  # seconds
-A_DAY = 24 * 60 * 60
-READERS = 2  # watched sources that are asked at once
+MINUTE_SECONDS = 60
+DAY_SECONDS = 24 * 60 * 60
+SOURCE_POLL_THREADS = 2
 
 
 class WatchConfig(AppConfig):
@@ -22,57 +22,64 @@ class WatchConfig(AppConfig):
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.tasks.events import task_ended
 
-        registry.register_kind(observation_kind())
-        registry.register_kind(notice_kind())
+        registry.register_kind(_build_observation_kind())
+        registry.register_kind(_build_notice_kind())
         registry.register_facts("watch", debrief.list_facts)
-        registry.register_listener("watch", injects.hear_news)
+        registry.register_news_listener("watch", injects.ingest_inject)
         events.danger_reported.connect(receivers.log_danger)
         task_ended.connect(receivers.log_task_end)
-        register_work()
-        register_escalation()
+        _register_background_tasks()
+        _register_escalation()
 
 
-def register_work() -> None:
-    """What the worker does for the rooms."""
-    from boucle.during.watch.alerts import reminding
-    from boucle.during.watch.checking import actions as checking
-    from boucle.during.watch.checking.notices import actions as notices
-    from boucle.during.watch.closing import retention
-    from boucle.during.watch.signals.reporting import actions as reporting
-    from boucle.during.watch.sources import outside_alerts, reading
+def _register_background_tasks() -> None:
+    from boucle.during.watch.alerts.actions import reminders
+    from boucle.during.watch.closure.actions import retention
+    from boucle.during.watch.signals.reporting import actions
+    from boucle.during.watch.sources.actions import external_alerts, poller
+    from boucle.during.watch.verification import actions as verification_actions
+    from boucle.during.watch.verification.notices import actions as notices_actions
     from boucle.foundation.lifecycle.enums import Verb
-    from boucle.foundation.lifecycle.registry import Job, Periodic, register_job, register_periodic
+    from boucle.foundation.lifecycle.registry import Job, PeriodicTask, register_job, register_periodic
 
-    taken_back = frozenset({Verb.WITHDRAW, Verb.RESTORE})
-    register_job(Job("reports of residents", reporting.follow_transition, taken_back, frozenset({"observation"})))
-    register_periodic(Periodic("withdrawn reports", A_MINUTE, reporting.finish_withdrawals))
-    register_periodic(Periodic("photos of reports", A_DAY, reporting.forget_photos, is_final=True))
-    register_periodic(Periodic("contacts of reports", A_DAY, retention.update_holds))
-    register_periodic(Periodic("forgotten checks", A_MINUTE, checking.free_forgotten))
-    register_periodic(Periodic("past notices", A_MINUTE, notices.end_past_notices, is_final=True))
-    register_periodic(Periodic("ends of alerts", A_MINUTE, reminding.watch_alerts))
-    next_in = reading.seconds_to_next_source
-    register_periodic(Periodic("watched sources", 3, reading.read_due_sources, threads=READERS, next_in=next_in))
-    register_periodic(Periodic("alerts of others", A_MINUTE, outside_alerts.end_alerts))
-    register_periodic(Periodic("old alerts of others", A_DAY, outside_alerts.forget_alerts, is_final=True))
-
-
-def register_escalation() -> None:
-    from boucle.during.watch.open_items import escalation, screening
-    from boucle.foundation.lifecycle.registry import Periodic, register_periodic
-
-    register_periodic(Periodic("new emergencies", 5, escalation.escalate_emergencies))
-    register_periodic(Periodic("unattended items", A_MINUTE, escalation.escalate_items))
-    register_periodic(Periodic("old escalations", A_DAY, escalation.purge_escalations, is_final=True))
-    register_periodic(Periodic("danger model", 5, screening.screen_recent_texts, threads=1))
+    withdrawal_verbs = frozenset({Verb.WITHDRAW, Verb.RESTORE})
+    register_job(
+        Job("reports of residents", actions.sync_after_transition, withdrawal_verbs, frozenset({"observation"}))
+    )
+    register_periodic(PeriodicTask("withdrawn reports", MINUTE_SECONDS, actions.finish_withdrawals))
+    register_periodic(PeriodicTask("photos of reports", DAY_SECONDS, actions.purge_photos, is_irreversible=True))
+    register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_holds))
+    register_periodic(PeriodicTask("forgotten checks", MINUTE_SECONDS, verification_actions.release_expired_claims))
+    register_periodic(
+        PeriodicTask("past notices", MINUTE_SECONDS, notices_actions.archive_expired_notices, is_irreversible=True)
+    )
+    register_periodic(PeriodicTask("ends of alerts", MINUTE_SECONDS, reminders.process_expiring_alerts))
+    next_in = poller.seconds_until_next_poll
+    register_periodic(
+        PeriodicTask("watched sources", 3, poller.poll_due_sources, threads=SOURCE_POLL_THREADS, next_in=next_in)
+    )
+    register_periodic(PeriodicTask("alerts of others", MINUTE_SECONDS, external_alerts.expire_alerts))
+    register_periodic(
+        PeriodicTask("old alerts of others", DAY_SECONDS, external_alerts.purge_alerts, is_irreversible=True)
+    )
 
 
-def notice_kind() -> "registry.Kind":
-    """What was checked, for everybody: prepared and published by those in charge."""
+def _register_escalation() -> None:
+    from boucle.during.watch.open_items.actions import escalation, screening
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
+    register_periodic(PeriodicTask("new emergencies", 5, escalation.escalate_emergencies))
+    register_periodic(PeriodicTask("unattended items", MINUTE_SECONDS, escalation.escalate_items))
+    register_periodic(PeriodicTask("old escalations", DAY_SECONDS, escalation.purge_escalations, is_irreversible=True))
+    register_periodic(PeriodicTask("danger model", 5, screening.screen_recent_texts, threads=1))
+
+
+def _build_notice_kind() -> "registry.Kind":
+    """Notices are verified information that staff draft and publish."""
     from django.utils.translation import gettext_lazy as _
 
-    from boucle.during.watch.checking.notices import columns, content
     from boucle.during.watch.models import Notice
+    from boucle.during.watch.verification.notices import columns, content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
 
@@ -83,27 +90,28 @@ def notice_kind() -> "registry.Kind":
         label=_("checked information"),
         plural=_("pieces of checked information"),
         model=Notice,
-        content=content.read_notice,
-        apply=content.write_notice,
+        content=content.serialize_notice,
+        apply=content.save_notice,
         labels=content.LABELS,
-        searched=content.list_searched_words,
-        whole=content.write_whole,
+        search_text=content.get_search_text,
+        whole=content.build_full_text,
         filters=content.FILTERS,
         columns=columns.COLUMNS,
         url_name="watch:notice",
         is_moderated=False,
-        words=content.say_notice_field,
+        words=content.format_field,
         check=content.check_verb,
     )
 
 
-def observation_kind() -> "registry.Kind":
-    """Closed, every one: what a resident reports is read by those who check it."""
+def _build_observation_kind() -> "registry.Kind":
+    """Observations are always private: only those who verify a resident's report read it."""
     from django.db.models import Q
     from django.utils.translation import gettext_lazy as _
 
     from boucle.during.watch.models import Observation
-    from boucle.during.watch.signals.reporting import actions, content
+    from boucle.during.watch.signals.reporting import actions
+    from boucle.during.watch.signals.reporting import content as reporting_content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
 
@@ -114,11 +122,11 @@ def observation_kind() -> "registry.Kind":
         label=_("report of a resident"),
         plural=_("reports of residents"),
         model=Observation,
-        content=content.read_observation,
-        apply=content.write_observation,
-        labels=content.LABELS,
+        content=reporting_content.get_content,
+        apply=reporting_content.save_content,
+        labels=reporting_content.LABELS,
         follow_name="watch:follow",
         is_moderated=False,
-        forget=actions.forget_observation,
+        before_erase=actions.delete_observation_messages,
         closed=Q(kind="observation"),
     )

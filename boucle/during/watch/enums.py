@@ -1,4 +1,4 @@
-"""Lists of values."""
+"""Enumerations of the crisis room."""
 
 from datetime import timedelta
 
@@ -8,7 +8,7 @@ from django.utils.translation import pgettext_lazy
 
 
 class EntryKind(models.TextChoices):
-    """What a line of the log is. All but a note stay open until another line settles them."""
+    """The kind of a log entry. All but a note stay open until another entry settles them."""
 
     NOTE = "note", _("information")
     DECISION = "decision", _("decision")
@@ -16,7 +16,7 @@ class EntryKind(models.TextChoices):
     QUESTION = "question", _("question")  # we wait for something from somebody
 
 
-STAY_OPEN = (EntryKind.DECISION, EntryKind.PROMISE, EntryKind.QUESTION)
+OPEN_ENTRY_KINDS = (EntryKind.DECISION, EntryKind.PROMISE, EntryKind.QUESTION)
 
 
 class Direction(models.TextChoices):
@@ -26,7 +26,7 @@ class Direction(models.TextChoices):
 
 
 class Channel(models.TextChoices):
-    """By which way a line of the log came or left."""
+    """The medium through which a logged message was received or sent."""
 
     PHONE = "phone", _("telephone")
     RADIO = "radio", _("radio")
@@ -43,7 +43,7 @@ class Priority(models.IntegerChoices):
 
 
 class Origin(models.TextChoices):
-    """By which way a message came."""
+    """Where a message came from."""
 
     RESIDENT = "resident", _("a resident, on this site")
     PHONE = "phone", _("a caller")
@@ -54,8 +54,8 @@ class Origin(models.TextChoices):
     INJECT = "inject", _("an inject of the exercise")
 
 
-class Reading(models.TextChoices):
-    """What a message is, at first sight."""
+class MessageCategory(models.TextChoices):
+    """The initial classification of a message."""
 
     REQUEST = "request", _("request for help")
     OFFER = "offer", _("offer of help")
@@ -64,12 +64,12 @@ class Reading(models.TextChoices):
     NOISE = "noise", _("nothing to do")
 
 
-BRIEF_READINGS = {  # on a button
-    Reading.REQUEST: pgettext_lazy("signal", "request"),
-    Reading.OFFER: pgettext_lazy("signal", "offer"),
-    Reading.DAMAGE: pgettext_lazy("signal", "damage"),
-    Reading.RUMOUR: pgettext_lazy("signal", "rumour"),
-    Reading.NOISE: pgettext_lazy("signal", "nothing to do"),
+SHORT_CATEGORY_LABELS = {  # for buttons
+    MessageCategory.REQUEST: pgettext_lazy("signal", "request"),
+    MessageCategory.OFFER: pgettext_lazy("signal", "offer"),
+    MessageCategory.DAMAGE: pgettext_lazy("signal", "damage"),
+    MessageCategory.RUMOUR: pgettext_lazy("signal", "rumour"),
+    MessageCategory.NOISE: pgettext_lazy("signal", "nothing to do"),
 }
 
 
@@ -93,8 +93,8 @@ class Urgency(models.IntegerChoices):
     HIGH = 2, _("at once")
 
 
-class Rung(models.TextChoices):
-    """How well a signal is known to be true."""
+class VerificationLevel(models.TextChoices):
+    """How far a signal has been verified."""
 
     REPORTED = "reported", _("reported")
     CHECKING = "checking", _("being checked")
@@ -103,22 +103,22 @@ class Rung(models.TextChoices):
 
 
 class FirstHand(models.TextChoices):
-    """Who knows it without having heard it from others: one is enough."""
+    """A first-hand source; one is enough to verify a signal."""
 
     TEAM = "team", _("A team on the spot saw it")
     OPERATOR = "operator", _("Whoever runs it says so: the road, the network, the school")
 
 
-HELD_FOR = timedelta(minutes=30)  # a claim to check something ends by itself
+CLAIM_DURATION = timedelta(minutes=30)  # a claim to verify a signal expires after this
 
 
-class SourceVariety(models.TextChoices):
+class SourceType(models.TextChoices):
     FEED = "feed", _("Atom or RSS feed")
     MASTODON = "mastodon", _("Mastodon: a word or an account")
     ALERTS = "alerts", _("official alerts (CAP)")
 
 
-# Common Alerting Protocol 1.2, OASIS, 2010: the words of the standard, in its own spelling.
+# Common Alerting Protocol 1.2 (OASIS, 2010): values are spelt as in the standard.
 
 
 class CapStatus(models.TextChoices):

@@ -1,23 +1,23 @@
-"""Who may do what in a room."""
+"""Permissions in a crisis room."""
 
 from boucle.during.watch.models import Room
-from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 
 
-def check_enter(room: Room, user: accounts.Somebody) -> None:
-    """Reads everything in it, writes in the log: the members who see everything in its territory.
+def check_enter(room: Room, user: accounts_queries.AnyUser) -> None:
+    """Raise PermissionDenied unless the user may see every theme of the territory.
 
-    Raises PermissionDenied for anybody else."""
-    accounts_rules.check(user, Right.SEE, territory_id=room.situation.territory_id, theme_id=None)
+    Such members read everything in the room and write to its log.
+    """
+    accounts_rules.check_right(user, Right.SEE, territory_id=room.situation.territory_id, theme_id=None)
 
 
-def can_tell(room: Room, user: accounts.Somebody) -> bool:
-    """Makes something public, signs, approves: the members who decide on everything in its territory."""
+def can_publish(room: Room, user: accounts_queries.AnyUser) -> bool:
+    """Return whether the user may publish, sign and approve: they decide on every theme of the territory."""
     return accounts_rules.can(user, Right.DECIDE, territory_id=room.situation.territory_id, theme_id=None)
 
 
-def check_tell(room: Room, user: accounts.Somebody) -> None:
-    """Raises PermissionDenied for whoever may not."""
-    accounts_rules.check(user, Right.DECIDE, territory_id=room.situation.territory_id, theme_id=None)
+def check_publish(room: Room, user: accounts_queries.AnyUser) -> None:
+    accounts_rules.check_right(user, Right.DECIDE, territory_id=room.situation.territory_id, theme_id=None)

@@ -1,4 +1,4 @@
-"""Writes: members, their scopes, their invitations, and the end of an account."""
+"""Create, update and erase members, scopes and invitations."""
 
 from datetime import date, timedelta
 from functools import partial
@@ -26,7 +26,7 @@ INVITATION_DAYS = 7
 
 @transaction.atomic
 def create_member(*, email: str, name: str = "", password: str | None = None, phone: str = "") -> User:
-    """An account whose address is known to be theirs; without a password, a code comes by mail at each sign-in."""
+    """Create a user with a verified email; without a password, they sign in by emailed code."""
     user = User.objects.create_user(email, password, name=text.clean_line(name), phone=phone)
     EmailAddress.objects.create(user=user, email=user.email, verified=True, primary=True)
     return user
@@ -34,18 +34,18 @@ def create_member(*, email: str, name: str = "", password: str | None = None, ph
 
 @transaction.atomic
 def set_password(*, user: User, password: str) -> None:
-    """Another password; whoever was signed in with the one before is signed out."""
+    """Change the password, which ends existing sessions."""
     user.set_password(password)
     user.save(update_fields=["password"])
 
 
 @transaction.atomic
-def use_link(*, secret: str, name: str, password: str | None, phone: str = "") -> User | None:
-    """Takes a link that signs in: its member, or None when somebody used it meanwhile."""
-    named = rules.user_of_link(secret)
-    if named is not None:
-        User.objects.select_for_update().get(pk=named.pk)
-    user = rules.user_of_link(secret)  # read again: two presses of the button wait for one another
+def redeem_sign_in_link(*, secret: str, name: str, password: str | None, phone: str = "") -> User | None:
+    """Consume a sign-in link and return its user, or None if it was already used."""
+    unlocked_user = rules.find_link_user(secret)
+    if unlocked_user is not None:
+        User.objects.select_for_update().get(pk=unlocked_user.pk)
+    user = rules.find_link_user(secret)  # re-read under the lock: the form may be submitted twice
     if user is None:
         return None
     user.name, user.last_login = text.clean_line(name), clock.now()
@@ -57,9 +57,9 @@ def use_link(*, secret: str, name: str, password: str | None, phone: str = "") -
 
 
 @transaction.atomic
-def give(*, user: User, offer: rules.Offer) -> Scope:
-    """Gives a scope; given again, it takes the new rights. Raises ValidationError with sentences."""
-    check_shape(offer)
+def grant_scope(*, user: User, offer: rules.ScopeOffer) -> Scope:
+    """Create the scope or update its rights; raise ValidationError."""
+    _validate_offer(offer)
     scope, _created = Scope.objects.update_or_create(
         user=user,
         territory=offer.territory,
@@ -70,44 +70,44 @@ def give(*, user: User, offer: rules.Offer) -> Scope:
     return scope
 
 
-def check_shape(offer: rules.Offer) -> None:
+def _validate_offer(offer: rules.ScopeOffer) -> None:
     Scope(**offer.fields()).full_clean(exclude=["user"])
 
 
 @transaction.atomic
-def invite(*, by: User, email: str, offer: rules.Offer, phone: str = "") -> Invitation:
-    """Offers a scope by mail with a link that works once, for seven days; an earlier offer of it is withdrawn."""
+def invite(*, by: User, email: str, offer: rules.ScopeOffer, phone: str = "") -> Invitation:
+    """Email a single-use link, valid for seven days, replacing any pending invitation to the same scope."""
     rules.check_offer(by, offer)
-    check_shape(offer)
+    _validate_offer(offer)
     email = email.strip().lower()
     place = {"territory": offer.territory, "theme": offer.theme, "post": offer.post}
     if Scope.objects.filter(user__email=email, **place).exists():
         raise ValidationError({"email": _("This person already has this scope.")})
     Invitation.objects.filter(email=email, accepted_at__isnull=True, **place).delete()
-    secret, moment = ids.secret(), clock.now()
+    secret, now = ids.generate_secret(), clock.now()
     invitation = Invitation(
         email=email,
         phone=phone,
-        secret_hash=ids.digest(secret),
+        secret_hash=ids.hash_secret(secret),
         invited_by=by,
-        invited_at=moment,
-        expires_at=moment + timedelta(days=INVITATION_DAYS),
+        invited_at=now,
+        expires_at=now + timedelta(days=INVITATION_DAYS),
         **offer.fields(),
     )
     invitation.full_clean()
     invitation.save()
-    transaction.on_commit(partial(send_invitation, invitation, secret))
+    transaction.on_commit(partial(_send_invitation, invitation, secret))
     return invitation
 
 
-def send_invitation(invitation: Invitation, secret: str) -> None:
+def _send_invitation(invitation: Invitation, secret: str) -> None:
     link = settings.ORIGIN + reverse("accounts:invitation", args=[secret])
     body = render_to_string("accounts/mail/invitation.txt", {"invitation": invitation, "link": link})
     subject = gettext("An invitation to help with %(territory)s") % {"territory": invitation.territory.name}
     post = get_connection(settings.WAITING_MAIL)
     try:
         send_mail(f"[Boucle] {subject}", body, None, [invitation.email], connection=post)
-    except (SMTPException, OSError):  # the invitation stands: its sender is given a link to pass on
+    except (SMTPException, OSError):  # the invitation stays valid: the inviter gets a link to pass on
         invitation.send_failed = True
         invitation.save(update_fields=["send_failed"])
 
@@ -119,54 +119,52 @@ def withdraw_invitation(*, by: User, invitation: Invitation) -> None:
 
 
 @transaction.atomic
-def accept(*, invitation_id: int, user: User) -> Scope:
-    """The invited member, signed in, takes the scope."""
+def accept_invitation(*, invitation_id: int, user: User) -> Scope:
     invitation = Invitation.objects.select_for_update().get(pk=invitation_id)
     rules.check_invitation_open(invitation)
-    rules.check_for(invitation, user)
-    return take_invitation(invitation, user)
+    rules.check_invitee(invitation, user)
+    return _redeem_invitation(invitation, user)
 
 
 @transaction.atomic
-def join(*, invitation_id: int, name: str, password: str | None, phone: str = "") -> User:
-    """A newcomer accepts: the link came by mail, or from a coordinator who vouches for the address."""
+def sign_up_with_invitation(*, invitation_id: int, name: str, password: str | None, phone: str = "") -> User:
+    """Create the invited user. The email counts as verified: the link was sent to it, or passed on by a coordinator."""
     invitation = Invitation.objects.select_for_update().get(pk=invitation_id)
     rules.check_invitation_open(invitation)
     if User.objects.filter(email=invitation.email).exists():
         raise ValidationError(_("You already have an account with this address: sign in to accept."))
     user = create_member(email=invitation.email, name=name, password=password, phone=phone)
-    take_invitation(invitation, user)
+    _redeem_invitation(invitation, user)
     return user
 
 
-def take_invitation(invitation: Invitation, user: User) -> Scope:
+def _redeem_invitation(invitation: Invitation, user: User) -> Scope:
     invitation.accepted_at, invitation.accepted_by = clock.now(), user
     invitation.save(update_fields=["accepted_at", "accepted_by"])
-    return give(user=user, offer=offer_of(invitation))
+    return grant_scope(user=user, offer=build_offer(invitation))
 
 
-def offer_of(row: Invitation | Scope) -> rules.Offer:
+def build_offer(row: Invitation | Scope) -> rules.ScopeOffer:
     rights = frozenset(right for right in Right if getattr(row, f"can_{right.value}"))
-    return rules.Offer(row.territory, row.theme, Post(row.post), rights, row.is_deputy)
+    return rules.ScopeOffer(row.territory, row.theme, Post(row.post), rights, row.is_deputy)
 
 
 @transaction.atomic
-def change_scope(*, by: User, scope: Scope, rights: frozenset[Right], is_deputy: bool) -> Scope:
-    """Other rights for the same place and theme."""
-    offer = rules.Offer(scope.territory, scope.theme, Post(scope.post), rights, is_deputy)
+def update_scope(*, by: User, scope: Scope, rights: frozenset[Right], is_deputy: bool) -> Scope:
+    offer = rules.ScopeOffer(scope.territory, scope.theme, Post(scope.post), rights, is_deputy)
     rules.check_offer(by, offer)
-    return give(user=scope.user, offer=offer)
+    return grant_scope(user=scope.user, offer=offer)
 
 
 @transaction.atomic
 def remove_scope(*, by: User, scope: Scope) -> None:
-    rules.check_remove(by, scope)
+    rules.check_remove_scope(by, scope)
     scope.delete()
 
 
 @transaction.atomic
 def set_absence(*, user: User, until: date | None) -> None:
-    """Away up to and including that day, in every scope; None: back."""
+    """Mark the user absent in every scope through `until` inclusive; None ends the absence."""
     user.scopes.update(absent_until=until)
 
 
@@ -178,15 +176,15 @@ def update_profile(*, user: User, name: str, phone: str) -> None:
 
 
 @transaction.atomic
-def erase(*, user: User) -> None:
-    """The end of an account: what is personal goes, what was decided stays without a name."""
+def erase_account(*, user: User) -> None:
+    """Delete a user's personal data; their decisions remain, anonymized."""
     Invitation.objects.filter(email__in=[user.email]).delete()
     Invitation.objects.filter(accepted_by=user).delete()
     Authenticator.objects.filter(user=user).delete()
     SocialAccount.objects.filter(user=user).delete()
     EmailAddress.objects.filter(user=user).delete()
     user.scopes.all().delete()
-    user.email, user.name, user.is_active, user.last_login = user.tombstone, "", False, None
+    user.email, user.name, user.is_active, user.last_login = user.erased_email, "", False, None
     user.phone = ""
     user.is_staff = user.is_superuser = False
     user.set_unusable_password()

@@ -1,4 +1,4 @@
-"""Posts that a member can hold."""
+"""Members' posts and rights."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _

@@ -1,4 +1,4 @@
-"""What a member or a coordinator fills in."""
+"""Forms for profiles, absences, invitations and rights."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
-SUGGESTED_PLACES = 60  # a page stays light; any other place can be typed
+MAX_SUGGESTED_PLACES = 60  # keeps the page small; any other place can be entered
 
 
 class PhoneForm(forms.Form):
@@ -28,7 +28,7 @@ class PhoneForm(forms.Form):
     )
 
 
-class NameForm(PhoneForm):
+class ProfileForm(PhoneForm):
     field_order = ("name", "phone")
     name = forms.CharField(
         label=_("Name shown to your colleagues"),
@@ -42,7 +42,7 @@ class NameForm(PhoneForm):
         return text.clean_line(self.cleaned_data["name"])
 
 
-class JoinForm(NameForm):
+class JoinForm(ProfileForm):
     password = forms.CharField(
         label=_("Password"),
         help_text=_("Ten characters at least. Left empty, we mail you a code each time you sign in."),
@@ -106,7 +106,7 @@ class RightsForm(forms.Form):
     )
 
     @staticmethod
-    def values_of(scope: Scope) -> dict[str, Any]:
+    def build_initial(scope: Scope) -> dict[str, Any]:
         held = [right for right in Right if getattr(scope, f"can_{right.value}")]
         return {"rights": held, "is_deputy": scope.is_deputy}
 
@@ -146,16 +146,16 @@ class InviteForm(PhoneForm, RightsForm):
         self.user = user
 
     def clean_territory(self) -> Territory:
-        typed = text.clean_line(self.cleaned_data["territory"])
-        territories = queries.find_coordinated(self.user, typed)
+        query = text.clean_line(self.cleaned_data["territory"])
+        territories = queries.search_coordinated_territories(self.user, query)
         if not territories:
-            sentence = _("“%(typed)s” is not a place that you coordinate: check the name, or write its code.")
-            raise ValidationError(sentence, params={"typed": typed})
-        if len(territories) > 1 and territories[0].code.lower() != typed.lower():
-            several = ", ".join(f"{place.name} ({place.code})" for place in territories)
+            message = _("“%(typed)s” is not a place that you coordinate: check the name, or write its code.")
+            raise ValidationError(message, params={"typed": query})
+        if len(territories) > 1 and territories[0].code.lower() != query.lower():
+            candidates = ", ".join(f"{place.name} ({place.code})" for place in territories)
             raise ValidationError(
                 _("Several places have this name. Write one of these codes: %(places)s."),
-                params={"places": several},
+                params={"places": candidates},
             )
         return territories[0]
 
@@ -170,9 +170,9 @@ class InviteForm(PhoneForm, RightsForm):
                 self.add_error("rights", str(refusal))
         return data
 
-    def offer(self) -> rules.Offer:
+    def offer(self) -> rules.ScopeOffer:
         data = self.cleaned_data
-        return rules.Offer(
+        return rules.ScopeOffer(
             data["territory"],
             data["theme"],
             Post(data["post"]),
@@ -181,13 +181,12 @@ class InviteForm(PhoneForm, RightsForm):
         )
 
 
-class DeleteForm(forms.Form):
+class DeleteAccountForm(forms.Form):
     sure = forms.BooleanField(
         label=_("Yes, delete my account"),
         error_messages={"required": _("Tick this box to say that you are sure.")},
     )
 
 
-def sentences(refusal: PermissionDenied | ValidationError) -> list[str]:
-    """What a refusal says, for the field that it concerns."""
+def list_error_messages(refusal: PermissionDenied | ValidationError) -> list[str]:
     return refusal.messages if isinstance(refusal, ValidationError) else [str(refusal)]

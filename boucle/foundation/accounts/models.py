@@ -1,9 +1,4 @@
-"""Tables of people who sign in.
-
-A `User` is known by an e-mail address. A `Scope` says what a member may do and where: territory × theme, with
-four separate rights (see, decide, edit, export). A `Referent` of the house's words is a member with such a scope;
-a coordinator has one without theme. An `Invitation` offers a scope to somebody by mail.
-"""
+"""Users, their scopes (rights on a territory and theme) and invitations."""
 
 from typing import ClassVar
 
@@ -16,7 +11,7 @@ from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
 
-class Users(BaseUserManager["User"]):
+class UserManager(BaseUserManager["User"]):
     def create_user(self, email: str, password: str | None = None, **fields: object) -> "User":
         user = self.model(email=self.normalize_email(email).lower(), **fields)
         user.set_password(password)
@@ -32,35 +27,35 @@ class User(AbstractBaseUser, PermissionsMixin):
     name = models.CharField(max_length=80, blank=True)  # as colleagues see it: "Référente transport, Bron"
     phone = models.CharField(max_length=30, blank=True)  # shown to colleagues when an email could not be sent
     is_active = models.BooleanField(default=True)
-    is_staff = models.BooleanField(default=False)  # installs and configures; decides nothing about fiches
+    is_staff = models.BooleanField(default=False)  # installs and configures; cannot moderate
     joined_at = models.DateTimeField(auto_now_add=True)
 
-    objects: ClassVar[Users] = Users()
+    objects: ClassVar[UserManager] = UserManager()
     USERNAME_FIELD = "email"
 
     class Meta:
         ordering = ["id"]
 
     def __str__(self) -> str:
-        return str(_("former member")) if self.email == self.tombstone else self.name or self.email
+        return str(_("former member")) if self.email == self.erased_email else self.name or self.email
 
     @property
-    def tombstone(self) -> str:
-        """What stands in place of the address of an erased account."""
+    def erased_email(self) -> str:
+        """Placeholder email of an erased account."""
         return f"erased-{self.pk}@boucle.invalid"
 
 
 class Rights(models.Model):
-    """Four separate rights; what users of other systems ask for most (ushahidi/platform #1711)."""
+    """Four separate rights, a frequent request in other systems (ushahidi/platform #1711)."""
 
     post = models.CharField(max_length=12, choices=Post.choices, default=Post.REFERENT)
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     theme = models.ForeignKey(Theme, models.PROTECT, null=True, blank=True, related_name="+")  # null: every theme
-    is_deputy = models.BooleanField(default=False)  # asked when no holder is present
+    is_deputy = models.BooleanField(default=False)  # assigned when the others are absent
     can_see = models.BooleanField(default=True)  # reads what is not public, contacts included
     can_decide = models.BooleanField(default=True)  # publishes, returns, rejects, archives, merges
     can_edit = models.BooleanField(default=False)  # corrects a fiche in its author's place
-    can_export = models.BooleanField(default=False)  # takes non-public rows out
+    can_export = models.BooleanField(default=False)  # exports non-public rows
 
     class Meta:
         abstract = True
@@ -68,7 +63,7 @@ class Rights(models.Model):
 
 class Scope(Rights):
     user = models.ForeignKey(User, models.CASCADE, related_name="scopes")
-    absent_until = models.DateField(null=True, blank=True)  # away: deputies and the level above are asked
+    absent_until = models.DateField(null=True, blank=True)  # meanwhile items go to deputies or the level above
 
     class Meta:
         ordering = ["user", "id"]
@@ -109,7 +104,7 @@ class Scope(Rights):
 class Invitation(Rights):
     email = models.EmailField()
     phone = models.CharField(max_length=30, blank=True)
-    send_failed = models.BooleanField(default=False)  # the mail backend refused it: no email is queued
+    send_failed = models.BooleanField(default=False)  # the mail backend rejected it: no email is queued
     secret_hash = models.CharField(max_length=64, unique=True)
     invited_by = models.ForeignKey(User, models.CASCADE, related_name="+")
     invited_at = models.DateTimeField()

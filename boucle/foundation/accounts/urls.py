@@ -1,26 +1,26 @@
-"""Routes under /account/: ours, then those of django-allauth."""
+"""Routes under /account/: ours, then django-allauth's."""
 
 from django.urls import URLPattern, URLResolver, include, path
 
-from boucle.foundation.accounts.views import invitations, links, people, sign_in, space
+from boucle.foundation.accounts.views import invitations, links, members, profile, sign_in
 
-own: list[URLPattern] = [
-    path("", space.space, name="space"),
-    path("name/", space.name, name="name"),
-    path("absence/", space.absence, name="absence"),
-    path("delete/", space.delete, name="delete"),
-    path("people/", people.show_people, name="people"),
-    path("people/<int:number>/", people.scope, name="scope"),
-    path("invite/", invitations.invite, name="invite"),
-    path("invitation/<int:number>/withdraw/", people.withdraw_invitation, name="withdraw_invitation"),
-    path("invitation/<int:number>/resend/", people.resend_invitation, name="resend_invitation"),
-    path("invitation/<str:secret>/", invitations.invitation, name="invitation"),
+account_patterns: list[URLPattern] = [
+    path("", profile.account_detail, name="space"),
+    path("name/", profile.edit_profile, name="name"),
+    path("absence/", profile.edit_absence, name="absence"),
+    path("delete/", profile.delete_account, name="delete"),
+    path("people/", members.member_list, name="people"),
+    path("people/<int:number>/", members.edit_scope, name="scope"),
+    path("invite/", invitations.create_invitation, name="invite"),
+    path("invitation/<int:number>/withdraw/", members.withdraw_invitation, name="withdraw_invitation"),
+    path("invitation/<int:number>/resend/", members.resend_invitation, name="resend_invitation"),
+    path("invitation/<str:secret>/", invitations.invitation_detail, name="invitation"),
     path("link/<str:secret>/", links.sign_in_by_link, name="link"),
 ]
 
 urlpatterns: list[URLPattern | URLResolver] = [
-    path("", include((own, "accounts"))),
-    path("logout/", sign_in.SignOut.as_view(), name="account_logout"),
-    path("oidc/<str:provider_id>/login/", sign_in.leave_for_single_sign_on),
+    path("", include((account_patterns, "accounts"))),
+    path("logout/", sign_in.SignOutView.as_view(), name="account_logout"),
+    path("oidc/<str:provider_id>/login/", sign_in.start_single_sign_on),
     path("", include("allauth.urls")),
 ]

@@ -1,7 +1,6 @@
-"""Actors: organisations and people who show themselves by consent.
+"""Actors: organisations and people listed in the directory with their consent.
 
-An *actor* is a contribution: who they are, what they know, seek and offer, in words and by *subject* (a theme on one of
-these sides). A *tie* joins two actors who work with one another, once both have said so. A *meeting* is a
-message by which one asks to be introduced to another: addresses pass only when both agree. The *matching* of two actors
-is computed on plain values, and says its reasons.
+An `Actor` is a contribution; a `Subject` is a theme that it knows, seeks or offers. A `Tie` is a working relationship
+confirmed by both sides. A `Meeting` is an introduction request: emails are exchanged only if it is accepted. The engine
+scores matches between actors and gives its reasons.
 """

@@ -1,6 +1,8 @@
+"""App configuration; registers the expiry of requests."""
+
 from django.apps import AppConfig
 
-HOUR = 60 * 60  # seconds
+HOUR_SECONDS = 60 * 60
 
 
 class ActorsConfig(AppConfig):
@@ -11,4 +13,8 @@ class ActorsConfig(AppConfig):
         from boucle.foundation.actors import actions
         from boucle.foundation.lifecycle import registry
 
-        registry.register_periodic(registry.Periodic("questions between actors", HOUR, actions.let_go, is_final=True))
+        registry.register_periodic(
+            registry.PeriodicTask(
+                "questions between actors", HOUR_SECONDS, actions.expire_and_purge_requests, is_irreversible=True
+            )
+        )

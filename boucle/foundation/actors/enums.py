@@ -1,11 +1,11 @@
-"""Words of actors."""
+"""Actors' roles, subject sides and request statuses."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 
 class Role(models.TextChoices):
-    """From which place somebody speaks; one each, the closest."""
+    """An actor's main role."""
 
     RESEARCHER = "researcher", _("research")
     PRACTITIONER = "practitioner", _("practice in the field")
@@ -18,8 +18,8 @@ class Role(models.TextChoices):
     RESIDENT = "resident", _("resident")
 
 
-# Who studies; all others do: a meeting between research and practice brings them together.
-RESEARCH = frozenset({Role.RESEARCHER.value})
+# Every other role counts as practice; matching favours pairing research with practice.
+RESEARCH_ROLES = frozenset({Role.RESEARCHER.value})
 
 
 class Side(models.TextChoices):
@@ -28,8 +28,8 @@ class Side(models.TextChoices):
     OFFERS = "offers", _("offers")
 
 
-class Answer(models.TextChoices):
-    """Where a question between two actors stands. Silence is no answer, and gives nothing away."""
+class RequestStatus(models.TextChoices):
+    """Status of a tie or meeting request. An unanswered request discloses nothing."""
 
     ASKED = "asked", _("waits for an answer")
     ACCEPTED = "accepted", _("accepted")

@@ -1,5 +1,1 @@
-"""Tools that every package uses, and that know nothing of people.
-
-The *clock*, *ids* and references, *tiles* (places as integers), *texts* cleaned, folded and stemmed, *logs* without
-personal data, and the cache of public pages (`ready`).
-"""
+"""Building blocks shared by every package: clock, ids, map tiles, text, logging and the page cache."""

@@ -1,3 +1,5 @@
+"""App configuration; disables PostgreSQL's JIT on each connection."""
+
 from typing import Any
 
 from django.apps import AppConfig
@@ -10,13 +12,14 @@ class CoreConfig(AppConfig):
     label = "core"
 
     def ready(self) -> None:
-        connection_created.connect(interpret_queries)
+        connection_created.connect(_disable_jit)
 
 
-def interpret_queries(connection: BaseDatabaseWrapper, **_: Any) -> None:
-    """PostgreSQL compiles a query that it guesses to be long: 3.7 s for an export that it then answers in 20 ms.
+def _disable_jit(connection: BaseDatabaseWrapper, **_: Any) -> None:
+    """Turn off PostgreSQL's JIT, which spent 3.7 s compiling an export query that runs in 20 ms.
 
-    Said once connected: a pooler such as PgBouncer refuses settings that come with the connection itself."""
+    Set after connecting: poolers such as PgBouncer reject startup parameters.
+    """
     if connection.vendor == "postgresql":
         with connection.cursor() as cursor:
             cursor.execute("SET jit = off")

@@ -1,4 +1,4 @@
-"""The clock: one door to the time of day, so that a test or a seeded story can move it."""
+"""The single source of the current time, which tests and demo data can freeze."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -7,29 +7,28 @@ from datetime import UTC, date, datetime
 
 from django.utils import timezone
 
-moved: ContextVar[datetime | None] = ContextVar("moved", default=None)
+frozen_now: ContextVar[datetime | None] = ContextVar("moved", default=None)
 
 
 def now() -> datetime:
-    """The present moment, aware, in UTC."""
-    return moved.get() or timezone.now()
+    """Return the current time, timezone-aware, in UTC."""
+    return frozen_now.get() or timezone.now()
 
 
 def today() -> date:
-    """Today's date where the platform lives (`TIME_ZONE`)."""
+    """Return today's date in `TIME_ZONE`."""
     return timezone.localdate(now())
 
 
-def at_milliseconds(number: int) -> datetime:
-    """The moment so many milliseconds after 1970 began, in UTC."""
-    return datetime.fromtimestamp(number / 1000, UTC)
+def from_unix_ms(milliseconds: int) -> datetime:
+    return datetime.fromtimestamp(milliseconds / 1000, UTC)
 
 
 @contextmanager
-def at(moment: datetime) -> Iterator[None]:
-    """Within it, the clock stands at `moment` (aware)."""
-    token = moved.set(moment)
+def freeze(timestamp: datetime) -> Iterator[None]:
+    """Freeze the clock at an aware datetime."""
+    token = frozen_now.set(timestamp)
     try:
         yield
     finally:
-        moved.reset(token)
+        frozen_now.reset(token)

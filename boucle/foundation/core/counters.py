@@ -1,6 +1,6 @@
-"""Counters in memory: pages read, searches in vain. A GET writes nothing; a thread does, every few seconds.
+"""In-memory counters (page views, empty searches), flushed by a thread so that a GET never writes.
 
-A key says what is counted, and never who: no address, no cookie, no moment finer than a day.
+Keys must not identify a visitor: no IP address, no cookie, no time finer than a day.
 """
 
 import atexit
@@ -12,45 +12,45 @@ from typing import Any
 
 from django.db import close_old_connections
 
-EVERY = 5.0  # seconds
-Keeper = Callable[[Mapping[Any, int]], None]
+FLUSH_INTERVAL_SECONDS = 5.0
+Writer = Callable[[Mapping[Any, int]], None]
 
 logger = logging.getLogger("boucle.counters")
 lock = threading.Lock()
 counts: dict[str, Counter[Any]] = {}
-keepers: dict[str, Keeper] = {}
+writers: dict[str, Writer] = {}
 
 
-def register(name: str, keeper: Keeper) -> None:
-    """Says who writes the counts of a name: called with those of the last seconds, in one transaction."""
-    keepers[name] = keeper
+def register(name: str, writer: Writer) -> None:
+    """Register the function that saves a counter's pending counts in one transaction."""
+    writers[name] = writer
 
 
-def count(name: str, key: Hashable, number: int = 1) -> None:
+def increment(name: str, key: Hashable, number: int = 1) -> None:
     with lock:
         counts.setdefault(name, Counter())[key] += number
 
 
 def flush() -> None:
-    """Hands every count to its keeper; what cannot be written now is kept for the next time."""
+    """Pass pending counts to their writers; retry failures at the next flush."""
     with lock:
-        taken = {name: counter for name, counter in counts.items() if counter}
+        pending = {name: counter for name, counter in counts.items() if counter}
         counts.clear()
-    for name, counter in taken.items():
+    for name, counter in pending.items():
         try:
-            keepers[name](counter)
-        except Exception as error:  # a page must never fail for a count; the log says why it waits
+            writers[name](counter)
+        except Exception as error:  # a failed count must never break a page
             logger.warning("counts wait", extra={"counter": name, "error": type(error).__name__})
             for key, number in counter.items():
-                count(name, key, number)
+                increment(name, key, number)
 
 
-def start() -> None:
-    """Flushes from now on, in a thread that ends with the process."""
+def start_flush_thread() -> None:
+    """Flush periodically in a daemon thread, and at exit."""
     stop = threading.Event()
 
     def run() -> None:
-        while not stop.wait(EVERY):
+        while not stop.wait(FLUSH_INTERVAL_SECONDS):
             flush()
             close_old_connections()
 

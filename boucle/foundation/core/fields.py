@@ -1,4 +1,4 @@
-"""Form fields that clean what people type: no NUL, no hidden reordering, no space at the ends."""
+"""Form fields that strip NUL, bidi control characters and surrounding whitespace."""
 
 from typing import Any
 
@@ -6,7 +6,7 @@ from django import forms
 from django.core.files import File
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import pictures, text
+from boucle.foundation.core import images, text
 
 
 class LineField(forms.CharField):
@@ -21,15 +21,15 @@ class TextField(forms.CharField):
         return text.clean(super().to_python(value) or "")
 
 
-class MailField(forms.EmailField):
-    """Cleaned before it is checked: nobody finds a sign that nobody sees."""
+class EmailField(forms.EmailField):
+    """Email field that strips invisible characters before validation."""
 
     def to_python(self, value: Any) -> str:
-        return text.clean_address(super().to_python(value) or "")
+        return text.clean_email(super().to_python(value) or "")
 
 
-class LinkField(forms.URLField):
-    """`exemple.fr` is `https://exemple.fr`; only http and https."""
+class URLField(forms.URLField):
+    """URL field that assumes https when the scheme is missing."""
 
     def __init__(self, **options: Any) -> None:
         super().__init__(assume_scheme="https", **options)
@@ -39,7 +39,7 @@ class LinkField(forms.URLField):
 
 
 class PhoneField(LineField):
-    """Kept as typed; digits and the usual signs."""
+    """Phone number, stored as entered."""
 
     widget = forms.TextInput(attrs={"type": "tel"})
 
@@ -47,24 +47,24 @@ class PhoneField(LineField):
         super().__init__(max_length=30, **options)
 
 
-class PictureField(forms.FileField):
-    """Gives the picture drawn anew, without metadata; None without a file."""
+class ImageField(forms.FileField):
+    """File field that returns the image re-encoded without metadata, or None."""
 
     widget = forms.FileInput(attrs={"accept": "image/jpeg,image/png,image/webp"})
 
-    def clean(self, data: Any, initial: Any = None) -> pictures.Picture | None:
+    def clean(self, data: Any, initial: Any = None) -> images.EncodedImage | None:
         file: File[bytes] | None = super().clean(data, initial)
         if not file:
             return None
         try:
-            if (file.size or 0) > pictures.HEAVIEST:
-                raise pictures.PhotoError("heavy")
-            return pictures.reencode(file.read())
-        except pictures.PhotoError as error:
-            raise forms.ValidationError(explain_refused_picture(error.code)) from error
+            if (file.size or 0) > images.MAX_BYTES:
+                raise images.ImageError("heavy")
+            return images.reencode(file.read())
+        except images.ImageError as error:
+            raise forms.ValidationError(format_image_error(error.code)) from error
 
 
-def explain_refused_picture(code: str) -> str:
+def format_image_error(code: str) -> str:
     return {
         "heavy": _("This picture weighs more than 10 MB: choose a smaller one."),
         "large": _("This picture has too many pixels (50 million at most): choose a smaller one."),

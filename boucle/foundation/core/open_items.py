@@ -1,4 +1,4 @@
-"""The shape in which a package lists its unfinished work. `watch.open_items` gathers, shows and escalates it."""
+"""Types in which a package lists its unfinished work for `watch.open_items` to show and escalate."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -23,9 +23,9 @@ class OpenItem:
     situation_id: int | None = None
     due_at: datetime | None = None
     is_urgent: bool = False
-    owner: str = ""  # empty: nobody has taken it
-    # Since when it needs a person; None while somebody is on it in time. Staff are notified from then on, in widening
-    # circles. A later value restarts the escalation, so it must come from stored data, never from the clock.
+    owner: str = ""  # empty: unassigned
+    # None while somebody is handling it on time. Escalation starts at this time and a later value restarts it, so it
+    # must come from stored data, never from the clock.
     unattended_since: datetime | None = None
 
 

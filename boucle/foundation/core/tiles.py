@@ -1,7 +1,7 @@
-"""Places as integers: a point's tile is the Morton code of its web-map tile at zoom 24 (about 2 m).
+"""Spatial index: a point is stored as the Morton code of its web-map tile at zoom 24 (about 2 m).
 
-A map tile or a box is then a few ranges of one index, and a cluster is a `GROUP BY tile >> n`, on both engines.
-Projection: spherical Mercator, EPSG:3857. Morton (Z-order) codes: G. M. Morton, IBM, 1966.
+A tile or a box is then a few index ranges and a cluster is `GROUP BY tile >> n`, on both databases. Projection:
+spherical Mercator, EPSG:3857. Morton (Z-order) codes: G. M. Morton, IBM, 1966.
 """
 
 import math
@@ -21,7 +21,7 @@ class Box(NamedTuple):
     east: float
 
 
-def column_row(lat: float, lon: float, zoom: int = ZOOM) -> tuple[int, int]:
+def to_column_row(lat: float, lon: float, zoom: int = ZOOM) -> tuple[int, int]:
     """Column (from west) and row (from north) of the web-map tile that holds a point in degrees."""
     side = 1 << zoom
     lat = max(-LAT_LIMIT, min(LAT_LIMIT, lat))
@@ -39,8 +39,8 @@ def spread_bits(value: int) -> int:
     return (value | value << 1) & 0x5555555555555555
 
 
-def squeeze(value: int) -> int:
-    """Undoes `spread`."""
+def _compact_bits(value: int) -> int:
+    """Inverse of `spread_bits`."""
     value &= 0x5555555555555555
     value = (value | value >> 1) & 0x3333333333333333
     value = (value | value >> 2) & 0x0F0F0F0F0F0F0F0F
@@ -49,53 +49,54 @@ def squeeze(value: int) -> int:
     return (value | value >> 16) & 0x00000000FFFFFFFF
 
 
-def join(column: int, row: int) -> int:
+def interleave(column: int, row: int) -> int:
     return spread_bits(column) | spread_bits(row) << 1
 
 
-def split_bits(code: int) -> tuple[int, int]:
-    return squeeze(code), squeeze(code >> 1)
+def deinterleave(code: int) -> tuple[int, int]:
+    return _compact_bits(code), _compact_bits(code >> 1)
 
 
 def encode(lat: float, lon: float) -> int:
-    """The tile of a point in degrees: a 48-bit integer."""
-    return join(*column_row(lat, lon))
+    """Return the 48-bit Morton code of a point given in degrees."""
+    return interleave(*to_column_row(lat, lon))
 
 
-def corner(column: float, row: float, zoom: int) -> tuple[float, float]:
+def tile_corner(column: float, row: float, zoom: int) -> tuple[float, float]:
     """Latitude and longitude, in degrees, of the north-west corner of a tile (fractions give points inside)."""
     side = 1 << zoom
     lat = math.degrees(math.atan(math.sinh(math.pi * (1 - 2 * row / side))))
     return lat, column / side * 360.0 - 180.0
 
 
-def centre(code: int, zoom: int) -> tuple[float, float]:
+def tile_centre(code: int, zoom: int) -> tuple[float, float]:
     """Latitude and longitude of the middle of the tile whose code at `zoom` is `code`."""
-    column, row = split_bits(code)
-    return corner(column + 0.5, row + 0.5, zoom)
+    column, row = deinterleave(code)
+    return tile_corner(column + 0.5, row + 0.5, zoom)
 
 
 def tile_box(zoom: int, column: int, row: int) -> Box:
-    """The box of a web-map tile z/x/y."""
-    north, west = corner(column, row, zoom)
-    south, east = corner(column + 1, row + 1, zoom)
+    north, west = tile_corner(column, row, zoom)
+    south, east = tile_corner(column + 1, row + 1, zoom)
     return Box(south, west, north, east)
 
 
 def tile_range(zoom: int, column: int, row: int) -> tuple[int, int]:
     """First and last tile (both included) inside a web-map tile: one index range."""
     shift = 2 * (ZOOM - zoom)
-    first = join(column, row) << shift
+    first = interleave(column, row) << shift
     return first, first + (1 << shift) - 1
 
 
-def box_ranges(box: Box, most: int = 16) -> list[tuple[int, int]]:
-    """Index ranges that cover a box, at most `most` of them, sorted and merged; they may cover a little more,
-    so the caller still compares latitudes and longitudes."""
-    left, top = column_row(box.north, box.west)
-    right, bottom = column_row(box.south, box.east)
+def box_ranges(box: Box, limit: int = 16) -> list[tuple[int, int]]:
+    """Return at most `limit` sorted, merged index ranges that cover a box.
+
+    They may cover more, so the caller must still compare latitudes and longitudes.
+    """
+    left, top = to_column_row(box.north, box.west)
+    right, bottom = to_column_row(box.south, box.east)
     zoom = ZOOM
-    while (right - left + 1) * (bottom - top + 1) > most:
+    while (right - left + 1) * (bottom - top + 1) > limit:
         left, top, right, bottom, zoom = left >> 1, top >> 1, right >> 1, bottom >> 1, zoom - 1
     cells = sorted(tile_range(zoom, x, y) for x in range(left, right + 1) for y in range(top, bottom + 1))
     merged = [cells[0]]
@@ -107,15 +108,15 @@ def box_ranges(box: Box, most: int = 16) -> list[tuple[int, int]]:
     return merged
 
 
-def around(lat: float, lon: float, metres: float) -> Box:
+def box_around(lat: float, lon: float, metres: float) -> Box:
     """The box that holds every point at most `metres` away."""
     tall = math.degrees(metres / EARTH_RADIUS_M)
     wide = tall / max(0.01, math.cos(math.radians(lat)))
     return Box(lat - tall, lon - wide, lat + tall, lon + wide)
 
 
-def distance(lat: float, lon: float, other_lat: float, other_lon: float) -> float:
-    """Great-circle distance in metres (haversine formula)."""
+def distance_metres(lat: float, lon: float, other_lat: float, other_lon: float) -> float:
+    """Great-circle distance (haversine formula)."""
     a, b = math.radians(lat), math.radians(other_lat)
     half = math.sin((b - a) / 2) ** 2 + math.cos(a) * math.cos(b) * math.sin(math.radians(other_lon - lon) / 2) ** 2
     return 2 * EARTH_RADIUS_M * math.asin(min(1.0, math.sqrt(half)))

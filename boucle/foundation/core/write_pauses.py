@@ -1,7 +1,7 @@
-"""Lets others write on SQLite, where one writes at a time and nobody queues.
+"""Pause the worker's SQLite writes so that other writers are not starved.
 
-Who finds the database locked looks again after a tenth of a second at most. A worker that writes one short transaction
-after another takes the lock back before that, and a visitor waits until it has done everything.
+SQLite has one writer and no queue: a blocked connection retries within 0.1 s, and a worker running back-to-back
+transactions would always retake the lock first.
 """
 
 import time
@@ -11,12 +11,12 @@ from typing import Any
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.backends.signals import connection_created
 
-AT_A_STRETCH = 0.2  # seconds of writing
-PAUSE = 0.12  # seconds: all who wait look once meanwhile
+MAX_BURST_SECONDS = 0.2
+PAUSE_SECONDS = 0.12  # long enough for every blocked writer to retry once
 
 
 class WritePauses:
-    """Stands around the statements of one connection, and waits before a transaction when it is time to."""
+    """Execute wrapper that sleeps before a transaction after a burst of writes."""
 
     def __init__(self) -> None:
         self.began = self.last = 0.0
@@ -31,19 +31,19 @@ class WritePauses:
 
     def pause_when_due(self) -> None:
         now = time.monotonic()
-        if now - self.last > PAUSE:
+        if now - self.last > PAUSE_SECONDS:
             self.began = now
-        elif now - self.began > AT_A_STRETCH:
-            time.sleep(PAUSE)
+        elif now - self.began > MAX_BURST_SECONDS:
+            time.sleep(PAUSE_SECONDS)
             self.began = time.monotonic()
 
 
-def let_others_write() -> None:
-    """From here on, each new connection of this process to SQLite pauses."""
-    connection_created.connect(add_pauses, dispatch_uid="write pauses")
+def enable_write_pauses() -> None:
+    """Install `WritePauses` on each new SQLite connection of this process."""
+    connection_created.connect(_install_wrapper, dispatch_uid="write pauses")
 
 
-def add_pauses(connection: BaseDatabaseWrapper, **_rest: Any) -> None:
+def _install_wrapper(connection: BaseDatabaseWrapper, **_rest: Any) -> None:
     if connection.vendor == "sqlite" and not any(
         isinstance(execute_wrapper, WritePauses) for execute_wrapper in connection.execute_wrappers
     ):

@@ -1,1 +1,1 @@
-"""Whether a message may mean that a life is in danger: the question that forms ask, and a detector."""
+"""Detect messages that may mean a life is in danger: a form question and a text classifier."""

@@ -11,9 +11,9 @@ from boucle.foundation.danger.engine import builtin, semantic
 logger = logging.getLogger(__name__)
 
 
-def may_be_in_danger(typed: str) -> bool:
+def may_be_in_danger(text: str) -> bool:
     """The built-in detector: no network, under a millisecond for a short text."""
-    return builtin.score_text(typed) > 0
+    return builtin.score_text(text) > 0
 
 
 def detect_danger(texts: Sequence[str]) -> list[bool]:

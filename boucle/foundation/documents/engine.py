@@ -1,5 +1,4 @@
-"""Markdown to safe HTML, plain text and plain data (CommonMark 0.31 by markdown-it-py, cleaned by nh3); QR codes as one
-path, or as a picture."""
+"""Convert Markdown (CommonMark 0.31, markdown-it-py and nh3) to safe HTML, text or a tree; draw QR codes."""
 
 import html
 import io
@@ -18,7 +17,7 @@ from markdown_it.token import Token
 from markdown_it.tree import SyntaxTreeNode
 from mdit_py_plugins.footnote import footnote_plugin
 
-TAGS = {
+ALLOWED_TAGS = {
     "p",
     "br",
     "strong",
@@ -39,25 +38,25 @@ TAGS = {
     "sup",
     "section",
 }
-LINE_TAGS = {"strong", "em", "s", "a", "code"}
-# Ids are ours alone: typed HTML stays text, so that nobody writes one.
-ATTRIBUTES = {
+INLINE_TAGS = {"strong", "em", "s", "a", "code"}
+# Ids are safe to allow: raw HTML is escaped, so users cannot write one.
+ALLOWED_ATTRIBUTES = {
     "a": {"href", "title", "id"},
     "ol": {"start"},
     "li": {"id"},
     "section": {"class"},
     "img": {"src", "alt", "width", "height", "loading"},
 }
-SCHEMES = {"http", "https", "mailto", "tel"}
+ALLOWED_SCHEMES = {"http", "https", "mailto", "tel"}
 NBSP = "\u00a0"
-BEFORE_SIGN = re.compile(r" (?=[;:!?»](?:[\s<]|$))")
+SPACE_BEFORE_PUNCTUATION = re.compile(r" (?=[;:!?»](?:[\s<]|$))")
 BLOCK_END = re.compile(r"</(?:p|li|h[1-6]|blockquote|pre)>|<br>|<hr>")
-NOTE_SIGN = re.compile(r"<sup>.*?</sup>|\u21a9\ufe0e")  # the call of a footnote, and the way back from it
+FOOTNOTE_MARKER = re.compile(r"<sup>.*?</sup>|\u21a9\ufe0e")  # footnote reference and backlink
 HEADING = re.compile(r"<(/?)h([1-6])>")
-SPECIAL = re.compile(r"([\\`*_\[\]<>#|~])")
+MARKDOWN_SPECIAL = re.compile(r"([\\`*_\[\]<>#|~])")
 HIGHEST_HEADING, DEEPEST_HEADING = 3, 6
-AS_TEXT = {"text": "text", "code_inline": "code", "code_block": "pre", "fence": "pre"}
-AS_GROUP = {
+TEXT_NODES = {"text": "text", "code_inline": "code", "code_block": "pre", "fence": "pre"}
+CONTAINER_NODES = {
     "paragraph": "paragraph",
     "bullet_list": "bullets",
     "list_item": "item",
@@ -67,46 +66,45 @@ AS_GROUP = {
     "s": "struck",
     "footnote": "item",
 }
-AS_SIGN = {"softbreak": "break", "hardbreak": "break", "hr": "rule"}
+EMPTY_NODES = {"softbreak": "break", "hardbreak": "break", "hr": "rule"}
 
 
 @dataclass(frozen=True)
 class Image:
-    """A picture that a text may show: its address here, and its size in pixels."""
+    """An image that a text may show: its local URL and size in pixels."""
 
-    address: str
+    url: str
     width: int
     height: int
 
 
 @lru_cache(maxsize=1)
-def parser() -> MarkdownIt:
-    """HTML stays text; a single line feed starts a new line, as people who type on a telephone expect."""
+def _get_parser() -> MarkdownIt:
+    """Raw HTML is escaped, and a single line feed is a line break, as people typing on a phone expect."""
     made = MarkdownIt("commonmark", {"html": False, "breaks": True}).enable(["strikethrough"])
     return made.use(footnote_plugin)
 
 
-def markdown(text: str, images: Mapping[str, Image] | None = None, key: str = "") -> str:
-    """Safe HTML, with the spaces of French that do not break. The highest heading becomes h3, whatever level it was
-    given: pages keep h1 and h2, and none is skipped.
+def render_markdown(text: str, images: Mapping[str, Image] | None = None, key: str = "") -> str:
+    """Return safe HTML with French no-break spaces; headings are shifted so that the highest is h3.
 
-    `images`: those that the text may show, by the name that it gives them; any other stays as its words. `key`: sets
-    the footnotes of one text of a page apart from those of another.
+    `images` maps allowed sources to images; any other is replaced by its alt text. `key` keeps footnote ids unique when
+    a page shows several texts.
     """
     environment = {"docId": key} if key else {}
-    tokens = parser().parse(text, environment)
+    tokens = _get_parser().parse(text, environment)
     for token in tokens:
-        place_images(token.children or [], images or {})
-    rendered = parser().renderer.render(tokens, parser().options, environment)
+        _resolve_images(token.children or [], images or {})
+    rendered = _get_parser().renderer.render(tokens, _get_parser().options, environment)
     highest = min((int(match[2]) for match in HEADING.finditer(rendered)), default=1)
-    return clean(
-        HEADING.sub(lambda match: lowered(match, HIGHEST_HEADING - highest), rendered),
-        TAGS | {"img"} if images else TAGS,
+    return _sanitize_html(
+        HEADING.sub(lambda match: _shift_heading(match, HIGHEST_HEADING - highest), rendered),
+        ALLOWED_TAGS | {"img"} if images else ALLOWED_TAGS,
     )
 
 
-def place_images(tokens: list[Token], images: Mapping[str, Image]) -> None:
-    """Each image gets its address and its size, or becomes the words that describe it."""
+def _resolve_images(tokens: list[Token], images: Mapping[str, Image]) -> None:
+    """Set each allowed image's URL and size; turn the others into their alt text."""
     for token in tokens:
         if token.type != "image":
             continue
@@ -114,99 +112,98 @@ def place_images(tokens: list[Token], images: Mapping[str, Image]) -> None:
         if image is None:
             token.type, token.tag = "text", ""
             continue
-        token.attrSet("src", image.address)
+        token.attrSet("src", image.url)
         token.attrs |= {"width": str(image.width), "height": str(image.height), "loading": "lazy"}
 
 
-def markdown_line(text: str) -> str:
-    """Safe HTML of one sentence, without a block around it."""
-    return clean(parser().renderInline(text), LINE_TAGS)
+def render_markdown_inline(text: str) -> str:
+    """Return safe HTML without an enclosing block."""
+    return _sanitize_html(_get_parser().renderInline(text), INLINE_TAGS)
 
 
-def escaped(words: str) -> str:
-    """Words as they are, in a text of Markdown."""
-    return SPECIAL.sub(r"\\\1", words)
+def escape_markdown(words: str) -> str:
+    return MARKDOWN_SPECIAL.sub(r"\\\1", words)
 
 
-def plain(text: str) -> str:
-    """The words of a Markdown text, on one line."""
-    bare = nh3.clean(BLOCK_END.sub(" ", NOTE_SIGN.sub("", markdown(text))), tags=set())
+def to_plain_text(text: str) -> str:
+    """Return the text on one line, without markup."""
+    bare = nh3.clean(BLOCK_END.sub(" ", FOOTNOTE_MARKER.sub("", render_markdown(text))), tags=set())
     return " ".join(html.unescape(bare).split())
 
 
-def tree(text: str, images: Collection[str] = ()) -> list[dict[str, Any]]:
-    """A Markdown text as plain data, for what sets type: each node has a `kind`, and `text` or `children`; a heading
-    its `level`, a list of numbers its `start`, a link its `href`. What is not known there stays as words.
+def parse_tree(text: str, images: Collection[str] = ()) -> list[dict[str, Any]]:
+    """Parse Markdown into JSON nodes for typesetting; unknown constructs become text.
 
-    `images`: names of the pictures that the document holds; one that the text shows has its `name` beside its words.
+    Each node has a `kind`, and `text` or `children`. Headings add `level`, ordered lists `start`, links `href`, and
+    images listed in `images` their `name`.
     """
-    return nodes(SyntaxTreeNode(parser().parse(text)).children, images)
+    return _convert_nodes(SyntaxTreeNode(_get_parser().parse(text)).children, images)
 
 
-def nodes(tree_nodes: list[SyntaxTreeNode], images: Collection[str]) -> list[dict[str, Any]]:
-    return [made for tree_node in tree_nodes for made in node(tree_node, images)]
+def _convert_nodes(tree_nodes: list[SyntaxTreeNode], images: Collection[str]) -> list[dict[str, Any]]:
+    return [made for tree_node in tree_nodes for made in _convert_node(tree_node, images)]
 
 
-def node(tree_node: SyntaxTreeNode, images: Collection[str]) -> list[dict[str, Any]]:
-    if tree_node.type in AS_TEXT:
-        return [{"kind": AS_TEXT[tree_node.type], "text": tree_node.content}] if tree_node.content else []
-    if tree_node.type in AS_SIGN:
-        return [{"kind": AS_SIGN[tree_node.type]}]
+def _convert_node(tree_node: SyntaxTreeNode, images: Collection[str]) -> list[dict[str, Any]]:
+    if tree_node.type in TEXT_NODES:
+        return [{"kind": TEXT_NODES[tree_node.type], "text": tree_node.content}] if tree_node.content else []
+    if tree_node.type in EMPTY_NODES:
+        return [{"kind": EMPTY_NODES[tree_node.type]}]
     if tree_node.type == "footnote_ref":
         return [{"kind": "text", "text": f"[{tree_node.meta['id'] + 1}]"}]
     if tree_node.type == "footnote_anchor":
         return []
-    children = nodes(tree_node.children, images)
+    children = _convert_nodes(tree_node.children, images)
     if tree_node.type == "image" and tree_node.attrs.get("src") in images:
         return [{"kind": "image", "name": str(tree_node.attrs["src"]), "children": children}]
     if tree_node.type == "footnote_block":
         return [{"kind": "numbers", "start": 1, "children": children}]
     if tree_node.type == "ordered_list":
         return [{"kind": "numbers", "start": int(tree_node.attrs.get("start", 1)), "children": children}]
-    if tree_node.type in AS_GROUP:
-        return [{"kind": AS_GROUP[tree_node.type], "children": children}]
+    if tree_node.type in CONTAINER_NODES:
+        return [{"kind": CONTAINER_NODES[tree_node.type], "children": children}]
     if tree_node.type == "heading":
         return [{"kind": "heading", "level": int(tree_node.tag[1]), "children": children}]
-    if tree_node.type == "link" and urlsplit(href := str(tree_node.attrs.get("href", ""))).scheme in SCHEMES:
+    if tree_node.type == "link" and urlsplit(href := str(tree_node.attrs.get("href", ""))).scheme in ALLOWED_SCHEMES:
         return [{"kind": "link", "href": href, "children": children}]
     return children
 
 
-def summary(text: str, most: int = 160) -> str:
-    """The first words of a Markdown text: at most `most` signs, cut between words, with `…` when cut."""
-    words = plain(text)
-    if len(words) <= most:
+def summarize(text: str, max_length: int = 160) -> str:
+    """Return plain text of at most `max_length` characters, cut between words with `…`."""
+    words = to_plain_text(text)
+    if len(words) <= max_length:
         return words
-    return words[: most - 1].rsplit(" ", 1)[0].rstrip(" ,;:.") + "…"
+    return words[: max_length - 1].rsplit(" ", 1)[0].rstrip(" ,;:.") + "…"
 
 
-def lowered(heading: re.Match[str], levels: int) -> str:
+def _shift_heading(heading: re.Match[str], levels: int) -> str:
     return f"<{heading[1]}h{min(DEEPEST_HEADING, int(heading[2]) + levels)}>"
 
 
-def clean(rendered: str, tags: set[str]) -> str:
+def _sanitize_html(rendered: str, tags: set[str]) -> str:
     safe = nh3.clean(
         rendered,
         tags=tags,
-        attributes=ATTRIBUTES,
-        url_schemes=SCHEMES,
+        attributes=ALLOWED_ATTRIBUTES,
+        url_schemes=ALLOWED_SCHEMES,
         link_rel="nofollow noopener",
         strip_comments=True,
     )
-    return BEFORE_SIGN.sub(NBSP, safe.replace("« ", f"«{NBSP}"))
+    return SPACE_BEFORE_PUNCTUATION.sub(NBSP, safe.replace("« ", f"«{NBSP}"))
 
 
-def qr_path(address: str) -> tuple[int, str]:
-    """Side in modules, quiet zone included, and the path that draws an address (ISO/IEC 18004, level M)."""
-    drawn = io.BytesIO()
-    segno.make(address, error="m", micro=False).save(drawn, kind="svg", border=4, xmldecl=False, svgns=False)
-    root = ElementTree.fromstring(drawn.getvalue())
+def build_qr_path(url: str) -> tuple[int, str]:
+    """Return a QR code's side in modules, quiet zone included, and its SVG path (ISO/IEC 18004, level M)."""
+    buffer = io.BytesIO()
+    segno.make(url, error="m", micro=False).save(buffer, kind="svg", border=4, xmldecl=False, svgns=False)
+    root = ElementTree.fromstring(buffer.getvalue())
     path = next(root.iter("path"))
     return int(root.attrib["width"]), path.attrib["d"]
 
 
-def qr_picture(address: str) -> str:
-    """The same as an SVG file, black on white."""
-    side, path = qr_path(address)
+def render_qr_svg(url: str) -> str:
+    """Return a QR code as a standalone SVG document."""
+    side, path = build_qr_path(url)
     box = f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {side} {side}">'
     return f'{box}<path stroke="#000" d="{path}"/></svg>'

@@ -1,4 +1,4 @@
-"""PDF set by Typst from a template of a package and plain data, with Typst's own fonts: nothing is fetched."""
+"""Render PDFs from Typst templates and JSON data, offline, with Typst's bundled fonts."""
 
 import shutil
 import tempfile
@@ -13,7 +13,7 @@ import typst
 BASE_TEMPLATE = Path(__file__).parent / "templates" / "documents" / "base.typ"
 
 
-def pdf(template: Path, content: Mapping[str, Any], files: Mapping[str, bytes] | None = None) -> bytes:
+def render_pdf(template: Path, content: Mapping[str, Any], files: Mapping[str, bytes] | None = None) -> bytes:
     """Render a Typst template. `content` reaches it as JSON, so users' text is never markup.
 
     The template can read only `base.typ`, the templates in its own folder, and `files` (images, by name)."""
@@ -23,10 +23,12 @@ def pdf(template: Path, content: Mapping[str, Any], files: Mapping[str, bytes] |
         for name, data in (files or {}).items():
             Path(folder, name).write_bytes(data)
         inputs = {"content": orjson.dumps(content).decode()}
-        return bytes(typst.compile(f"{folder}/{template.name}", root=folder, font_paths=fonts(), sys_inputs=inputs))
+        return bytes(
+            typst.compile(f"{folder}/{template.name}", root=folder, font_paths=_load_fonts(), sys_inputs=inputs)
+        )
 
 
 @lru_cache(maxsize=1)
-def fonts() -> typst.Fonts:
-    """Those that come with Typst: a document is the same on every machine."""
+def _load_fonts() -> typst.Fonts:
+    """Use bundled fonts only, so that output is identical on every machine."""
     return typst.Fonts(include_system_fonts=False)

@@ -1,15 +1,11 @@
-"""The one reader of every file that people bring: spreadsheets, CSV, lists for maps, reports.
+"""Parse uploaded files: spreadsheets, CSV, map data and text documents.
 
-A file becomes a `Table` (columns, and rows with their lines) or a text. What a cell means (a number, a day, opening
-hours, a telephone number) is read by `cells`, so that every page and command understands the same files.
-
-    table = files.read_table(file, name=upload.name)  # raises files.Unreadable
-    for row in table.rows: row.line, row.cells["nom"], row.problem
-    said = [gettext(note.sentence) % note.values for note in table.notes]  # whole once the rows are read
+`read_table` returns a `Table`, whose notes are complete once its rows have been read. `cells` parses cell values
+(numbers, dates, opening hours, phone numbers), so that every page and command accepts the same files.
 """
 
-from boucle.foundation.files.engine.layout import fold_name
-from boucle.foundation.files.engine.reading import read_table
-from boucle.foundation.files.engine.table import Note, Row, Table, Unreadable
+from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.files.engine.readers import read_table
+from boucle.foundation.files.engine.table import Note, Row, Table, UnreadableFileError
 
-__all__ = ["Note", "Row", "Table", "Unreadable", "fold_name", "read_table"]
+__all__ = ["Note", "Row", "Table", "UnreadableFileError", "normalize_header", "read_table"]

@@ -1,4 +1,4 @@
-"""What was understood of a file, in the reader's language."""
+"""Translate the notes of cell parsers."""
 
 from datetime import date
 from typing import Any
@@ -6,10 +6,10 @@ from typing import Any
 from django.utils import formats
 from django.utils.translation import gettext
 
-from boucle.foundation.files.cells.reading import Reading
+from boucle.foundation.files.cells.result import ParsedCell
 
 
-def say_reading(reading: Reading[Any]) -> str:
+def format_cell_note(reading: ParsedCell[Any]) -> str:
     values = {
         name: formats.date_format(value) if isinstance(value, date) else value for name, value in reading.values.items()
     }

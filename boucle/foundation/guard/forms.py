@@ -1,4 +1,4 @@
-"""What every form that anybody may send carries: a key against double sending, a stamp, a trap, a proof of work."""
+"""Base forms for anonymous submissions: idempotency key, signed timestamp, honeypot and proof of work."""
 
 import uuid
 from collections.abc import Mapping
@@ -13,27 +13,26 @@ from django.utils.translation import gettext_lazy
 from boucle.foundation.core import clock, tokens
 from boucle.foundation.guard import actions, rules
 
-FASTEST = 3  # seconds: nobody reads a form in less
-OLDEST = 24 * 60 * 60  # seconds
-STAMP = tokens.TokenSigner("boucle.guard.stamp")
+MIN_FORM_AGE_SECONDS = 3  # nobody reads a form faster
+MAX_FORM_AGE_SECONDS = 24 * 60 * 60
+TIMESTAMP_SIGNER = tokens.TokenSigner("boucle.guard.stamp")
 
 
-def stamp() -> str:
-    """The moment at which a form was given out, signed."""
-    return STAMP.sign(str(int(clock.now().timestamp())))
+def sign_timestamp() -> str:
+    return TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp())))
 
 
-def age(stamped: str) -> int | None:
-    """Seconds since a form was given out; None when the stamp is not ours."""
+def _get_form_age(signed: str) -> int | None:
+    """Return the seconds since the form was rendered; None if the signature is invalid."""
     try:
-        return int(clock.now().timestamp()) - int(STAMP.unsign(stamped))
+        return int(clock.now().timestamp()) - int(TIMESTAMP_SIGNER.unsign(signed))
     except ValueError:
         return None
 
 
 class GuardedForm(forms.Form):
     key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4, required=False)
-    stamp = forms.CharField(widget=forms.HiddenInput, initial=stamp, required=False)
+    stamp = forms.CharField(widget=forms.HiddenInput, initial=sign_timestamp, required=False)
     proof = forms.CharField(widget=forms.HiddenInput, required=False, max_length=2000)
     website = forms.CharField(
         label=gettext_lazy("Leave this empty"),
@@ -41,30 +40,30 @@ class GuardedForm(forms.Form):
         widget=forms.TextInput(attrs={"autocomplete": "off", "tabindex": "-1"}),
     )
 
-    needs_proof = True  # when the network is warm
-    is_proven = True  # False: somebody must still confirm by mail
-    needs_review = False  # a request for help that another form's guards might have refused
+    needs_proof = True  # on busy networks
+    has_valid_proof = True  # False: must be confirmed by email
+    needs_review = False  # a request for help that the usual guards might have rejected
 
     def __init__(self, *args: Any, visitor: rules.Visitor, **options: Any) -> None:
         super().__init__(*args, **options)
         self.visitor = visitor
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        typed["key"] = typed.get("key") or uuid.uuid4()
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        data["key"] = data.get("key") or uuid.uuid4()
         if self.is_help_request():
-            self._check_help_request(typed)
+            self._check_help_request(data)
         else:
-            self.check_guards(typed)
-        return typed
+            self.check_guards(data)
+        return data
 
     def is_help_request(self) -> bool:
         """Override it in a form that only sometimes carries one; `cleaned_data` is available."""
         return False
 
     @property
-    def must_prove(self) -> bool:
-        return self.needs_proof and self.visitor.is_warm
+    def requires_proof(self) -> bool:
+        return self.needs_proof and self.visitor.is_busy
 
     @property
     def error_status(self) -> int:
@@ -73,42 +72,42 @@ class GuardedForm(forms.Form):
     def _check_help_request(self, data: dict[str, Any]) -> None:
         # Nobody can correct a field that they do not see.
         damaged = [name for name in GuardedForm.base_fields if self.errors.pop(name, None)]
-        is_suspect = bool(damaged or data.get("website")) or age(data.get("stamp") or "") is None
-        self.needs_review = is_suspect or self.visitor.is_warm or self.visitor.failed_csrf
+        is_suspect = bool(damaged or data.get("website")) or _get_form_age(data.get("stamp") or "") is None
+        self.needs_review = is_suspect or self.visitor.is_busy or self.visitor.failed_csrf
         if self.visitor.sent >= rules.MAX_HELP_REQUESTS:
             message = _("Your message was not sent: too many came from your network. In danger, call 112.")
             self.add_error(None, forms.ValidationError(message, code="throttled"))
 
-    def check_guards(self, typed: dict[str, Any]) -> None:
-        if self.visitor.is_hot:
+    def check_guards(self, data: dict[str, Any]) -> None:
+        if self.visitor.is_blocked:
             message = _("A great many forms came from your network this hour. Send it again in an hour.")
             self.add_error(None, forms.ValidationError(message, code="throttled"))
         elif self.visitor.failed_csrf:
             self.add_error(None, _("This form could not be verified. Allow cookies for this site, then send it again."))
-        elif typed.get("website"):
+        elif data.get("website"):
             self.add_error(None, _("A field that people do not see was filled in. Empty it, then send again."))
         else:
-            self.check_age(typed.get("stamp") or "")
-        if not self.errors and self.must_prove:
-            self.check_proof(typed.get("proof") or "")
+            self.check_age(data.get("stamp") or "")
+        if not self.errors and self.requires_proof:
+            self.check_proof(data.get("proof") or "")
 
-    def check_age(self, stamped: str) -> None:
-        seconds = age(stamped)
-        if seconds is None or seconds > OLDEST:
-            self.renew("stamp", stamp())
+    def check_age(self, signed: str) -> None:
+        seconds = _get_form_age(signed)
+        if seconds is None or seconds > MAX_FORM_AGE_SECONDS:
+            self.replace_value("stamp", sign_timestamp())
             self.add_error(None, _("This form had been open for more than a day. Read it again, then send it."))
-        elif seconds < FASTEST:
+        elif seconds < MIN_FORM_AGE_SECONDS:
             self.add_error(None, _("That was very fast. Read your answers again, then send."))
 
     def check_proof(self, proof: str) -> None:
-        mark = rules.proof_mark(proof) if proof else ""
-        self.is_proven = bool(mark) and actions.use_proof(mark=mark)
-        self.renew("proof", "")
-        if not self.is_proven:
-            self.unproven()
+        proof_id = rules.verify_proof(proof) if proof else ""
+        self.has_valid_proof = bool(proof_id) and actions.consume_proof(proof_id=proof_id)
+        self.replace_value("proof", "")
+        if not self.has_valid_proof:
+            self.handle_missing_proof()
 
-    def unproven(self) -> None:
-        """What to do without a proof of work: this form waits; others know better."""
+    def handle_missing_proof(self) -> None:
+        """Reject the form; subclasses may offer another verification."""
         self.add_error(
             None,
             _("Many forms come from your network at this hour, and your browser could not show that you are no robot.")
@@ -116,9 +115,9 @@ class GuardedForm(forms.Form):
             + _("Turn scripts on, or send it again in an hour."),
         )
 
-    def renew(self, name: str, value: str) -> None:
-        """Another value for a hidden field of a form that is shown again."""
-        self.data = renewed(self.data, name, value)
+    def replace_value(self, name: str, value: str) -> None:
+        """Replace a hidden field's value before the form is shown again."""
+        self.data = copy_with_value(self.data, name, value)
 
 
 class HelpRequestForm(GuardedForm):
@@ -132,8 +131,7 @@ class HelpRequestForm(GuardedForm):
         return True
 
 
-def renewed(data: Mapping[str, Any], name: str, value: str) -> Mapping[str, Any]:
-    """A copy of what was sent with another value for one field."""
+def copy_with_value(data: Mapping[str, Any], name: str, value: str) -> Mapping[str, Any]:
     copy: Any = data.copy() if isinstance(data, QueryDict) else dict(data)
     copy[name] = value
-    return copy  # type: ignore[no-any-return]  # a QueryDict or a dict, like what was given
+    return copy  # type: ignore[no-any-return]  # same type as `data`

@@ -1,4 +1,4 @@
-"""Routes."""
+"""Route of the proof-of-work challenge."""
 
 from django.urls import path
 
@@ -6,4 +6,4 @@ from boucle.foundation.guard import views
 
 app_name = "guard"
 
-urlpatterns = [path("challenge/", views.challenge, name="challenge")]
+urlpatterns = [path("challenge/", views.issue_challenge, name="challenge")]

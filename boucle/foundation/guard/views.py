@@ -16,9 +16,9 @@ from boucle.foundation.guard import rules
 
 @never_cache
 @require_safe
-def challenge(request: HttpRequest) -> JsonResponse:
-    """A proof of work for a script to solve."""
-    return JsonResponse(rules.challenge())
+def issue_challenge(request: HttpRequest) -> JsonResponse:
+    """Return a proof-of-work challenge as JSON."""
+    return JsonResponse(rules.create_challenge())
 
 
 def accepts_help_requests(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:

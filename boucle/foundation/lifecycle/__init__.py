@@ -1,6 +1,6 @@
-"""The lifecycle of everything that people bring.
+"""The state machine shared by everything that people submit.
 
-A *contribution* is proposed, returned, published, rejected, withdrawn or archived; each step is a *transition*, in an
-append-only, hash-chained history that is also the outbox; what the public may read of it is a *revision*; personal
-data stays in a *contact*. Kinds (initiatives, lessons, sections…) register here and add only their own fields.
+Each state change of a `Contribution` is a `Transition` in an append-only, hash-chained history that also feeds the
+outbox. Content is versioned in `Revision`, and personal data is stored apart in `Contact`. Kinds (initiatives, lessons,
+sections…) register here and add only their own fields.
 """

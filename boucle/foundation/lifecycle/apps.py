@@ -1,6 +1,8 @@
+"""App configuration; registers the daily purge of contacts."""
+
 from django.apps import AppConfig
 
-DAILY = 24 * 60 * 60  # seconds
+DAY_SECONDS = 24 * 60 * 60
 
 
 class LifecycleConfig(AppConfig):
@@ -10,4 +12,6 @@ class LifecycleConfig(AppConfig):
     def ready(self) -> None:
         from boucle.foundation.lifecycle import actions, registry
 
-        registry.register_periodic(registry.Periodic("contacts purge", DAILY, actions.purge_contacts, is_final=True))
+        registry.register_periodic(
+            registry.PeriodicTask("contacts purge", DAY_SECONDS, actions.purge_contacts, is_irreversible=True)
+        )

@@ -1,4 +1,4 @@
-"""The chain of hashes of a history: SHA-256 over each transition and the hash before it (Haber and Stornetta, 1991)."""
+"""Hash chain of a history: SHA-256 of each transition and the previous hash (Haber and Stornetta, 1991)."""
 
 import hashlib
 import json
@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 from typing import NamedTuple
 
 
-class Line(NamedTuple):
-    """What is sealed of one transition."""
+class ChainEntry(NamedTuple):
+    """The hashed fields of a transition."""
 
     contribution: str  # uid
     number: int
@@ -23,21 +23,21 @@ class Line(NamedTuple):
     changed: Sequence[str]
 
 
-def seal(line: Line, previous_hash: str) -> str:
-    """The hash of a line after the hash before it: 64 hexadecimal signs."""
-    at = line.at.astimezone(UTC).isoformat(timespec="microseconds")
-    sealed = [*line[:7], at, line.reason, line.note, list(line.changed), previous_hash]
-    return hashlib.sha256(json.dumps(sealed, ensure_ascii=False, separators=(",", ":")).encode()).hexdigest()
+def compute_hash(entry: ChainEntry, previous_hash: str) -> str:
+    at = entry.at.astimezone(UTC).isoformat(timespec="microseconds")
+    payload = [*entry[:7], at, entry.reason, entry.note, list(entry.changed), previous_hash]
+    return hashlib.sha256(json.dumps(payload, ensure_ascii=False, separators=(",", ":")).encode()).hexdigest()
 
 
-def first_break(lines: Iterable[tuple[Line, str, str]]) -> int | None:
-    """The number of the first line that does not follow from the one before, or None when the chain holds.
-
-    Takes (line, previous_hash, hash) in order of number.
-    """
+def find_chain_break(entries: Iterable[tuple[ChainEntry, str, str]]) -> int | None:
+    """Return the number of the first invalid entry, or None; takes ordered `(entry, previous_hash, hash)`."""
     expected_previous, expected_number = "", 1
-    for line, previous_hash, hash_ in lines:
-        if line.number != expected_number or previous_hash != expected_previous or seal(line, previous_hash) != hash_:
+    for entry, previous_hash, hash_ in entries:
+        if (
+            entry.number != expected_number
+            or previous_hash != expected_previous
+            or compute_hash(entry, previous_hash) != hash_
+        ):
             return expected_number
-        expected_previous, expected_number = hash_, line.number + 1
+        expected_previous, expected_number = hash_, entry.number + 1
     return None

@@ -1,10 +1,10 @@
-"""States, verbs and roles of the one lifecycle."""
+"""States, verbs, roles and other choices of the lifecycle."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 # Requests for help, residents' reports and notices in force. Closing their situation neither archives nor freezes them.
-KINDS_KEPT_AT_CLOSING = ("need", "observation", "notice")
+KINDS_SURVIVING_CLOSURE = ("need", "observation", "notice")
 
 
 class State(models.TextChoices):
@@ -57,7 +57,7 @@ class Reason(models.TextChoices):
 
 
 class Purpose(models.TextChoices):
-    """Why somebody's personal data is kept."""
+    """Why personal data is stored."""
 
     AUTHOR = "author", _("to reach the author of a fiche")
     CLAIMANT = "claimant", _("to check who claims a fiche")

@@ -1,24 +1,24 @@
-"""What a form that writes on a row again asks beside the fields of its kind."""
+"""Base forms for editing a contribution, with optimistic locking."""
 
 from django import forms
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core.fields import LineField
-from boucle.foundation.guard.forms import renewed
+from boucle.foundation.guard.forms import copy_with_value
 
 
-class SeenForm(forms.Form):
-    """Knows the last step of the row that it was filled in from: one that has moved meanwhile is told so."""
+class VersionedForm(forms.Form):
+    """Carries the last transition number that the user saw, to detect concurrent changes."""
 
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
 
-    def renew_seen(self, seen: int | None) -> None:
-        """What the form shown again has seen: the reader is told, and may send it once more."""
-        self.data = renewed(self.data, "seen", str(seen or ""))
+    def set_seen_version(self, seen: int | None) -> None:
+        """Update the version after a conflict was shown, so that the form can be resubmitted."""
+        self.data = copy_with_value(self.data, "seen", str(seen or ""))
 
 
-class RevisionForm(SeenForm):
-    """What an author says to whoever reads their correction."""
+class RevisionForm(VersionedForm):
+    """Adds the author's note to the referents."""
 
     note = LineField(
         label=gettext_lazy("A word to the referents"),

@@ -1,7 +1,6 @@
-"""The outbox: hands deliveries to their jobs, one at a time, each until it succeeds.
+"""Transactional outbox: run each delivery's job until it succeeds, with exponential backoff.
 
-A delivery is deleted when its job is done; a job that fails is tried again later, each time after a longer wait.
-Several workers share the outbox on PostgreSQL with SKIP LOCKED; on SQLite one writes at a time.
+PostgreSQL workers share the outbox with SKIP LOCKED; SQLite has one writer at a time.
 """
 
 import logging
@@ -18,70 +17,70 @@ from boucle.foundation.lifecycle.models import Delivery
 
 logger = logging.getLogger("boucle.work")
 
-LONGEST_WAIT = 3600  # seconds
-MOST_DOUBLINGS = 12  # 2¹² seconds is more than the longest wait
+MAX_DELAY_SECONDS = 3600
+MAX_BACKOFF_EXPONENT = 12  # 2¹² seconds exceeds the maximum delay
 
 
-def work(limit: int = 100) -> int:
-    """Does up to `limit` deliveries that are due, oldest first; returns how many were taken."""
-    bring_back()
-    taken = 0
-    while taken < limit and work_one():
-        taken += 1
-    return taken
+def process_outbox(limit: int = 100) -> int:
+    """Run up to `limit` due deliveries, oldest first; return how many were attempted."""
+    _reset_skewed_deliveries()
+    attempted = 0
+    while attempted < limit and _process_next():
+        attempted += 1
+    return attempted
 
 
-def work_one() -> bool:
-    """Takes one delivery and runs its job in the same transaction: both are done, or neither is."""
-    if not due().exists():  # an idle worker never takes SQLite's only write lock
+def _process_next() -> bool:
+    """Run one job and delete its delivery in the same transaction; return False if none is due."""
+    if not _list_due_deliveries().exists():  # an idle worker never takes SQLite's only write lock
         return False
     with transaction.atomic():
-        delivery = next_delivery()
+        delivery = _lock_next_delivery()
         if delivery is None:
             return False
         try:
             with transaction.atomic():
-                run(delivery)
+                _run_job(delivery)
                 delivery.delete()
-        except Exception as error:  # whatever a job raises, the outbox goes on with the next one
-            postpone(delivery, error)
+        except Exception as error:  # one failing job must not stop the outbox
+            _schedule_retry(delivery, error)
     return True
 
 
-def due() -> QuerySet[Delivery]:
+def _list_due_deliveries() -> QuerySet[Delivery]:
     return Delivery.objects.filter(next_at__lte=clock.now()).order_by("next_at", "id")
 
 
-def bring_back() -> None:
-    """What a wrong clock put off for years is due."""
-    astray = Delivery.objects.filter(next_at__gt=clock.now() + timedelta(seconds=2 * LONGEST_WAIT))
-    if astray.exists():
-        astray.update(next_at=clock.now())
+def _reset_skewed_deliveries() -> None:
+    """Make due the deliveries that a wrong clock scheduled too far ahead."""
+    skewed = Delivery.objects.filter(next_at__gt=clock.now() + timedelta(seconds=2 * MAX_DELAY_SECONDS))
+    if skewed.exists():
+        skewed.update(next_at=clock.now())
 
 
-def seconds_to_next() -> float:
-    """Until the next delivery is due; infinite when none waits."""
+def seconds_until_next() -> float:
+    """Return the delay until the next delivery; infinite if there is none."""
     found = Delivery.objects.order_by("next_at", "id").values_list("next_at", flat=True).first()
     return math.inf if found is None else max(0.0, (found - clock.now()).total_seconds())
 
 
-def next_delivery() -> Delivery | None:
+def _lock_next_delivery() -> Delivery | None:
     if connection.features.has_select_for_update_skip_locked:
-        return due().select_for_update(skip_locked=True).first()
-    return due().first()
+        return _list_due_deliveries().select_for_update(skip_locked=True).first()
+    return _list_due_deliveries().first()
 
 
-def run(delivery: Delivery) -> None:
+def _run_job(delivery: Delivery) -> None:
     job = registry.JOBS.get(delivery.job)
-    if job is not None:  # a job that no longer exists has nothing left to do
+    if job is not None:  # deliveries of removed jobs are dropped
         job.run(delivery.transition_id)
 
 
-def postpone(delivery: Delivery, error: Exception) -> None:
+def _schedule_retry(delivery: Delivery, error: Exception) -> None:
     delivery.attempts += 1
-    wait = min(LONGEST_WAIT, 2 ** min(delivery.attempts, MOST_DOUBLINGS))
+    wait = min(MAX_DELAY_SECONDS, 2 ** min(delivery.attempts, MAX_BACKOFF_EXPONENT))
     delivery.next_at = clock.now() + timedelta(seconds=wait)
-    delivery.error = where(error)[:300]
+    delivery.error = _format_error_location(error)[:300]
     delivery.save()
     logger.warning(
         "job failed",
@@ -89,7 +88,7 @@ def postpone(delivery: Delivery, error: Exception) -> None:
     )
 
 
-def where(error: Exception) -> str:
-    """The kind of error and the line that raised it; never its message, which may hold somebody's address."""
+def _format_error_location(error: Exception) -> str:
+    """Return the exception's type and line, but never its message, which may contain personal data."""
     frames = traceback.extract_tb(error.__traceback__)
     return f"{type(error).__name__}, {frames[-1].filename}:{frames[-1].lineno}" if frames else type(error).__name__

@@ -1,9 +1,7 @@
-"""Tables of the lifecycle.
+"""Contributions, their history, revisions, contacts and links.
 
-A `Contribution` is the shared row behind everything that people bring; its kind adds a row of its own, one to one.
-A `Transition` is one append-only line of its history, chained by hashes. A `Delivery` hands a transition to one job:
-the outbox. A `Revision` is one version of the content. A `Contact` is personal data, apart. A `Link` is a typed edge
-between two contributions.
+`Contribution` is the row shared by all kinds; each kind adds a one-to-one row. `Transition` is an append-only,
+hash-chained history entry. `Delivery` is the outbox row that passes a transition to one job.
 """
 
 from django.conf import settings
@@ -21,7 +19,7 @@ USER = settings.AUTH_USER_MODEL
 
 class Contribution(models.Model):
     uid = models.UUIDField(unique=True, default=ids.uuid7, editable=False)
-    reference = models.CharField(max_length=8, unique=True, default=ids.reference, editable=False)
+    reference = models.CharField(max_length=8, unique=True, default=ids.generate_reference, editable=False)
     kind = models.CharField(max_length=20)
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="contributions")
     situation = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="contributions")
@@ -41,12 +39,12 @@ class Contribution(models.Model):
     source_key = models.CharField(max_length=200, blank=True)  # the row's own identifier in that source
     author = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     secret_hash = models.CharField(max_length=64, blank=True)  # of the author's private link
-    form_key = models.UUIDField(null=True, blank=True, unique=True)  # a form sent twice makes one row
+    form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
     created_at = models.DateTimeField()
     published_at = models.DateTimeField(null=True, blank=True)
-    verified_at = models.DateTimeField(null=True, blank=True)  # freshness: somebody last said that it is true
+    verified_at = models.DateTimeField(null=True, blank=True)  # when somebody last confirmed it
     review_on = models.DateField(null=True, blank=True)  # then it is checked again, or archived
-    number = models.PositiveIntegerField(default=1)  # of the revision that the row shows
+    number = models.PositiveIntegerField(default=1)  # of the current revision
     has_waiting_revision = models.BooleanField(default=False)
     merged_into = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="merged")
     is_urgent = models.BooleanField(default=False)
@@ -55,9 +53,9 @@ class Contribution(models.Model):
     asked_territory = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")
     asked_theme = models.ForeignKey(Theme, models.PROTECT, null=True, blank=True, related_name="+")
     asked_at = models.DateTimeField(null=True, blank=True)
-    due_at = models.DateTimeField(null=True, blank=True)  # without a decision it climbs one level
+    due_at = models.DateTimeField(null=True, blank=True)  # escalated if still undecided by then
     climbs = models.PositiveSmallIntegerField(default=0)
-    erased_at = models.DateTimeField(null=True, blank=True)  # its author had it deleted: only the history's lines stay
+    erased_at = models.DateTimeField(null=True, blank=True)  # erased by its author: only the history remains
 
     class Meta:
         ordering = ["-id"]
@@ -86,7 +84,7 @@ class Contribution(models.Model):
             models.CheckConstraint(
                 condition=models.Q(lat__isnull=True, lon__isnull=True, tile__isnull=True)
                 | models.Q(
-                    # Said out loud: a CHECK whose answer is NULL lets the row in.
+                    # Explicit, because a CHECK that evaluates to NULL passes.
                     lat__isnull=False,
                     lon__isnull=False,
                     tile__isnull=False,
@@ -119,7 +117,7 @@ class Contribution(models.Model):
             ),
         ]
         indexes = [
-            # Holds what a dashboard counts, so that it reads no row.
+            # Covering index for the dashboards' counts.
             models.Index(fields=["territory", "state", "nature", "theme", "situation"], name="contribution_counted"),
             models.Index(fields=["kind", "territory", "state"], name="contribution_kind"),
             models.Index(fields=["territory"], condition=models.Q(state=State.PROPOSED), name="contribution_proposed"),
@@ -133,7 +131,7 @@ class Contribution(models.Model):
             models.Index(fields=["held_until"], condition=models.Q(held_until__isnull=False), name="contribution_held"),
             models.Index(fields=["review_on"], condition=models.Q(state=State.PUBLISHED), name="contribution_review"),
             models.Index(fields=["secret_hash"], condition=~models.Q(secret_hash=""), name="contribution_secret"),
-            # A list that comes again, with a place corrected, is known by its titles.
+            # Re-imports match rows by title when their place has changed.
             models.Index(fields=["source", "title"], condition=~models.Q(source=""), name="contribution_source_title"),
         ]
 
@@ -147,7 +145,7 @@ class Contribution(models.Model):
 
 class Transition(models.Model):
     contribution = models.ForeignKey(Contribution, models.PROTECT, related_name="transitions")
-    number = models.PositiveIntegerField()  # 1 is the first of this contribution
+    number = models.PositiveIntegerField()  # starts at 1 for each contribution
     verb = models.CharField(max_length=8, choices=Verb.choices)
     source = models.CharField(max_length=9, choices=State.choices, blank=True)
     target = models.CharField(max_length=9, choices=State.choices)
@@ -200,7 +198,7 @@ class Delivery(models.Model):
 class Revision(models.Model):
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="revisions")
     number = models.PositiveIntegerField()
-    content = models.JSONField()  # public fields only, as the kind's `content` gives them
+    content = models.JSONField()  # public fields only, including the kind's own
     role = models.CharField(max_length=11, choices=Role.choices)
     created_at = models.DateTimeField()
     is_waiting = models.BooleanField(default=False)
@@ -226,7 +224,7 @@ class Contact(models.Model):
     name = models.CharField(max_length=80, blank=True)
     email = models.EmailField(blank=True)
     phone = models.CharField(max_length=30, blank=True)
-    street = models.CharField(max_length=200, blank=True)  # where they live, for whoever comes to help
+    street = models.CharField(max_length=200, blank=True)  # home address, for whoever comes to help
     consent_at = models.DateTimeField()
     keep_until = models.DateField()
 
@@ -246,7 +244,7 @@ class Contact(models.Model):
 
 
 class ContactReading(models.Model):
-    """Who read whose personal data, and when: reading is noted."""
+    """Audit log of access to personal data."""
 
     contact = models.ForeignKey(Contact, models.CASCADE, related_name="readings")
     reader = models.ForeignKey(USER, models.CASCADE, related_name="+")

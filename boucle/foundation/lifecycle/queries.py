@@ -1,4 +1,4 @@
-"""Reads of contributions, their history and their content."""
+"""Queries on contributions, their content, private links and history."""
 
 import secrets
 from collections.abc import Iterator, Sequence
@@ -12,7 +12,7 @@ from django.db.models import Prefetch, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import ids, tokens
@@ -21,8 +21,8 @@ from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
 
 SHARED_FIELDS = ("title", "text", "theme", "territory", "address", "lat", "lon", "language")
-ANY_REFERENCE = "0000000"
-DONE = {
+PLACEHOLDER_REFERENCE = "0000000"
+VERB_LABELS = {
     Verb.PROPOSE: _("Proposed"),
     Verb.REVISE: _("Corrected"),
     Verb.RETURN: _("Returned with a question"),
@@ -34,7 +34,7 @@ DONE = {
     Verb.RESTORE: _("Brought back"),
     Verb.MERGE: _("Merged"),
 }
-REVISION_DONE = {
+REVISION_VERB_LABELS = {
     Verb.REVISE: _("Revision proposed"),
     Verb.RETURN: _("Revision returned with a question"),
     Verb.PUBLISH: _("Revision published"),
@@ -43,8 +43,8 @@ REVISION_DONE = {
 
 
 @dataclass(frozen=True)
-class HistoryLine:
-    """One line of its history, for its author."""
+class HistoryEntry:
+    """A history entry as shown to the author."""
 
     what: Any  # lazy
     how: str
@@ -53,8 +53,8 @@ class HistoryLine:
     note: str = ""
 
 
-def shared_content(contribution: Contribution) -> dict[str, Any]:
-    """The public fields that every kind has, as JSON values."""
+def _get_shared_content(contribution: Contribution) -> dict[str, Any]:
+    """Return the public fields common to all kinds, as JSON values."""
     return {
         "title": contribution.title,
         "text": contribution.text,
@@ -67,125 +67,130 @@ def shared_content(contribution: Contribution) -> dict[str, Any]:
     }
 
 
-def content(contribution: Contribution) -> dict[str, Any]:
-    """Everything public that a revision keeps."""
-    return {**shared_content(contribution), **registry.kind(contribution.kind).content(contribution)}
+def get_content(contribution: Contribution) -> dict[str, Any]:
+    """Return all public fields, as stored in a revision."""
+    return {**_get_shared_content(contribution), **registry.get_kind(contribution.kind).content(contribution)}
 
 
-def waiting_revision(contribution: Contribution) -> Revision | None:
+def get_pending_revision(contribution: Contribution) -> Revision | None:
     if not contribution.has_waiting_revision:
         return None
     return contribution.revisions.filter(is_waiting=True).first()
 
 
-def corrected(contribution: Contribution) -> dict[str, Any]:
-    """What its author corrects now: the correction that waits, or what is there."""
-    waiting = waiting_revision(contribution)
-    return waiting.content if waiting else content(contribution)
+def get_latest_content(contribution: Contribution) -> dict[str, Any]:
+    """Return the pending revision's content, else the current content."""
+    pending = get_pending_revision(contribution)
+    return pending.content if pending else get_content(contribution)
 
 
-def with_history(contributions: QuerySet[Contribution]) -> QuerySet[Contribution]:
-    """Adds `transitions`, newest first, in one query for all rows."""
+def prefetch_history(contributions: QuerySet[Contribution]) -> QuerySet[Contribution]:
+    """Prefetch `transitions`, newest first."""
     lines = Transition.objects.select_related("actor").order_by("-number")
     return contributions.prefetch_related(Prefetch("transitions", lines))
 
 
-def by_reference(reference: str) -> Contribution | None:
-    """Takes small letters, and the signs that people confuse (Crockford's base 32)."""
-    asked = reference.upper().replace("O", "0").replace("I", "1").replace("L", "1")
-    if not (asked.isascii() and asked.isalnum()):  # PostgreSQL refuses to look for a NUL
+def find_by_reference(reference: str) -> Contribution | None:
+    """Find a contribution, tolerating case and confusable characters (Crockford's base 32)."""
+    normalized = reference.upper().replace("O", "0").replace("I", "1").replace("L", "1")
+    if not (normalized.isascii() and normalized.isalnum()):  # PostgreSQL rejects NUL
         return None
-    return full().filter(reference=asked).first()
+    return list_with_related().filter(reference=normalized).first()
 
 
-def kind_address(kind: str, reference: str) -> str:
-    """Path of the page of a contribution of a kind; empty where the kind has none."""
-    url_name = registry.kind(kind).url_name
+def build_detail_path(kind: str, reference: str) -> str:
+    """Return a contribution's public path, or "" if its kind has no page."""
+    url_name = registry.get_kind(kind).url_name
     if not url_name:
         return ""
-    before, after = around_reference(url_name)
+    before, after = _split_detail_path(url_name)
     return before + reference + after
 
 
 @lru_cache
-def around_reference(url_name: str) -> tuple[str, str]:
-    """What stands before and after the reference in an address: resolved once, not once for each row of a list."""
-    before, _, after = reverse(url_name, args=[ANY_REFERENCE]).partition(ANY_REFERENCE)
+def _split_detail_path(url_name: str) -> tuple[str, str]:
+    """Return the path's prefix and suffix, so that a list needs one `reverse` rather than one per row."""
+    before, _, after = reverse(url_name, args=[PLACEHOLDER_REFERENCE]).partition(PLACEHOLDER_REFERENCE)
     return before, after
 
 
-def by_secret(secret: str) -> Contribution | None:
-    """The contribution whose private link this is: the one of its receipt, or of a later letter to its author."""
+def find_by_secret(secret: str) -> Contribution | None:
+    """Find the contribution of a private link, from its receipt or from a later email."""
     if ":" not in secret:
-        return full().filter(secret_hash=ids.digest(secret)).first() if secret else None
+        return list_with_related().filter(secret_hash=ids.hash_secret(secret)).first() if secret else None
     uid = secret.partition(":")[0]
-    contribution = full().filter(uid=UUID(hex=uid)).first() if is_uid(uid) else None
-    return contribution if contribution is not None and opens(contribution, secret) else None
+    contribution = list_with_related().filter(uid=UUID(hex=uid)).first() if _is_uid(uid) else None
+    return contribution if contribution is not None and is_valid_secret(contribution, secret) else None
 
 
-def is_uid(text: str) -> bool:
-    return len(text) == 32 and all(sign in "0123456789abcdef" for sign in text)
+def _is_uid(text: str) -> bool:
+    return len(text) == 32 and all(char in "0123456789abcdef" for char in text)
 
 
-def opens(contribution: Contribution, secret: str) -> bool:
-    """Whether this is the secret of its author's private link. One given to somebody else since opens nothing."""
+def is_valid_secret(contribution: Contribution, secret: str) -> bool:
+    """Check an author's secret; old secrets fail once the contribution is handed to somebody else."""
     if not secret or not contribution.secret_hash:
         return False
     if ":" in secret:
-        return secrets.compare_digest(secret.encode(), signed_secret(contribution).encode())
-    return secrets.compare_digest(ids.digest(secret), contribution.secret_hash)
+        return secrets.compare_digest(secret.encode(), build_signed_secret(contribution).encode())
+    return secrets.compare_digest(ids.hash_secret(secret), contribution.secret_hash)
 
 
-def signed_secret(contribution: Contribution) -> str:
-    """For a letter to its author: the secret of the receipt is not kept, and this one opens the same page."""
+def build_signed_secret(contribution: Contribution) -> str:
+    """Derive a secret for emails: the receipt's is not stored, and this one opens the same page."""
     return tokens.TokenSigner(f"boucle.author.{contribution.secret_hash}").sign(contribution.uid.hex)
 
 
-def private_path(contribution: Contribution) -> str:
-    """The page where its author follows it, for a letter to them; empty where its kind has none."""
-    follow = registry.kind(contribution.kind).follow_name
-    return reverse(follow, args=[signed_secret(contribution)]) if follow and contribution.secret_hash else ""
+def build_private_path(contribution: Contribution) -> str:
+    """Return the author's private path, or "" if there is none."""
+    follow = registry.get_kind(contribution.kind).follow_name
+    return reverse(follow, args=[build_signed_secret(contribution)]) if follow and contribution.secret_hash else ""
 
 
-def full() -> QuerySet[Contribution]:
-    """Contributions with what their pages show of them, joined."""
+def list_with_related() -> QuerySet[Contribution]:
+    """Return contributions with the relations that their pages show."""
     return Contribution.objects.select_related("territory", "theme", "situation", "held_by", "merged_into")
 
 
-def posts(contribution: Contribution, user: User, right: Right) -> set[str]:
-    """The posts in which somebody holds a right where a contribution is; one query."""
-    place = accounts.covering(contribution.territory_id, contribution.theme_id)
-    return set(accounts.scopes_of(user).filter(accounts.having(right)).filter(place).values_list("post", flat=True))
+def get_user_posts(contribution: Contribution, user: User, right: Right) -> set[str]:
+    """Return the posts through which the user has a right on this contribution; one query."""
+    place = accounts_queries.match_covering(contribution.territory_id, contribution.theme_id)
+    return set(
+        accounts_queries.list_scopes(user)
+        .filter(accounts_queries.match_right(right))
+        .filter(place)
+        .values_list("post", flat=True)
+    )
 
 
-def survivor(contribution: Contribution) -> Contribution:
-    """Where a merged contribution went, at the end of the chain."""
+def resolve_merged(contribution: Contribution) -> Contribution:
+    """Follow `merged_into` to the final contribution."""
     while contribution.merged_into is not None:
         contribution = contribution.merged_into
     return contribution
 
 
-def last_transition(contribution: Contribution) -> Transition | None:
+def get_last_transition(contribution: Contribution) -> Transition | None:
     return contribution.transitions.order_by("-number").first()
 
 
-def last_number(contribution: Contribution) -> int:
-    """What a form shown now has seen."""
+def get_version(contribution: Contribution) -> int:
+    """Return the last transition's number, used for optimistic locking."""
     return contribution.transitions.order_by("-number").values_list("number", flat=True).first() or 0
 
 
-def question(contribution: Contribution) -> str:
-    """What was asked of whoever wrote, as long as nothing has happened since."""
-    last = last_transition(contribution)
+def get_open_question(contribution: Contribution) -> str:
+    """Return the referent's question if the last transition returned it to the author, else ""."""
+    last = get_last_transition(contribution)
     return last.note if last is not None and last.verb == Verb.RETURN else ""
 
 
-def list_history(contribution: Contribution) -> list[HistoryLine]:
-    """The newest line first, with the reasons and the words of referents."""
+def list_history(contribution: Contribution) -> list[HistoryEntry]:
+    """Return the history, newest first, with referents' reasons and notes."""
     lines = contribution.transitions.order_by("-number")
     return [
-        HistoryLine(
-            say_step(transition),
+        HistoryEntry(
+            get_transition_label(transition),
             transition.get_reason_display() if transition.reason else "",
             transition.at,
             note=transition.note,
@@ -194,17 +199,17 @@ def list_history(contribution: Contribution) -> list[HistoryLine]:
     ]
 
 
-def say_step(transition: Transition) -> Any:
-    """What was done, in a word or two; lazy."""
+def get_transition_label(transition: Transition) -> Any:
+    """Return a short, lazily translated label."""
     if not transition.source == transition.target == State.PUBLISHED:
-        return DONE[Verb(transition.verb)]
+        return VERB_LABELS[Verb(transition.verb)]
     if transition.verb == Verb.REVISE and not transition.changed:
         return _("Revision taken back")
-    return REVISION_DONE.get(Verb(transition.verb)) or DONE[Verb(transition.verb)]
+    return REVISION_VERB_LABELS.get(Verb(transition.verb)) or VERB_LABELS[Verb(transition.verb)]
 
 
-def line(transition: Transition, uid: str) -> engine.Line:
-    return engine.Line(
+def build_chain_entry(transition: Transition, uid: str) -> engine.ChainEntry:
+    return engine.ChainEntry(
         uid,
         transition.number,
         transition.verb,
@@ -219,29 +224,26 @@ def line(transition: Transition, uid: str) -> engine.Line:
     )
 
 
-def broken_line(contribution: Contribution) -> int | None:
-    """The number of the first line that was tampered with, or that is missing, or None when the history holds."""
-    return first_break(contribution, list(contribution.transitions.order_by("number")))
+def verify_history(contribution: Contribution) -> int | None:
+    """Return the number of the first altered or missing transition, or None if the history is intact."""
+    return find_history_break(contribution, list(contribution.transitions.order_by("number")))
 
 
-def first_break(contribution: Contribution, lines: Sequence[Transition]) -> int | None:
-    """The same for lines already read, oldest first. A state that no line explains breaks the line after the last."""
+def find_history_break(contribution: Contribution, lines: Sequence[Transition]) -> int | None:
+    """Verify loaded transitions, oldest first; a state that does not match the last one is a break after it."""
     uid = str(contribution.uid)
-    broken = engine.first_break(
-        (line(transition, uid), transition.previous_hash, transition.hash) for transition in lines
+    broken = engine.find_chain_break(
+        (build_chain_entry(transition, uid), transition.previous_hash, transition.hash) for transition in lines
     )
     if broken is None and (not lines or lines[-1].target != contribution.state):
         return len(lines) + 1
     return broken
 
 
-def broken_histories(contributions: QuerySet[Contribution]) -> Iterator[tuple[str, int]]:
-    """The reference of each contribution whose history does not hold, and the number of its first wrong line.
-
-    Histories are read five hundred at a time: the memory does not grow with their number.
-    """
+def iter_broken_histories(contributions: QuerySet[Contribution]) -> Iterator[tuple[str, int]]:
+    """Yield `(reference, first bad number)` for each broken history, in constant memory."""
     lines = Prefetch("transitions", Transition.objects.order_by("number"), to_attr="lines")
     for contribution in contributions.order_by("id").prefetch_related(lines).iterator(chunk_size=500):
-        broken = first_break(contribution, contribution.lines)
+        broken = find_history_break(contribution, contribution.lines)
         if broken is not None:
             yield contribution.reference, broken

@@ -1,6 +1,6 @@
-"""The registry of kinds and jobs: how the commons learn what exists without importing it.
+"""Registries of kinds, jobs, periodic tasks and cross-package providers.
 
-A package registers its kind in `apps.ready`; it registers what must happen after a transition in the same place.
+Packages register in `ready()`, so that lower layers can use them without importing them.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
@@ -11,7 +11,7 @@ from typing import Any
 
 from django.db import models
 
-from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -19,16 +19,16 @@ from boucle.foundation.territories.models import Territory
 
 @dataclass(frozen=True)
 class Column:
-    """One published column: its name in CSV and JSON, what it holds, and how to read it from a joined row."""
+    """An export column: its CSV and JSON name, description and getter."""
 
     name: str
-    meaning: Any  # lazy: what it holds, in words
+    meaning: Any  # lazy
     read: Callable[[Any], Any]
 
 
 @dataclass(frozen=True)
 class Panel:
-    """What a kind shows beside a decision: a template of its own and what it names."""
+    """A kind's extra template and context on the moderation page."""
 
     template: str
     context: dict[str, Any]
@@ -36,52 +36,52 @@ class Panel:
 
 @dataclass(frozen=True)
 class Kind:
-    """What a kind tells the commons about itself."""
+    """How shared code handles one kind of contribution."""
 
     code: str  # value of Contribution.kind
     number: int  # a small integer for indexes; never reused
     label: Any  # lazy, "initiative"
     plural: Any  # lazy
     model: type[models.Model]  # its table; has a one-to-one `contribution`, related_name == code
-    content: Callable[[Contribution], dict[str, Any]]  # the public fields of its own row, as JSON values
-    apply: Callable[[Contribution, dict[str, Any]], None]  # writes them back on its own row, made when missing
+    content: Callable[[Contribution], dict[str, Any]]  # the kind's own public fields, as JSON values
+    apply: Callable[[Contribution, dict[str, Any]], None]  # saves them, creating the row if needed
     labels: dict[str, Any] = field(default_factory=dict)  # field name → lazy label, for diffs
-    searched: Callable[[Contribution], str] = lambda contribution: ""  # words of its own, for the index
+    search_text: Callable[[Contribution], str] = lambda contribution: ""  # extra text for the search index
     whole: Callable[[Contribution], str] = lambda contribution: contribution.text
-    # all that everybody reads on its page, as Markdown with headings from the fourth level, for a publication
+    # the whole public page as Markdown, headings from level 4, for publications
     filters: dict[str, Callable[[models.QuerySet[Any], str], models.QuerySet[Any]]] = field(default_factory=dict)
-    # of its own, by name of URL parameter: each narrows contributions to those that fit the value
-    shared: str = ""  # the filter that keeps, with value 1, the rows that leave as open data; empty: every public row
-    columns: Sequence[Column] = ()  # of its own, after the shared ones
-    phase: str = ""  # of the cycle, as situations.Phase names it; empty: of any, or said by its own filter `phase`
+    # URL parameter → queryset filter
+    open_data_filter: str = ""  # filter whose value 1 selects the open data rows; empty: every public row
+    columns: Sequence[Column] = ()  # after the shared columns
+    phase: str = ""  # a situations.Phase; empty: any, or set by its own `phase` filter
     lookups: Mapping[str, str] = field(default_factory=dict)
-    # what a column reads in another table: name → SQL of one value, `k` being the kind's own table
-    is_moderated: bool = True  # False: prepared and published by those in charge, it waits in nobody's queue
-    review_days: int | None = None  # until its next check; None: as the situation says
-    review_months: Callable[[Contribution], int] | None = None  # the same, said by each row of the kind
-    is_archived_by_silence: bool = True  # False: past its review date it is due, and stays public
+    # column name → scalar SQL reading another table; `k` is the kind's table
+    is_moderated: bool = True  # False: staff publish it directly, with no moderation queue
+    review_days: int | None = None  # until the next review; None: the situation's setting
+    review_months: Callable[[Contribution], int] | None = None  # the same, per contribution
+    archives_when_overdue: bool = True  # False: stays public past its review date
     url_name: str = ""  # route of one contribution, taking `reference`
-    follow_name: str = ""  # route of its author's private page, taking the secret of their link
-    is_correctable: bool = True  # False: that page only tells what became of it
-    form_class: str = ""  # dotted path of the form that writes it, for import and the API
+    follow_name: str = ""  # route of the author's private page, taking the secret
+    is_correctable: bool = True  # False: the private page is read-only
+    form_class: str = ""  # dotted path of the form used by imports and the API
     initial: Callable[[dict[str, Any], Territory], dict[str, Any]] | None = None
-    # a content and the form's territory as the form's fields; None: the form cannot open what is already written
+    # (content, territory) → the form's initial data; None: the form cannot edit existing rows
     words: Callable[[str, Any], Any] = lambda name, value: None
-    # a field's value in words, for whoever decides; None: as any other field
-    panels: Sequence[Callable[[Contribution], Panel | None]] = ()  # its own, beside a decision
+    # formats a field's value for moderators; None: default formatting
+    panels: Sequence[Callable[[Contribution], Panel | None]] = ()  # on the moderation page
     check: Callable[[Contribution, str], None] = lambda contribution, verb: None
-    # its own rule before a verb, after the table's; raises rules.NotPossible
+    # extra rule, checked after the transition table; raises rules.NotAllowedError
     is_silent: Callable[[Contribution], bool] = lambda contribution: False
-    # published, it says only that it exists: its author is told so, and that nobody reads their words on the site
-    forget: Callable[[Contribution], None] = lambda contribution: None
-    # before its author has everything deleted: what other rows of the kind's package took from it
+    # once published only its existence is public, and its author is notified of that
+    before_erase: Callable[[Contribution], None] = lambda contribution: None
+    # removes what other rows of the kind's package copied from it
     closed: models.Q | None = None
-    # contributions of this kind that nobody but their staff reads, published or not: what they belong to is closed
+    # staff-only contributions, whatever their state, because their parent is private
 
 
 @dataclass(frozen=True)
 class Job:
-    """A job takes the id of a transition; it must bear being run twice."""
+    """An idempotent function called with a transition's id."""
 
     name: str
     run: Callable[[int], None]
@@ -90,81 +90,81 @@ class Job:
 
 
 @dataclass(frozen=True)
-class Periodic:
-    """What the worker does again and again; it must bear being run by two workers at once.
+class PeriodicTask:
+    """A task that the worker repeats; it must be safe to run from two workers at once.
 
-    `run` makes its own transactions, short ones: SQLite lets one writer in at a time. It returns something true when it
-    found something to do."""
+    `run` opens its own short transactions, since SQLite has a single writer, and returns a true value if it did any
+    work.
+    """
 
     name: str
     seconds: int
     run: Callable[[], object]
-    threads: int = 0  # of its own, for what waits for a network: nothing waits for it then
-    next_in: Callable[[], float] = lambda: inf  # seconds until it has something to do, when its own threads know
-    is_final: bool = False  # it deletes, archives or closes by the date: not while the clock is in doubt
+    threads: int = 0  # dedicated threads, so that network waits block nothing else
+    next_in: Callable[[], float] = lambda: inf  # seconds until it has work, for dedicated threads
+    is_irreversible: bool = False  # deletes, archives or closes by date: skipped if the clock is suspect
 
 
 @dataclass(frozen=True)
 class Fact:
-    """One figure of a situation, computed from its rows, for whoever draws lessons from it: no words of people."""
+    """A statistic of a situation, for debriefs; never user-written text."""
 
     what: Any  # lazy: what is counted
     figure: float | None  # None: nothing to count yet
-    unit: Any  # lazy: "minutes", "out of 12"; empty: what is counted says it already
-    address: str  # path of the page that shows it
+    unit: Any  # lazy: "minutes", "out of 12"; may be empty
+    address: str
 
 
 @dataclass(frozen=True)
-class Learnt:
-    """What an earlier event taught about some contributions, for whoever reads or uses them next."""
+class PastLesson:
+    """A lesson from an earlier event, shown on the contributions that it concerns."""
 
     title: str
-    address: str  # path of the page that tells it
-    words: str  # what is done from now on
-    event: str  # name of the situation that taught it; empty when it was none
-    on: date  # when it was seen
-    stage: Any  # lazy: where it stands
-    is_open: bool  # False: closed with a proof
-    contribution: int = 0  # whose it is
-    happened: str = ""  # what taught it
+    address: str
+    words: str  # the practice to follow from now on
+    event: str  # name of the situation; may be empty
+    on: date  # when it was observed
+    stage: Any  # lazy label
+    is_open: bool  # False: closed with evidence
+    contribution: int = 0  # the lesson's own contribution id
+    happened: str = ""  # the observation behind it
 
 
 @dataclass(frozen=True)
 class Rehearsal:
-    """An exercise that puts what was learnt to the test."""
+    """An exercise that tests a lesson."""
 
     title: str
     on: date
-    address: str  # path of its page; empty for those who do not prepare it
+    url: str  # empty except for its organisers
 
 
 @dataclass(frozen=True)
-class Taught:
-    """What is asked of the rooms that learn: about some contributions, in some situations or in some territories. Ids,
-    or a query of ids to nest."""
+class LessonQuery:
+    """Selects lessons by contribution, situation or territory; each field holds ids or a subquery."""
 
     contributions: Collection[int] = ()
     situations: Collection[int] = ()
     places: Collection[int] = ()
-    among: Collection[int] | None = None  # of these alone, by the ids of their own contributions; None: of all
-    only_open: bool = False  # not of those that are closed with a proof
+    among: Collection[int] | None = None  # restrict to these lessons, by contribution id
+    only_open: bool = False  # exclude lessons closed with evidence
     most: int | None = None
 
 
 @dataclass(frozen=True)
 class Shortage:
-    """In a commune, needs of a theme that nobody has met, and how many could help there."""
+    """A commune's unmet needs and available offers for one theme."""
 
     commune: str
     theme: str
     needs: int
     offers: int
-    address: str  # path of the page where they are followed
+    address: str
 
 
 @dataclass(frozen=True)
-class ReadyMessage:
-    """Words for the public that were written before the crisis."""
+class PresetMessage:
+    """A public message written before the crisis."""
 
     title: str
     text: str
@@ -174,32 +174,32 @@ class ReadyMessage:
 
 
 @dataclass(frozen=True)
-class News:
-    """Something invented that the players of an exercise hear at its minute."""
+class ExerciseNews:
+    """An inject delivered to the players of an exercise at its scheduled minute."""
 
     situation: Situation
-    key: str  # heard twice, it is one
+    key: str  # idempotency key
     title: str
     text: str
-    role: str  # who hears it; empty: everybody
+    role: str  # recipient; empty: everybody
 
 
-Facts = Callable[[Situation], list[Fact]]
-ReadyMessages = Callable[[Territory], list[ReadyMessage]]
-Listener = Callable[[News], object]
-Shortages = Callable[[Territory, accounts.Somebody], list[Shortage]]
-Teacher = Callable[[Taught], list[Learnt]]
-Rehearser = Callable[[Collection[int], accounts.Somebody], list[Rehearsal]]
+FactProvider = Callable[[Situation], list[Fact]]
+PresetMessageProvider = Callable[[Territory], list[PresetMessage]]
+NewsListener = Callable[[ExerciseNews], object]
+ShortageProvider = Callable[[Territory, accounts_queries.AnyUser], list[Shortage]]
+LessonProvider = Callable[[LessonQuery], list[PastLesson]]
+RehearsalProvider = Callable[[Collection[int], accounts_queries.AnyUser], list[Rehearsal]]
 
 KINDS: dict[str, Kind] = {}
 JOBS: dict[str, Job] = {}
-PERIODIC: dict[str, Periodic] = {}
-FACTS: dict[str, Facts] = {}
-SHORTAGES: dict[str, Shortages] = {}
-LEARNT: dict[str, Teacher] = {}
-REHEARSALS: dict[str, Rehearser] = {}
-READY_MESSAGES: dict[str, ReadyMessages] = {}
-LISTENERS: dict[str, Listener] = {}
+PERIODIC_TASKS: dict[str, PeriodicTask] = {}
+FACT_PROVIDERS: dict[str, FactProvider] = {}
+SHORTAGE_PROVIDERS: dict[str, ShortageProvider] = {}
+LESSON_PROVIDERS: dict[str, LessonProvider] = {}
+REHEARSAL_PROVIDERS: dict[str, RehearsalProvider] = {}
+PRESET_MESSAGE_PROVIDERS: dict[str, PresetMessageProvider] = {}
+NEWS_LISTENERS: dict[str, NewsListener] = {}
 
 
 def register_kind(kind: Kind) -> None:
@@ -212,81 +212,79 @@ def register_job(job: Job) -> None:
     JOBS[job.name] = job
 
 
-def register_periodic(periodic: Periodic) -> None:
-    PERIODIC[periodic.name] = periodic
+def register_periodic(periodic: PeriodicTask) -> None:
+    PERIODIC_TASKS[periodic.name] = periodic
 
 
-def register_facts(name: str, read: Facts) -> None:
-    """A room says what it counts of a situation; read again each time."""
-    FACTS[name] = read
+def register_facts(name: str, provider: FactProvider) -> None:
+    FACT_PROVIDERS[name] = provider
 
 
-def facts(situation: Situation) -> list[Fact]:
-    """What every room counts of a situation, room after room in the order of their names."""
-    return [fact for name in sorted(FACTS) for fact in FACTS[name](situation)]
+def list_facts(situation: Situation) -> list[Fact]:
+    """Collect a situation's facts, ordered by provider name."""
+    return [fact for name in sorted(FACT_PROVIDERS) for fact in FACT_PROVIDERS[name](situation)]
 
 
-def register_shortages(name: str, read: Shortages) -> None:
-    """A room says what a territory lacks, the largest gaps first, to those who may see it."""
-    SHORTAGES[name] = read
+def register_shortages(name: str, provider: ShortageProvider) -> None:
+    """Register a provider of the shortages that a user may see, largest first."""
+    SHORTAGE_PROVIDERS[name] = provider
 
 
-def shortages(territory: Territory, user: accounts.Somebody) -> list[Shortage]:
-    return [gap for name in sorted(SHORTAGES) for gap in SHORTAGES[name](territory, user)]
+def list_shortages(territory: Territory, user: accounts_queries.AnyUser) -> list[Shortage]:
+    return [gap for name in sorted(SHORTAGE_PROVIDERS) for gap in SHORTAGE_PROVIDERS[name](territory, user)]
 
 
-def register_learnt(name: str, read: Teacher) -> None:
-    """A room says what was learnt: `read(asked)` gives what everybody may read, in the order of `learnt` where `most`
-    cuts it."""
-    LEARNT[name] = read
+def register_lessons(name: str, provider: LessonProvider) -> None:
+    """Register a provider of public lessons; it must apply `limit` in the order of `list_past_lessons`."""
+    LESSON_PROVIDERS[name] = provider
 
 
-def learnt(question: Taught) -> list[Learnt]:
-    """What every room has learnt of what is asked; still open first, then the newest."""
-    past_lessons = [past_lesson for name in sorted(LEARNT) for past_lesson in LEARNT[name](question)]
+def list_past_lessons(query: LessonQuery) -> list[PastLesson]:
+    """Collect matching lessons: open ones first, then newest first."""
+    past_lessons = [past_lesson for name in sorted(LESSON_PROVIDERS) for past_lesson in LESSON_PROVIDERS[name](query)]
     return sorted(
         past_lessons, key=lambda past_lesson: (not past_lesson.is_open, -past_lesson.on.toordinal(), past_lesson.title)
-    )[: question.most]
+    )[: query.most]
 
 
-def register_rehearsals(name: str, read: Rehearser) -> None:
-    """A room says which exercises put some lessons to the test: `read(lessons, user)` takes the ids of their
-    contributions, and gives those that this reader may know of."""
-    REHEARSALS[name] = read
+def register_rehearsals(name: str, provider: RehearsalProvider) -> None:
+    """Register a provider that takes lessons' contribution ids and returns the exercises that the user may see."""
+    REHEARSAL_PROVIDERS[name] = provider
 
 
-def rehearsals(lessons: Collection[int], user: accounts.Somebody) -> list[Rehearsal]:
-    """Those that somebody may know of, the closest first."""
-    found = [rehearsal for name in sorted(REHEARSALS) for rehearsal in REHEARSALS[name](lessons, user)]
+def list_rehearsals(lessons: Collection[int], user: accounts_queries.AnyUser) -> list[Rehearsal]:
+    """Collect the exercises that the user may see, by date."""
+    found = [
+        rehearsal for name in sorted(REHEARSAL_PROVIDERS) for rehearsal in REHEARSAL_PROVIDERS[name](lessons, user)
+    ]
     return sorted(found, key=lambda rehearsal: (rehearsal.on, rehearsal.title))
 
 
-def register_ready_messages(name: str, read: ReadyMessages) -> None:
-    """A room gives the words that are ready for the public of a territory."""
-    READY_MESSAGES[name] = read
+def register_preset_messages(name: str, provider: PresetMessageProvider) -> None:
+    PRESET_MESSAGE_PROVIDERS[name] = provider
 
 
-def ready_messages(territory: Territory) -> list[ReadyMessage]:
-    return [message for name in sorted(READY_MESSAGES) for message in READY_MESSAGES[name](territory)]
+def list_preset_messages(territory: Territory) -> list[PresetMessage]:
+    return [
+        message for name in sorted(PRESET_MESSAGE_PROVIDERS) for message in PRESET_MESSAGE_PROVIDERS[name](territory)
+    ]
 
 
-def register_listener(name: str, hear: Listener) -> None:
-    """A room hears the invented news of an exercise."""
-    LISTENERS[name] = hear
+def register_news_listener(name: str, listener: NewsListener) -> None:
+    NEWS_LISTENERS[name] = listener
 
 
-def tell_news(news: News) -> None:
-    for name in sorted(LISTENERS):
-        LISTENERS[name](news)
+def broadcast_news(news: ExerciseNews) -> None:
+    for name in sorted(NEWS_LISTENERS):
+        NEWS_LISTENERS[name](news)
 
 
-def kind(code: str) -> Kind:
+def get_kind(code: str) -> Kind:
     return KINDS[code]
 
 
-def withheld(kinds: Iterable[str] | None = None) -> models.Q:
-    """Contributions of these kinds (None: of any) that no public list, page or file may hold, whatever their state:
-    see `Kind.closed`."""
+def match_hidden(kinds: Iterable[str] | None = None) -> models.Q:
+    """Match contributions of these kinds (None: all) that must never be public; see `Kind.hidden_filter`."""
     condition = models.Q(pk__in=())
     for each in KINDS.values() if kinds is None else [KINDS[code] for code in kinds]:
         if each.closed is not None:
@@ -294,8 +292,8 @@ def withheld(kinds: Iterable[str] | None = None) -> models.Q:
     return condition
 
 
-def jobs_for(verb: str, kind: str) -> list[Job]:
-    """Those that want to hear of such a move."""
+def list_jobs(verb: str, kind: str) -> list[Job]:
+    """Return the jobs subscribed to a verb and kind."""
     return [
         job
         for job in JOBS.values()

@@ -1,8 +1,7 @@
-"""THE table of the lifecycle: for each verb, from which states, to which state, and who may.
+"""The transition table: each verb's source state, target state and allowed roles.
 
-The diagram in docs/reference/lifecycle.md is generated from it, and the tests walk every line of it for every
-registered kind. A move `about_revision` concerns the revision that waits behind a published contribution: the public
-text stays as it is until somebody decides.
+docs/reference/lifecycle.md is generated from it, and tests cover every move for every kind. An `about_revision` move
+acts on a published contribution's pending revision; the public content is unchanged until it is accepted.
 """
 
 from dataclasses import dataclass
@@ -52,9 +51,8 @@ MOVES: tuple[Move, ...] = (
     Move(Verb.MERGE, State.PUBLISHED, State.ARCHIVED, DECIDERS),
 )
 
-TABLE: dict[tuple[Verb, State | None], Move] = {(move.verb, move.source): move for move in MOVES}
+MOVES_BY_VERB_AND_STATE: dict[tuple[Verb, State | None], Move] = {(move.verb, move.source): move for move in MOVES}
 
 
-def find(verb: Verb, source: State | None) -> Move | None:
-    """The move that a verb makes from a state, or None when there is no such line."""
-    return TABLE.get((verb, source))
+def find_move(verb: Verb, source: State | None) -> Move | None:
+    return MOVES_BY_VERB_AND_STATE.get((verb, source))

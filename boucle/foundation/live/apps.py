@@ -1,6 +1,8 @@
+"""App configuration; registers the purge of events."""
+
 from django.apps import AppConfig
 
-HOUR = 3600
+HOUR_SECONDS = 3600
 
 
 class LiveConfig(AppConfig):
@@ -11,4 +13,6 @@ class LiveConfig(AppConfig):
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.live import actions
 
-        registry.register_periodic(registry.Periodic("live events", HOUR, actions.forget_events, is_final=True))
+        registry.register_periodic(
+            registry.PeriodicTask("live events", HOUR_SECONDS, actions.purge_events, is_irreversible=True)
+        )

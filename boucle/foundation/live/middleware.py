@@ -1,4 +1,4 @@
-"""Stands before Django: three hundred open pages ask six hundred times a second, each from memory."""
+"""Answer polls from memory, ahead of Django: 300 open pages send 600 requests a second."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -6,12 +6,12 @@ from typing import Any
 from django.db import DatabaseError, connection
 
 from boucle.foundation.core import clock
-from boucle.foundation.core.ready import Application
-from boucle.foundation.core.ready.marks import Start
+from boucle.foundation.core.page_cache import Application
+from boucle.foundation.core.page_cache.cache_control import StartResponse
 from boucle.foundation.live import queries
 
 PREFIX = "/live/"
-UNAVAILABLE = b"event: unavailable\ndata: {}\nretry: 3000\n\n"
+UNAVAILABLE_EVENT = b"event: unavailable\ndata: {}\nretry: 3000\n\n"
 HEADERS = [
     ("Content-Type", "text/event-stream; charset=utf-8"),
     ("Cache-Control", "no-store"),
@@ -19,29 +19,29 @@ HEADERS = [
 ]
 
 
-class Live:
-    """A WSGI application before another one: it answers open pages, and hands everything else on."""
+class LiveMiddleware:
+    """WSGI middleware that answers polls and passes other requests on."""
 
     def __init__(self, application: Application) -> None:
         self.application = application
 
-    def __call__(self, environ: dict[str, Any], start: Start) -> Iterable[bytes]:
+    def __call__(self, environ: dict[str, Any], start: StartResponse) -> Iterable[bytes]:
         path: str = environ.get("PATH_INFO", "")
-        ticket = queries.read_ticket(path[len(PREFIX) :].rstrip("/")) if path.startswith(PREFIX) else None
+        ticket = queries.parse_ticket(path[len(PREFIX) :].rstrip("/")) if path.startswith(PREFIX) else None
         if not ticket or environ["REQUEST_METHOD"] != "GET":
             return self.application(environ, start)
-        body = answer_page(ticket, environ.get("HTTP_LAST_EVENT_ID", ""), environ.get("QUERY_STRING", ""))
+        body = build_poll_body(ticket, environ.get("HTTP_LAST_EVENT_ID", ""), environ.get("QUERY_STRING", ""))
         start("200 OK", [*HEADERS, ("Content-Length", str(len(body)))])
         return [body]
 
 
-def answer_page(ticket: queries.Ticket, last: str, query: str) -> bytes:
-    """`last`: what the browser saw last; before its first event, the number that the page was written with."""
-    if ticket.end < clock.now().timestamp():
-        return queries.EXPIRED
+def build_poll_body(ticket: queries.Ticket, last: str, query: str) -> bytes:
+    """Return the events after `last` (Last-Event-ID) or, before the first event, after the `after` parameter."""
+    if ticket.expires_at < clock.now().timestamp():
+        return queries.EXPIRED_EVENT
     seen = last or query.removeprefix("after=")
     try:
-        return queries.answer(ticket.channel, int(seen) if seen.isascii() and seen.isdigit() else 0)
+        return queries.render_events(ticket.channel, int(seen) if seen.isascii() and seen.isdigit() else 0)
     except DatabaseError:
         connection.close()
-        return UNAVAILABLE
+        return UNAVAILABLE_EVENT

@@ -1,11 +1,10 @@
-"""Tables of channels: see the package's introduction."""
+"""Channels and their numbered events."""
 
 from django.db import models
 
 
 class Channel(models.Model):
-    """`last` is the number of its latest event. Whoever tells something holds this row until the transaction ends: a
-    number is never seen before a smaller one."""
+    """`last` is the latest event number. Publishing locks this row until commit, so numbers appear in order."""
 
     name = models.CharField(max_length=60, unique=True)
     last = models.PositiveBigIntegerField(default=0)

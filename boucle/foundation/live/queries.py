@@ -1,4 +1,4 @@
-"""What open pages ask for. Events are read once for all pages of a process, and given from memory."""
+"""Tickets, and a per-process buffer of recent events shared by all polling pages."""
 
 import threading
 import time
@@ -11,15 +11,15 @@ from django.db import connection
 from boucle.foundation.core import clock, tokens
 from boucle.foundation.live.models import Channel
 
-TICKETS = tokens.TokenSigner("boucle.live")
-READ_EVERY = 0.1  # seconds between two looks at the events of a channel, however many pages ask
-KEPT_EVENTS = 2000  # of each channel, in memory
-KEPT_CHANNELS = 200
-ASK_AGAIN = 500  # milliseconds after an answer
-BRIEF = 300  # seconds: a brief ticket lasts once to twice as long
-EXPIRED = b"event: expired\ndata: {}\n\n"
-STALE = b'event: stale\ndata: {"reason": "too old"}\n\n'
-NEW_EVENTS = """
+TICKET_SIGNER = tokens.TokenSigner("boucle.live")
+REFRESH_SECONDS = 0.1  # per channel, however many pages poll
+MAX_BUFFERED_EVENTS = 2000  # per channel
+MAX_BUFFERED_CHANNELS = 200
+RETRY_MS = 500
+TICKET_PERIOD_SECONDS = 300  # a brief ticket lasts one to two periods
+EXPIRED_EVENT = b"event: expired\ndata: {}\n\n"
+STALE_EVENT = b'event: stale\ndata: {"reason": "too old"}\n\n'
+NEW_EVENTS_SQL = """
     SELECT e.number, e.text FROM live_event e JOIN live_channel c ON c.id = e.channel_id
     WHERE c.name = %s AND e.number > %s ORDER BY e.number DESC LIMIT %s
 """
@@ -28,79 +28,80 @@ NEW_EVENTS = """
 @dataclass(frozen=True)
 class Ticket:
     channel: str
-    end: float  # seconds since 1970
+    expires_at: float  # Unix time
 
 
 @dataclass
-class Tail:
-    """The latest events of a channel, each as the browser reads it."""
+class EventBuffer:
+    """A channel's latest events, already serialized."""
 
-    events: deque[tuple[int, bytes]] = field(default_factory=lambda: deque(maxlen=KEPT_EVENTS))
+    events: deque[tuple[int, bytes]] = field(default_factory=lambda: deque(maxlen=MAX_BUFFERED_EVENTS))
     read_at: float = 0.0
     lock: threading.Lock = field(default_factory=threading.Lock)
 
 
-tails: OrderedDict[str, Tail] = OrderedDict()
+buffers: OrderedDict[str, EventBuffer] = OrderedDict()
 
 
-def make_ticket(channel: str, *, is_brief: bool = False) -> str:
-    """For a page whose reader may follow the channel; whoever has it may.
+def sign_ticket(channel: str, *, is_brief: bool = False) -> str:
+    """Return a bearer ticket for a channel.
 
-    `is_brief`: for a private channel. The ticket ends, and only somebody who may still open the page gets the next."""
+    Use `is_brief` for private channels: the ticket expires, and only reloading the page yields another.
+    """
     if not is_brief:
-        return TICKETS.sign(channel)
-    end = (int(clock.now().timestamp()) // BRIEF + 2) * BRIEF
-    return TICKETS.sign(f"{channel}~{end}")
+        return TICKET_SIGNER.sign(channel)
+    end = (int(clock.now().timestamp()) // TICKET_PERIOD_SECONDS + 2) * TICKET_PERIOD_SECONDS
+    return TICKET_SIGNER.sign(f"{channel}~{end}")
 
 
 @lru_cache(maxsize=4096)
-def read_ticket(ticket: str) -> Ticket | None:
-    """None when it is not ours."""
-    channel, _sign, end = TICKETS.unsign(ticket).partition("~")
+def parse_ticket(ticket: str) -> Ticket | None:
+    """Return None if the signature is invalid."""
+    channel, _sign, end = TICKET_SIGNER.unsign(ticket).partition("~")
     return Ticket(channel, float(end or "inf")) if channel else None
 
 
-def find_last_number(channel: str) -> int:
-    """Of the latest event. Read before the content of a page: what is written meanwhile comes as an event."""
+def get_last_event_number(channel: str) -> int:
+    """Call this before reading a page's content, so that concurrent writes arrive as events."""
     return Channel.objects.filter(name=channel).values_list("last", flat=True).first() or 0
 
 
-def answer(channel: str, after: int) -> bytes:
-    """The events after a number, as server-sent events, and when to ask again."""
-    tail = find_tail(channel)
-    refresh(tail, channel, after)
-    events = list(tail.events)
+def render_events(channel: str, after: int) -> bytes:
+    """Return the events after a number, and the retry delay, in server-sent events format."""
+    buffer = _get_buffer(channel)
+    _refresh_buffer(buffer, channel, after)
+    events = list(buffer.events)
     first = events[0][0] if events else after + 1
     if first > after + 1:
-        return STALE
-    return b"retry: %d\n\n" % ASK_AGAIN + b"".join(text for number, text in events if number > after)
+        return STALE_EVENT
+    return b"retry: %d\n\n" % RETRY_MS + b"".join(text for number, text in events if number > after)
 
 
-def find_tail(channel: str) -> Tail:
-    tail = tails.get(channel)
-    if tail is None:
-        tail = tails[channel] = Tail()
-        while len(tails) > KEPT_CHANNELS:
-            tails.popitem(last=False)
-    return tail
+def _get_buffer(channel: str) -> EventBuffer:
+    buffer = buffers.get(channel)
+    if buffer is None:
+        buffer = buffers[channel] = EventBuffer()
+        while len(buffers) > MAX_BUFFERED_CHANNELS:
+            buffers.popitem(last=False)
+    return buffer
 
 
-def refresh(tail: Tail, channel: str, after: int) -> None:
-    """Reads what is new, unless somebody just did. An empty tail begins where the first page that asks is."""
-    if time.monotonic() - tail.read_at < READ_EVERY:
+def _refresh_buffer(buffer: EventBuffer, channel: str, after: int) -> None:
+    """Load new events, at most once per `REFRESH_SECONDS`."""
+    if time.monotonic() - buffer.read_at < REFRESH_SECONDS:
         return
-    with tail.lock:
-        if time.monotonic() - tail.read_at < READ_EVERY:
+    with buffer.lock:
+        if time.monotonic() - buffer.read_at < REFRESH_SECONDS:
             return
-        last = tail.events[-1][0] if tail.events else 0
+        last = buffer.events[-1][0] if buffer.events else 0
         with connection.cursor() as cursor:
-            cursor.execute(NEW_EVENTS, [channel, last, KEPT_EVENTS])
+            cursor.execute(NEW_EVENTS_SQL, [channel, last, MAX_BUFFERED_EVENTS])
             rows = cursor.fetchall()
-        if rows and last and rows[-1][0] > last + 1:  # more came than are kept
-            tail.events.clear()
-        tail.events.extend((number, write_event(number, text)) for number, text in reversed(rows))
-        tail.read_at = time.monotonic()
+        if rows and last and rows[-1][0] > last + 1:  # more arrived than the buffer holds
+            buffer.events.clear()
+        buffer.events.extend((number, _format_event(number, text)) for number, text in reversed(rows))
+        buffer.read_at = time.monotonic()
 
 
-def write_event(number: int, text: str) -> bytes:
+def _format_event(number: int, text: str) -> bytes:
     return f"id: {number}\ndata: {text}\n\n".encode()

@@ -1,4 +1,4 @@
-"""Routes."""
+"""Route of live polling."""
 
 from django.urls import path
 
@@ -6,4 +6,4 @@ from boucle.foundation.live import views
 
 app_name = "live"
 
-urlpatterns = [path("live/<str:ticket>/", views.follow, name="follow")]
+urlpatterns = [path("live/<str:ticket>/", views.poll_events, name="follow")]

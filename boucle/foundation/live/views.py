@@ -1,4 +1,4 @@
-"""Responses to live pages: events where no server stands before Django, and acknowledgements of writes."""
+"""Polling view, used when the WSGI middleware is absent, and acknowledgements of background writes."""
 
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.views.decorators.http import require_GET
@@ -7,12 +7,12 @@ from boucle.foundation.live import middleware, queries
 
 
 @require_GET
-def follow(request: HttpRequest, ticket: str) -> HttpResponse:
-    """The events of a channel after the last one that a page saw."""
-    signed = queries.read_ticket(ticket)
+def poll_events(request: HttpRequest, ticket: str) -> HttpResponse:
+    """Return a channel's events after the last one that the page saw."""
+    signed = queries.parse_ticket(ticket)
     if not signed:
         raise Http404
-    body = middleware.answer_page(signed, request.headers.get("Last-Event-ID", ""), request.META["QUERY_STRING"])
+    body = middleware.build_poll_body(signed, request.headers.get("Last-Event-ID", ""), request.META["QUERY_STRING"])
     return HttpResponse(body, headers=dict(middleware.HEADERS))
 
 

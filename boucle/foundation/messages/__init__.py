@@ -1,6 +1,5 @@
-"""Letters by mail, and subscriptions.
+"""Outgoing email and SMS, and subscriptions.
 
-A *letter* waits in a table until the worker sends it; it names its recipient by a row (`Contact` or `User`), never by
-an address. A *subscription* follows a theme of a territory and gets *digests*. In the demonstration nothing leaves:
-mails land in a *mailbox* that everybody can read.
+An `OutgoingEmail` is queued for the worker and refers to its recipient by `Contact` or `User`, never by address. A
+`Subscription` receives digests. In the demo, emails go to a public mailbox instead.
 """

@@ -1,5 +1,4 @@
-"""Ways of a mail, named by dotted paths as Django needs them: the mail server, or the demonstration's mailbox, whose
-mails go to a table and are read on a page."""
+"""Email backends: SMTP for the worker, the queue for views, and the demo mailbox."""
 
 import smtplib
 from collections.abc import Sequence
@@ -12,45 +11,43 @@ from django.core.mail.backends.base import BaseEmailBackend
 
 from boucle.foundation.core import clock
 from boucle.foundation.messages import queries
-from boucle.foundation.messages.actions.send import send_ready
+from boucle.foundation.messages.actions.enqueue import enqueue_prerendered
 from boucle.foundation.messages.models import MailboxMail
 
-SMTP = "django.core.mail.backends.smtp.EmailBackend"
-# Seconds for the answer to a whole mail. RFC 5321 (4.5.3.2.6) asks for minutes: who hangs up before the last "250 OK"
-# sends the same mail again.
-PATIENCE = 300
+DJANGO_SMTP_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+# RFC 5321 (4.5.3.2.6) asks for minutes: hanging up before the final "250 OK" causes a duplicate.
+DATA_TIMEOUT_SECONDS = 300
 
 
-def post() -> BaseEmailBackend:
-    """The connection by which the worker sends letters."""
-    if settings.EMAIL_BACKEND == SMTP:
-        return Post()
+def get_worker_backend() -> BaseEmailBackend:
+    if settings.EMAIL_BACKEND == DJANGO_SMTP_BACKEND:
+        return SMTPBackend()
     return mail.get_connection()
 
 
-class Talk(smtplib.SMTP):
-    """Whether a server answers is known within EMAIL_TIMEOUT; one that has a mail in hand may think for longer."""
+class SMTPClient(smtplib.SMTP):
+    """SMTP client with a longer timeout for DATA than EMAIL_TIMEOUT."""
 
-    def data(self, msg: bytes | str) -> tuple[int, bytes]:  # type: ignore[override]  # typeshed names it otherwise
+    def data(self, msg: bytes | str) -> tuple[int, bytes]:  # type: ignore[override]  # typeshed's signature differs
         assert self.sock is not None
-        self.sock.settimeout(PATIENCE)
-        answer: tuple[int, bytes] = super().data(msg)
+        self.sock.settimeout(DATA_TIMEOUT_SECONDS)
+        reply: tuple[int, bytes] = super().data(msg)
         if self.sock is not None:
             self.sock.settimeout(self.timeout)
-        return answer
+        return reply
 
 
-class EncryptedTalk(Talk, smtplib.SMTP_SSL):
-    """The same, encrypted from its first byte."""
+class SMTPSSLClient(SMTPClient, smtplib.SMTP_SSL):
+    """The same with implicit TLS."""
 
 
-class Post(smtp.EmailBackend):
+class SMTPBackend(smtp.EmailBackend):
     @property
     def connection_class(self) -> type[smtplib.SMTP]:
-        return EncryptedTalk if self.use_ssl else Talk
+        return SMTPSSLClient if self.use_ssl else SMTPClient
 
     def open(self) -> bool | None:
-        """Greets at once: a server that takes the connection and says no more has nothing against the letter."""
+        """Send EHLO at once, so that a silent server counts as a connection failure, not as this email's."""
         is_new = super().open()
         if is_new and self.connection is not None:
             self.connection.ehlo_or_helo_if_needed()
@@ -58,20 +55,19 @@ class Post(smtp.EmailBackend):
 
 
 class Waiting(BaseEmailBackend):
-    """Hands each mail to the worker, as a letter. Says at once when the mail server is known to take none: whoever
-    awaits a code then chooses another way."""
+    """Queue emails for the worker; fail at once if the server is down, so that users can sign in another way."""
 
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
-        if queries.is_post_closed():
+        if queries.is_mail_server_down():
             raise smtplib.SMTPServerDisconnected("the mail server takes no letter")
         for mail_ in email_messages:
             for recipient in mail_.recipients():
-                send_ready(recipient=recipient, subject=str(mail_.subject), text=str(mail_.body))
+                enqueue_prerendered(recipient=recipient, subject=str(mail_.subject), text=str(mail_.body))
         return len(email_messages)
 
 
 class Mailbox(BaseEmailBackend):
-    """Keeps every mail, one row per recipient; sends none."""
+    """Store emails, one row per recipient, instead of sending them."""
 
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         MailboxMail.objects.bulk_create(
@@ -79,7 +75,7 @@ class Mailbox(BaseEmailBackend):
                 recipient=recipient,
                 subject=str(mail.subject),
                 text=str(mail.body),
-                html=html_of(mail),
+                html=_get_html_body(mail),
                 sent_at=clock.now(),
             )
             for mail in email_messages
@@ -88,7 +84,7 @@ class Mailbox(BaseEmailBackend):
         return len(email_messages)
 
 
-def html_of(mail: EmailMessage) -> str:
+def _get_html_body(mail: EmailMessage) -> str:
     if not isinstance(mail, EmailMultiAlternatives):
         return ""
     return next((str(content) for content, kind in mail.alternatives if kind == "text/html"), "")

@@ -1,11 +1,11 @@
-"""The letters that Boucle writes."""
+"""Email templates, delivery errors and digest frequencies."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 
 class Template(models.TextChoices):
-    """Each is a text of `templates/messages/mail/<value>.txt`, its subject on the first line."""
+    """Each names `templates/messages/mail/<value>.txt`, whose first line is the subject."""
 
     RECEIPT = "receipt", _("receipt of a proposal, with its private link")
     RETURNED = "returned", _("a referent asks a question")
@@ -34,7 +34,7 @@ class Template(models.TextChoices):
     MEETING_ASKED = "meeting_asked", _("somebody would like to meet you")
     MEETING_MADE = "meeting_made", _("here is how to reach one another")
     LESSONS_WAITING = "lessons_waiting", _("lessons that wait for their next step")
-    READY = "ready", _("written by a page, such as a code to sign in")
+    PRERENDERED = "ready", _("written by a page, such as a code to sign in")
     TESTIMONY_BECAME = "testimony_became", _("what became of your testimony")
     PLAN_ACTIVATED = "plan_activated", _("a plan is activated")
     TASK_GIVEN = "task_given", _("something is yours to do")
@@ -45,13 +45,13 @@ class Template(models.TextChoices):
     SIGNAL_CHECKED = "signal_checked", _("what became of what you reported")
 
 
-class Trouble(models.TextChoices):
-    """Why a letter has not left: what it takes to mend it."""
+class ErrorType(models.TextChoices):
+    """Why an email was not sent, by what must be fixed."""
 
-    POST = "post", _("the mail server takes no letter")
+    CONNECTION = "post", _("the mail server takes no letter")
     SERVER = "server", _("the mail server refuses this letter")
     MAILBOX = "mailbox", _("this mailbox takes no letter")
-    LETTER = "letter", _("this letter cannot be written or sent as it is")
+    MESSAGE = "letter", _("this letter cannot be written or sent as it is")
 
 
 class DeliveryState(models.TextChoices):
@@ -62,7 +62,7 @@ class DeliveryState(models.TextChoices):
     FAILED = "failed", _("message not sent")
 
 
-class Rhythm(models.TextChoices):
+class Frequency(models.TextChoices):
     WEEKLY = "weekly", _("once a week, on Monday")
     DAILY = "daily", _("once a day")
     HOURLY = "hourly", _("at once (at most one mail an hour)")

@@ -1,4 +1,4 @@
-"""The forms of a subscription."""
+"""Subscription forms."""
 
 from typing import Any
 
@@ -7,15 +7,15 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core import text
-from boucle.foundation.messages.enums import Rhythm
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.messages.enums import Frequency
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Theme
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 
-class AddressForm(forms.Form):
-    """Where, and how often: all that following a saved search asks."""
+class BaseSubscriptionForm(forms.Form):
+    """Email and frequency, which is all that a saved search needs."""
 
     email = forms.EmailField(
         label=gettext_lazy("Your e-mail"),
@@ -24,20 +24,20 @@ class AddressForm(forms.Form):
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
     rhythm = forms.ChoiceField(
-        label=gettext_lazy("How often"), choices=Rhythm.choices, initial=Rhythm.DAILY, widget=forms.RadioSelect
+        label=gettext_lazy("How often"), choices=Frequency.choices, initial=Frequency.DAILY, widget=forms.RadioSelect
     )
     website = forms.CharField(
         label=gettext_lazy("Leave this empty"),
         required=False,
         widget=forms.TextInput(attrs={"tabindex": "-1", "autocomplete": "off"}),
-    )  # filled in by robots only
+    )  # honeypot
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self.fields["email"].error_messages["required"] = _("Write the address where you want to be told.")
 
 
-class SubscriptionForm(AddressForm):
+class SubscriptionForm(BaseSubscriptionForm):
     theme = forms.ModelChoiceField(
         label=gettext_lazy("Theme"),
         queryset=Theme.objects.none(),
@@ -58,16 +58,21 @@ class SubscriptionForm(AddressForm):
         self.territory = territory
         theme = self.fields["theme"]
         assert isinstance(theme, forms.ModelChoiceField)
-        offered = [branch.theme.pk for branch in situations.offered_themes(situations.current(territory))]
+        offered = [
+            branch.theme.pk
+            for branch in situations_queries.list_offered_themes(situations_queries.get_current_situation(territory))
+        ]
         theme.queryset = Theme.objects.filter(pk__in=offered)
         theme.error_messages["invalid_choice"] = _("This theme is not one of this territory's: choose one of the list.")
 
     def clean_commune(self) -> Territory:
-        typed = text.clean_line(self.cleaned_data["commune"])
-        if not typed:
+        query = text.clean_line(self.cleaned_data["commune"])
+        if not query:
             return self.territory
         inside = [
-            candidate for candidate in territories.find(typed, inside=self.territory).candidates if candidate.is_inside
+            candidate
+            for candidate in territories_queries.search_places(query, inside=self.territory).candidates
+            if candidate.is_inside
         ]
         exact = [candidate for candidate in inside if candidate.is_exact] or inside
         if len(exact) == 1:
@@ -81,5 +86,5 @@ class SubscriptionForm(AddressForm):
             )
         raise forms.ValidationError(
             _("We know no commune “%(name)s” in %(territory)s. Write its full name or its postal code.")
-            % {"name": typed, "territory": self.territory.name}
+            % {"name": query, "territory": self.territory.name}
         )

@@ -1,4 +1,4 @@
-"""What the worker does for letters."""
+"""Background jobs: send queued emails, digests, reminders and decision notices."""
 
 import smtplib
 from contextlib import suppress
@@ -10,70 +10,69 @@ from boucle.foundation.lifecycle.models import Transition
 from boucle.foundation.messages import actions, backends
 from boucle.foundation.messages.enums import Template
 
-TOLD = {
+DECISION_TEMPLATES = {
     Verb.RETURN: Template.RETURNED,
     Verb.PUBLISH: Template.PUBLISHED,
     Verb.REJECT: Template.REJECTED,
     Verb.ARCHIVE: Template.ARCHIVED,
     Verb.MERGE: Template.MERGED,
 }
-ABOUT_REVISION = {Verb.PUBLISH: Template.REVISION_PUBLISHED, Verb.REJECT: Template.REVISION_REJECTED}
+REVISION_TEMPLATES = {Verb.PUBLISH: Template.REVISION_PUBLISHED, Verb.REJECT: Template.REVISION_REJECTED}
 
 
 def send_due(limit: int = 50) -> int:
-    """Sends up to `limit` letters that are due, each in its own short transactions; returns how many left."""
-    actions.bring_back()
+    """Try up to `limit` due emails, each in its own short transactions; return how many were sent."""
+    actions.reset_skewed_emails()
     sent = 0
-    post = backends.post()
+    backend = backends.get_worker_backend()
     for _ in range(limit):
-        letter = actions.claim_next()
-        if letter is None:
+        email = actions.claim_next_email()
+        if email is None:
             break
         try:
-            has_left = actions.deliver(letter=letter, post=post)
-        except actions.PostClosed:
+            was_sent = actions.deliver_email(email=email, backend=backend)
+        except actions.MailServerDownError:
             break
-        sent += has_left
-        if not has_left:
-            close(post)  # after a failure the next letter gets a fresh connection
-    close(post)
+        sent += was_sent
+        if not was_sent:
+            _close_quietly(backend)  # reconnect after a failure
+    _close_quietly(backend)
     return sent
 
 
 def send_all_due() -> int:
-    """Every letter that is due, but no more than the mail server takes; returns how many left."""
+    """Send batches until one sends nothing; return the total."""
     total = 0
     while sent := send_due():
         total += sent
     return total
 
 
-def close(post: BaseEmailBackend) -> None:
-    """What a server says to our goodbye changes nothing: the letters have left."""
+def _close_quietly(backend: BaseEmailBackend) -> None:
+    """Ignore errors on QUIT: the emails were already accepted."""
     with suppress(OSError, smtplib.SMTPException):
-        post.close()
+        backend.close()
 
 
 def send_digests(limit: int = 200) -> int:
-    """Writes the digests that are due, one subscription per transaction; returns how many were looked at."""
-    actions.bring_back_digests()
-    looked = 0
-    while looked < limit and actions.tell_next():
-        looked += 1
-    return looked
+    """Process due subscriptions, one per transaction; return how many were checked."""
+    actions.reset_skewed_digests()
+    checked = 0
+    while checked < limit and actions.process_next_digest():
+        checked += 1
+    return checked
 
 
-def remind_late() -> int:
-    """Writes one letter to each owner whose tasks are late, once a day at most; returns how many were written."""
-    return actions.remind_late()
+def remind_overdue_tasks() -> int:
+    return actions.remind_overdue_tasks()
 
 
-def tell_author(transition_id: int) -> None:
-    """Writes to the author what was decided about their fiche."""
+def notify_author(transition_id: int) -> None:
+    """Email the author the decision on their contribution."""
     transition = Transition.objects.select_related(
         "contribution__territory", "contribution__author", "contribution__merged_into__territory"
     ).get(pk=transition_id)
     verb = Verb(transition.verb)
-    is_about_revision = transition.source == State.PUBLISHED and verb in ABOUT_REVISION
-    template = ABOUT_REVISION[verb] if is_about_revision else TOLD[verb]
-    actions.tell_author(transition=transition, template=template)
+    is_about_revision = transition.source == State.PUBLISHED and verb in REVISION_TEMPLATES
+    template = REVISION_TEMPLATES[verb] if is_about_revision else DECISION_TEMPLATES[verb]
+    actions.notify_decision(transition=transition, template=template)

@@ -1,8 +1,7 @@
-"""Tables of what leaves.
+"""The outgoing queue, subscriptions and the demo mailbox.
 
-A `Letter` waits until the worker sends it; one that cannot leave says its `Trouble` and stays until somebody has seen
-to it. A `Subscription` follows a theme of a territory, or a saved search. A `MailboxMail` is a mail of the
-demonstration, which sends none.
+An `OutgoingEmail` (email or SMS) that cannot be sent records its error and stays until staff retry or discard it. A
+`Subscription` follows a theme of a territory, or a saved search.
 """
 
 from datetime import timedelta
@@ -13,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.messages.enums import DeliveryState, Rhythm, Trouble
+from boucle.foundation.messages.enums import DeliveryState, ErrorType, Frequency
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
@@ -21,22 +20,22 @@ MAX_PENDING = timedelta(minutes=2)  # a stopped worker or a hanging server recor
 
 
 class Letter(models.Model):
-    uid = models.UUIDField(unique=True, default=ids.uuid7, editable=False)  # of the Message-ID: a resent mail is known
+    uid = models.UUIDField(unique=True, default=ids.uuid7, editable=False)  # in the Message-ID, to deduplicate resends
     template = models.CharField(max_length=20)  # a value of enums.Template; no choices, so a new one needs no migration
     language = models.CharField(max_length=5)
     contact = models.ForeignKey(Contact, models.CASCADE, null=True, blank=True, related_name="letters")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, null=True, blank=True, related_name="letters")
     reply_to = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     context = models.JSONField(default=dict)  # public facts only
-    once = models.JSONField(default=dict)  # a private link, a visitor's words: emptied when the letter has left
+    once = models.JSONField(default=dict)  # private links and user text; cleared once sent
     dedupe = models.CharField(max_length=120, unique=True)
     created_at = models.DateTimeField()
-    next_at = models.DateTimeField(null=True, blank=True)  # null: sent, or stopped with its trouble
+    next_at = models.DateTimeField(null=True, blank=True)  # null: sent, or given up
     sent_at = models.DateTimeField(null=True, blank=True)
     attempts = models.PositiveSmallIntegerField(default=0)
-    error = models.CharField(max_length=120, blank=True)  # kind and code of the last failure, never an address
-    trouble = models.CharField(max_length=7, choices=Trouble.choices, blank=True)  # empty: none, or not tried yet
-    taken_by = models.CharField(max_length=120, blank=True)  # machine and process of the worker that has it in hand
+    error = models.CharField(max_length=120, blank=True)  # type and code of the last failure, never an address
+    trouble = models.CharField(max_length=7, choices=ErrorType.choices, blank=True)  # empty: no error so far
+    taken_by = models.CharField(max_length=120, blank=True)  # host and pid of the worker that claimed it
 
     class Meta:
         ordering = ["id"]
@@ -52,7 +51,7 @@ class Letter(models.Model):
                 violation_error_message=_("A letter that has left is not sent again."),
             ),
             models.CheckConstraint(
-                condition=models.Q(trouble__in=["", *Trouble.values]),
+                condition=models.Q(trouble__in=["", *ErrorType.values]),
                 name="letter_trouble_known",
                 violation_error_message=_("This trouble of a letter is not known."),
             ),
@@ -79,19 +78,19 @@ class Subscription(models.Model):
     contact = models.OneToOneField(Contact, models.CASCADE, related_name="subscription")
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     theme = models.ForeignKey(Theme, models.CASCADE, null=True, blank=True, related_name="+")  # null: every theme
-    search = models.TextField(blank=True)  # a saved search as its address writes it (`?q=…`); empty: all of the theme
+    search = models.TextField(blank=True)  # a saved search's query string (`?q=…`); empty: the whole theme
     language = models.CharField(max_length=5)
-    rhythm = models.CharField(max_length=6, choices=Rhythm.choices, default=Rhythm.DAILY)
+    rhythm = models.CharField(max_length=6, choices=Frequency.choices, default=Frequency.DAILY)
     created_at = models.DateTimeField()
     confirmed_at = models.DateTimeField(null=True, blank=True)
-    told_until = models.DateTimeField(null=True, blank=True)  # what was published before is already told
-    next_at = models.DateTimeField(null=True, blank=True)  # when it is looked at again; null: not confirmed
+    told_until = models.DateTimeField(null=True, blank=True)  # earlier publications are already notified
+    next_at = models.DateTimeField(null=True, blank=True)  # next check; null: not confirmed
 
     class Meta:
         ordering = ["id"]
         constraints = [
             models.CheckConstraint(
-                condition=models.Q(rhythm__in=Rhythm.values),
+                condition=models.Q(rhythm__in=Frequency.values),
                 name="subscription_rhythm_known",
                 violation_error_message=_("A subscription writes once a week, once a day or at once."),
             ),
@@ -111,7 +110,7 @@ class Subscription(models.Model):
 
 
 class MailboxMail(models.Model):
-    """Only in the demonstration, whose people are invented."""
+    """An email captured in the demo, whose people are fictional."""
 
     recipient = models.CharField(max_length=254)
     subject = models.CharField(max_length=300)

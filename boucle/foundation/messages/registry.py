@@ -1,4 +1,4 @@
-"""What else than a theme can be followed: the commons say how a saved search is read, and never the other way."""
+"""Hook through which `commons` provides saved searches, which this package cannot import."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -9,22 +9,20 @@ from boucle.foundation.messages.models import Subscription
 
 
 @dataclass(frozen=True)
-class Searches:
-    """How the saved search of a subscription is read."""
-
-    words: Callable[[Subscription], str]  # what is followed, in the language in force
-    path: Callable[[Subscription], str]  # of its page
-    news: Callable[[Subscription, datetime, int], list[Contribution]]
-    # what it was not told of yet, at most so many, newest first; never of an exercise
-    tell: Callable[[Subscription, Sequence[Contribution]], None]  # notes that it was told of them
+class SavedSearchProvider:
+    format_label: Callable[[Subscription], str]  # in the active language
+    build_path: Callable[[Subscription], str]
+    list_new: Callable[[Subscription, datetime, int], list[Contribution]]
+    # contributions not yet notified, up to a limit, newest first; never from an exercise
+    mark_notified: Callable[[Subscription, Sequence[Contribution]], None]
 
 
-SEARCHES: list[Searches] = []
+PROVIDERS: list[SavedSearchProvider] = []
 
 
-def register_searches(searches: Searches) -> None:
-    SEARCHES[:] = [searches]
+def register_search_provider(searches: SavedSearchProvider) -> None:
+    PROVIDERS[:] = [searches]
 
 
-def searches() -> Searches:
-    return SEARCHES[0]
+def get_search_provider() -> SavedSearchProvider:
+    return PROVIDERS[0]

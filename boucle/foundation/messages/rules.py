@@ -1,23 +1,23 @@
-"""How often a network may ask for mails: counted by the hour, under a hash; no address is kept."""
+"""Hourly rate limit on requests that trigger an email, by hashed IP address."""
 
 from django.core.cache import cache
 from django.http import HttpRequest
 from django.utils.crypto import salted_hmac
 
 from boucle.foundation.core import clock
-from boucle.foundation.guard import rules as guard
+from boucle.foundation.guard import rules as guard_rules
 
-HOUR = 60 * 60
-MOST_AN_HOUR = 10
+HOUR_SECONDS = 60 * 60
+MAX_REQUESTS_PER_HOUR = 10
 
 
-def may_ask(request: HttpRequest) -> bool:
-    """Counts one more request of a network; False beyond ten in an hour."""
-    address = guard.find_client_address(request)
+def consume_rate_limit(request: HttpRequest) -> bool:
+    """Count this request and return whether it is within the limit."""
+    address = guard_rules.get_client_ip(request)
     hashed = salted_hmac(f"boucle.messages.{clock.today()}", address, algorithm="sha256").hexdigest()[:32]
     key = f"messages:asked:{hashed}"
-    cache.add(key, 0, HOUR)
+    cache.add(key, 0, HOUR_SECONDS)
     try:
-        return cache.incr(key) <= MOST_AN_HOUR
-    except ValueError:  # it ran out between the two calls
+        return cache.incr(key) <= MAX_REQUESTS_PER_HOUR
+    except ValueError:  # the key expired between the two calls
         return True

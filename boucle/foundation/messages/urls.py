@@ -1,4 +1,4 @@
-"""Routes of subscriptions and of the demonstration's mailbox."""
+"""Routes of subscriptions and of the demo mailbox."""
 
 from django.urls import path
 
@@ -7,10 +7,10 @@ from boucle.foundation.messages.views import mailbox, subscriptions
 app_name = "messages"
 
 urlpatterns = [
-    path("mailbox/", mailbox.mailbox, name="mailbox"),
-    path("mailbox/<int:number>/", mailbox.mailbox_mail, name="mailbox_mail"),
+    path("mailbox/", mailbox.mailbox_list, name="mailbox"),
+    path("mailbox/<int:number>/", mailbox.mailbox_detail, name="mailbox_mail"),
     path("t/<slug:slug>/subscribe/", subscriptions.subscribe, name="subscribe"),
-    path("t/<slug:slug>/subscribe/asked/", subscriptions.asked, name="asked"),
-    path("subscriptions/confirm/<str:token>/", subscriptions.confirm, name="confirm"),
-    path("subscriptions/leave/<str:token>/", subscriptions.leave_page, name="leave"),
+    path("t/<slug:slug>/subscribe/asked/", subscriptions.subscription_pending, name="asked"),
+    path("subscriptions/confirm/<str:token>/", subscriptions.confirm_subscription, name="confirm"),
+    path("subscriptions/leave/<str:token>/", subscriptions.unsubscribe, name="leave"),
 ]

@@ -1,6 +1,8 @@
+"""App configuration; registers backups, SQLite statistics and error counting."""
+
 from django.apps import AppConfig
 
-HOUR = 3600  # seconds
+HOUR_SECONDS = 3600
 
 
 class RunningConfig(AppConfig):
@@ -13,9 +15,11 @@ class RunningConfig(AppConfig):
         from boucle.foundation.core import counters
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.running.actions import failures, statistics
-        from boucle.foundation.running.copies import keeping
+        from boucle.foundation.running.backups import retention
 
-        registry.register_periodic(registry.Periodic("copies", keeping.LOOK_EVERY, keeping.start_if_due))
-        registry.register_periodic(registry.Periodic("statistics", HOUR, statistics.refresh_statistics))
-        counters.register(failures.FAILURES, failures.keep_failures)
-        got_request_exception.connect(failures.note_failure, dispatch_uid="failures")
+        registry.register_periodic(
+            registry.PeriodicTask("copies", retention.CHECK_INTERVAL_SECONDS, retention.start_if_due)
+        )
+        registry.register_periodic(registry.PeriodicTask("statistics", HOUR_SECONDS, statistics.refresh_statistics))
+        counters.register(failures.FAILURES_COUNTER, failures.save_failure_counts)
+        got_request_exception.connect(failures.record_failure, dispatch_uid="failures")

@@ -1,4 +1,4 @@
-"""Counts each request by its route, in the log and in the metrics; never by its address, which may hold a secret."""
+"""Log and measure requests by route, never by URL, which may contain a secret."""
 
 import logging
 import time
@@ -13,22 +13,20 @@ logger = logging.getLogger("boucle.requests")
 
 
 def measure(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
-    """Logs and counts each request by its route."""
-
-    def answer(request: HttpRequest) -> HttpResponse:
-        began = time.perf_counter()
+    def handle(request: HttpRequest) -> HttpResponse:
+        started = time.perf_counter()
         response = get_response(request)
-        note(request, response, time.perf_counter() - began)
+        _record_request(request, response, time.perf_counter() - started)
         return response
 
-    return answer
+    return handle
 
 
-def note(request: HttpRequest, response: HttpResponse, seconds: float) -> None:
+def _record_request(request: HttpRequest, response: HttpResponse, seconds: float) -> None:
     match = request.resolver_match
     route = match.view_name or match.route if match else "none"
     fields = {"method": request.method, "route": route, "status": response.status_code}
     logger.info("request", extra={**fields, "milliseconds": round(seconds * 1000, 1)})
     if settings.BOUCLE["METRICS"]:
-        health.REQUESTS.labels(route, request.method, response.status_code).inc()
-        health.SECONDS.labels(route).observe(seconds)
+        health.REQUEST_COUNT.labels(route, request.method, response.status_code).inc()
+        health.REQUEST_DURATION.labels(route).observe(seconds)

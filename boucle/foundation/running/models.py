@@ -1,11 +1,10 @@
-"""Tables of a running installation: a `Heartbeat` is the last sign of life of one worker's round, a `Failure` a page
-that broke."""
+"""Worker heartbeats and daily counts of server errors."""
 
 from django.db import models
 
 
 class Heartbeat(models.Model):
-    name = models.CharField(max_length=60, unique=True)  # "worker", or the name of a periodic round
+    name = models.CharField(max_length=60, unique=True)  # "worker", or a periodic task's name
     at = models.DateTimeField()
 
     class Meta:
@@ -16,11 +15,11 @@ class Heartbeat(models.Model):
 
 
 class Failure(models.Model):
-    """Where the code broke, and how often on that day: neither who was there, nor what they had typed."""
+    """Daily count of one exception at one location, without user or input."""
 
     day = models.DateField()
     route = models.CharField(max_length=80)
-    error = models.CharField(max_length=80)  # its type
+    error = models.CharField(max_length=80)  # exception type
     place = models.CharField(max_length=120)  # file and line
     count = models.PositiveIntegerField(default=0)
 

@@ -1,4 +1,4 @@
-"""Routes for machines and people who watch over the installation."""
+"""Routes of the health check, metrics and status page."""
 
 from django.urls import path
 
@@ -8,5 +8,5 @@ app_name = "running"
 urlpatterns = [
     path("health", views.health, name="health"),
     path("metrics", views.metrics, name="metrics"),
-    path("state/", views.state, name="state"),
+    path("state/", views.status_page, name="state"),
 ]

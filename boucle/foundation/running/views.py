@@ -1,4 +1,4 @@
-"""Health and metrics for machines; the state of the site for those who coordinate. No personal data."""
+"""Health check, Prometheus metrics and the coordinators' status page. No personal data."""
 
 import secrets
 
@@ -13,21 +13,21 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.foundation.accounts import queries as accounts
-from boucle.foundation.accounts.views import who
-from boucle.foundation.running.actions import trial_letter
-from boucle.foundation.running.queries import health as reads
-from boucle.foundation.running.queries import installation, mail_server
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.running.actions import mail_check
+from boucle.foundation.running.queries import diagnostics, mail_server
+from boucle.foundation.running.queries import health as running_health
 
-LONGEST_LETTER = 8  # seconds that somebody waits for the answer of a mail server
+TEST_EMAIL_TIMEOUT_SECONDS = 8
 
 
 @require_safe
 @never_cache
 def health(request: HttpRequest) -> HttpResponse:
-    """200 when pages can be served, 503 when the database does not answer. `status` is ok with a worker, too."""
+    """Report health as JSON: 200, or 503 if the database is down. `status` is "ok" only if a worker is alive."""
     try:
-        return JsonResponse(reads.state())
+        return JsonResponse(running_health.get_health())
     except DatabaseError:
         return JsonResponse({"status": "no database"}, status=503)
 
@@ -35,33 +35,33 @@ def health(request: HttpRequest) -> HttpResponse:
 @require_safe
 @never_cache
 def metrics(request: HttpRequest) -> HttpResponse:
-    """Prometheus metrics, only when BOUCLE_METRICS is on and, if one is set, with the token of BOUCLE_METRICS_TOKEN."""
+    """Expose Prometheus metrics if BOUCLE_METRICS is on, requiring BOUCLE_METRICS_TOKEN if it is set."""
     if not settings.BOUCLE["METRICS"]:
         raise Http404
     token = str(settings.BOUCLE["METRICS_TOKEN"])
     given = request.headers.get("Authorization", "").removeprefix("Bearer ")
     if token and not secrets.compare_digest(given.encode(), token.encode()):
         return HttpResponse("A token is needed.", status=401, content_type="text/plain")
-    return HttpResponse(reads.exposition(), content_type="text/plain; version=0.0.4; charset=utf-8")
+    return HttpResponse(running_health.render_metrics(), content_type="text/plain; version=0.0.4; charset=utf-8")
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def state(request: HttpRequest) -> HttpResponse:
-    """What `boucle doctor` finds, with what to do; a button sends a test letter to whoever presses it."""
-    user = who.member(request)
-    if not accounts.coordinated(user).exists():
+def status_page(request: HttpRequest) -> HttpResponse:
+    """Show coordinators the findings of `boucle doctor`; POST sends them a test email."""
+    user = current_user.get_member(request)
+    if not accounts_queries.list_coordinated_territories(user).exists():
         raise PermissionDenied(_("This page is for those who coordinate."))
     if request.method == "POST":
         try:
-            messages.success(request, trial_letter.send_trial_letter(to=user.email, timeout=LONGEST_LETTER))
-        except mail_server.Refused as refusal:
-            messages.error(request, f"{refusal.what}. {refusal.mend}")
+            messages.success(request, mail_check.send_test_email(to=user.email, timeout=TEST_EMAIL_TIMEOUT_SECONDS))
+        except mail_server.MailServerError as error:
+            messages.error(request, f"{error.what}. {error.mend}")
         return redirect("running:state")
-    findings = list(installation.examine())
-    shown = {
+    findings = list(diagnostics.run_diagnostics())
+    context = {
         "mends": [finding for level in ("problem", "advice") for finding in findings if finding.level == level],
         "fine": [finding for finding in findings if finding.level == "ok"],
     }
-    return render(request, "running/state.html", shown)
+    return render(request, "running/state.html", context)

@@ -1,7 +1,6 @@
-"""Situations: what happens to a territory, and the words under which people sort what they bring.
+"""Situations, their templates and the theme tree.
 
-A `Theme` is a category, in a tree of two levels that every territory shares (`data/themes.json`). A `Template` is a
-situation ready to activate (`data/templates.json`). A `Situation` is a crisis, an exercise, a planned event or a
-standing risk; activating one opens its themes, forms, referents and texts, closing it freezes them. An `ArchiveRow`
-is one published fiche as it was on the day its situation closed.
+A `Situation` is a crisis, exercise, planned event or permanent risk; activating it opens its themes, forms and texts,
+and closing it freezes them. `Theme` is a two-level category tree shared by all territories (`data/themes.json`). A
+`Template` presets a situation (`data/templates.json`).
 """

@@ -11,7 +11,7 @@ class Nature(models.TextChoices):
     PLANNED = "planned", _("planned event")
 
 
-# What the public sees and open data carries; an exercise or a test is never mistaken for the real thing.
+# Shown to the public and in open data; exercises and tests must never pass for real events.
 PUBLIC_NATURES = (Nature.REAL, Nature.PLANNED)
 
 
@@ -22,7 +22,7 @@ class Phase(models.TextChoices):
 
 
 class Hazard(models.TextChoices):
-    """What a section prepares for, a sheet speaks of; left empty there, it means every hazard."""
+    """The hazard of a plan section or library article; blank there means every hazard."""
 
     SHEDDING = "shedding", _("load shedding, power cut")
     FLOOD = "flood", _("flood")

@@ -1,9 +1,4 @@
-"""Tables of situations.
-
-A `Theme` is a category, in a tree. A `Situation` is a crisis, an exercise, a planned event or a standing risk on a
-territory; activating it opens its themes, forms, referents and texts. A `Template` is a situation ready to activate.
-An `ArchiveRow` is one published fiche as it was when its situation closed.
-"""
+"""Themes, situations, their templates and their closing archives."""
 
 from django.conf import settings
 from django.db import models
@@ -45,7 +40,7 @@ class Template(models.Model):
     slug = models.SlugField(max_length=40, unique=True)
     name_fr = models.CharField(max_length=120)
     name_en = models.CharField(max_length=120)
-    content = models.JSONField(default=dict)  # themes, texts, delays: see actions.activate
+    content = models.JSONField(default=dict)  # themes, texts and delays; see queries.templates
 
     class Meta:
         ordering = ["slug"]
@@ -63,21 +58,21 @@ class Situation(models.Model):
     introduction = models.TextField(blank=True)  # Markdown, on the home of the territory
     banner = models.CharField(max_length=200, blank=True)
     instructions = models.JSONField(default=list)  # "what to do now", short sentences of Markdown
-    revised_at = models.DateTimeField(null=True, blank=True)  # when these texts were last read over
+    revised_at = models.DateTimeField(null=True, blank=True)  # when these texts were last reviewed
     common_searches = models.JSONField(default=list)
     asked_fields = models.JSONField(default=list)  # optional fields that the form asks for
     themes = models.ManyToManyField(Theme, related_name="situations")
-    decision_hours = models.PositiveSmallIntegerField(default=48)  # then an item climbs one level
-    review_days = models.PositiveSmallIntegerField(default=30)  # a published fiche is checked again after that
-    end_review_on = models.DateField()  # the day on which somebody decides whether it ends
-    reminded_for = models.DateField(null=True, blank=True)  # the end review that its coordinators were written about
-    form_key = models.UUIDField(null=True, blank=True, unique=True)  # a form sent twice activates once
+    decision_hours = models.PositiveSmallIntegerField(default=48)  # before an item is escalated
+    review_days = models.PositiveSmallIntegerField(default=30)  # between reviews of a published fiche
+    end_review_on = models.DateField()  # when coordinators decide whether to close it
+    reminded_for = models.DateField(null=True, blank=True)  # the end review for which a reminder was sent
+    form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
     activated_at = models.DateTimeField()
     activated_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, null=True, related_name="+")
     closed_at = models.DateTimeField(null=True, blank=True)
     closed_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, null=True, blank=True, related_name="+")
-    report = models.JSONField(default=dict, blank=True)  # figures of the day it closed
-    settled_at = models.DateTimeField(null=True, blank=True)  # each of its fiches is archived, or handed over
+    report = models.JSONField(default=dict, blank=True)  # statistics at closing
+    settled_at = models.DateTimeField(null=True, blank=True)  # all its fiches are archived or handed over
 
     class Meta:
         ordering = ["-activated_at", "-id"]
@@ -129,7 +124,7 @@ class Situation(models.Model):
 
 
 class ArchiveRow(models.Model):
-    """The public columns of one fiche on the day its situation closed; `uid` is the contribution's, never personal."""
+    """Snapshot of a contribution's public columns when its situation closed; `uid` is the contribution's."""
 
     situation = models.ForeignKey(Situation, models.CASCADE, related_name="archive_rows")
     uid = models.UUIDField()

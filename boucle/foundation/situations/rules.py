@@ -1,4 +1,4 @@
-"""What may be done to a situation, whoever asks."""
+"""State checks on situations, independent of the user."""
 
 from datetime import date
 
@@ -8,29 +8,28 @@ from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 
 
-class NotPossible(Exception):
-    """The situation is not in a state where this can be done. The message is a sentence for people."""
+class NotAllowedError(Exception):
+    """The situation's state does not allow the action. The message is user-facing."""
 
 
 def check_situation_open(situation: Situation) -> None:
-    """A closed situation is frozen: what it said is kept as it was."""
     if situation.is_closed:
-        raise NotPossible(_("This situation is closed: nothing in it changes any more."))
+        raise NotAllowedError(_("This situation is closed: nothing in it changes any more."))
 
 
 def check_end_review(day: date) -> None:
     if day < clock.today():
-        raise NotPossible(_("The end review is in the past: choose today or a later day."))
+        raise NotAllowedError(_("The end review is in the past: choose today or a later day."))
 
 
-def check_fresh(situation: Situation, seen: str) -> None:
-    """`seen` is the state of the texts that the form showed; empty when there was no form."""
-    if seen and seen != stamp(situation):
-        raise NotPossible(
+def check_version(situation: Situation, seen: str) -> None:
+    """Reject a stale form; an empty `seen` skips the check."""
+    if seen and seen != get_version(situation):
+        raise NotAllowedError(
             _("Somebody changed these texts since you opened this page. Read them again; yours are still below.")
         )
 
 
-def stamp(situation: Situation) -> str:
-    """Moves each time the texts are saved; a form carries it."""
+def get_version(situation: Situation) -> str:
+    """Return a value that changes whenever the texts are saved, for optimistic locking."""
     return situation.revised_at.isoformat() if situation.revised_at else "0"

@@ -1,8 +1,7 @@
-"""A task is made, begun, done with its evidence, dropped with a reason, taken up again, given to others, entrusted to
-whoever has no account.
+"""Create, assign, start, finish, drop and reopen tasks.
 
-Each write locks the task, asks the rules, and leaves one step that nothing changes afterwards. Who comes second, from a
-phone or by a double click, is told what became of the task, or finds it as they wanted it.
+A status or assignment change locks the task, checks the rules and appends a step. Repeating one is a no-op; a
+conflicting one raises NotAllowedError.
 """
 
 from collections.abc import Sequence
@@ -16,19 +15,19 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.models import Contact, Contribution
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import events, registry, rules
-from boucle.foundation.tasks.enums import Standing
+from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Entrusted, Step, Task
 from boucle.foundation.territories.models import Territory
 
-LONGEST = {"title": 160, "detail": 2000, "role": 60, "means": 300, "evidence": 1000, "reason": 500}
+MAX_LENGTHS = {"title": 160, "detail": 2000, "role": 60, "means": 300, "evidence": 1000, "reason": 500}
 
 
 @dataclass(frozen=True)
-class Draft:
-    """What is to be done, by whom (a role, a person or both), by when (aware), and what it needs."""
+class TaskDraft:
+    """A task's input; it needs a role, an owner or both. `due_at` is timezone-aware."""
 
     title: str
     role: str = ""
@@ -36,65 +35,67 @@ class Draft:
     due_at: datetime | None = None
     detail: str = ""  # Markdown
     means: str = ""
-    origin: Contribution | None = None  # what it comes from: a section, a lesson, a proposal
+    origin: Contribution | None = None  # a section, lesson or proposal
     form_key: UUID | None = None
     is_rescue: bool = False
 
 
-def make(*, territory: Territory, draft: Draft, by: User | None, situation: Situation | None = None) -> Task:
-    """One task; the same form key again gives the one that is already there. `by` None: Boucle itself.
+def create_task(*, territory: Territory, draft: TaskDraft, by: User | None, situation: Situation | None = None) -> Task:
+    """Create a task; idempotent on the draft's `form_key`.
 
-    Raises NotAllowed for whoever does not coordinate the territory, NotPossible without words or without anybody to do
-    it."""
-    made = find_by_form(draft.form_key)
-    if made is not None:
-        return made
+    `by` must coordinate the territory, or be None for the system.
+    """
+    created = _find_by_form_key(draft.form_key)
+    if created is not None:
+        return created
     try:
-        return make_many(territory=territory, drafts=[draft], by=by, situation=situation)[0]
+        return create_tasks(territory=territory, drafts=[draft], by=by, situation=situation)[0]
     except IntegrityError:
-        # Two sendings of the same form raced: the other one made the row.
-        made = find_by_form(draft.form_key)
-        if made is None:
+        # A concurrent submission of the same form created the row.
+        created = _find_by_form_key(draft.form_key)
+        if created is None:
             raise
-        return made
+        return created
 
 
-def find_by_form(form_key: UUID | None) -> Task | None:
+def _find_by_form_key(form_key: UUID | None) -> Task | None:
     return Task.objects.filter(form_key=form_key).first() if form_key else None
 
 
 @transaction.atomic
-def make_many(
-    *, territory: Territory, drafts: Sequence[Draft], by: User | None, situation: Situation | None = None
+def create_tasks(
+    *, territory: Territory, drafts: Sequence[TaskDraft], by: User | None, situation: Situation | None = None
 ) -> list[Task]:
-    """Several at once, in as many queries as one."""
+    """Create tasks in bulk."""
     if by is not None:
-        rules.check_make(territory.pk, by)
+        rules.check_create(territory.pk, by)
     now = clock.now()
-    tasks = [row_of(draft, territory, situation, by, now) for draft in drafts]
-    made = Task.objects.bulk_create(tasks)
-    Step.objects.bulk_create(first_step(task, by, now) for task in made)
-    for task in made:
-        registry.tell_listeners(task, by, 1)
-    return made
+    tasks = [_build_task(draft, territory, situation, by, now) for draft in drafts]
+    created = Task.objects.bulk_create(tasks)
+    Step.objects.bulk_create(_build_first_step(task, by, now) for task in created)
+    for task in created:
+        registry.notify_assignment(task, by, 1)
+    return created
 
 
-def row_of(draft: Draft, place: Territory, situation: Situation | None, by: User | None, now: datetime) -> Task:
-    title, role = write_line("title", draft.title), write_line("role", draft.role)
+def _build_task(
+    draft: TaskDraft, place: Territory, situation: Situation | None, by: User | None, now: datetime
+) -> Task:
+    title, role = _clean_field("title", draft.title), _clean_field("role", draft.role)
     if not title:
-        raise NotPossible(_("Say in a few words what is to be done."))
+        raise NotAllowedError(_("Say in a few words what is to be done."))
     if not role and draft.owner is None:
-        raise NotPossible(_("Say who does it: a person, or a role."))
+        raise NotAllowedError(_("Say who does it: a person, or a role."))
     return Task(
         territory=place,
         situation=situation,
         origin=draft.origin,
         is_rescue=draft.is_rescue,
         title=title,
-        detail=text.clean(draft.detail)[: LONGEST["detail"]],
+        detail=text.clean(draft.detail)[: MAX_LENGTHS["detail"]],
         role=role,
         owner=draft.owner,
-        means=write_line("means", draft.means),
+        means=_clean_field("means", draft.means),
         due_at=draft.due_at,
         form_key=draft.form_key,
         created_at=now,
@@ -102,146 +103,139 @@ def row_of(draft: Draft, place: Territory, situation: Situation | None, by: User
     )
 
 
-def first_step(task: Task, by: User | None, now: datetime) -> Step:
+def _build_first_step(task: Task, by: User | None, now: datetime) -> Step:
     return Step(task=task, number=1, target=task.standing, at=now, by=by, role=task.role, owner=task.owner)
 
 
 @transaction.atomic
-def begin(*, task: Task, by: User) -> Task:
-    """Somebody is on it; said twice, nothing changes. Raises NotPossible once it is done or dropped."""
-    locked = lock_task(task)
-    rules.check_do(locked, by)
+def start_task(*, task: Task, by: User) -> Task:
+    """Mark a task as under way; fail if it has ended."""
+    locked = _lock_task(task)
+    rules.check_perform(locked, by)
     rules.check_task_open(locked)
-    if locked.standing == Standing.UNDER_WAY:
+    if locked.standing == TaskStatus.UNDER_WAY:
         return locked
-    return move(locked, Standing.UNDER_WAY, by)
+    return _set_status(locked, TaskStatus.UNDER_WAY, by)
 
 
 @transaction.atomic
-def finish(*, task: Task, by: User, evidence: str = "") -> Task:
-    """It is done. Ticked already, evidence that was missing is added; else nothing changes, whoever came first stays.
-
-    Raises NotPossible once it is dropped."""
-    locked = lock_task(task)
-    rules.check_do(locked, by)
-    shown = write_line("evidence", evidence)
-    if locked.standing == Standing.DROPPED:
-        raise NotPossible(rules.ended_sentence(locked))
-    if locked.standing == Standing.DONE and shown in ("", locked.evidence):
+def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
+    """Mark a task as done; if it already is, only update the evidence. Fail if it was dropped."""
+    locked = _lock_task(task)
+    rules.check_perform(locked, by)
+    cleaned_evidence = _clean_field("evidence", evidence)
+    if locked.standing == TaskStatus.DROPPED:
+        raise NotAllowedError(rules.get_ended_message(locked))
+    if locked.standing == TaskStatus.DONE and cleaned_evidence in ("", locked.evidence):
         return locked
-    locked.evidence = shown or locked.evidence
-    if locked.standing == Standing.DONE:
+    locked.evidence = cleaned_evidence or locked.evidence
+    if locked.standing == TaskStatus.DONE:
         locked.save(update_fields=["evidence"])
-        return note_step(locked, Standing.DONE, by, shown)
+        return _append_step(locked, TaskStatus.DONE, by, cleaned_evidence)
     locked.ended_at, locked.ended_by = clock.now(), by
-    return move(locked, Standing.DONE, by, shown)
+    return _set_status(locked, TaskStatus.DONE, by, cleaned_evidence)
 
 
 @transaction.atomic
 def drop_task(*, task: Task, by: User, reason: str) -> Task:
-    """Nobody will do it, and why. Dropped already, nothing changes. Raises NotPossible once it is done, or without a
-    reason."""
-    locked = lock_task(task)
+    """Drop a task, with a required reason; idempotent. Fail if it is done."""
+    locked = _lock_task(task)
     rules.check_drop(locked, by)
-    if locked.standing == Standing.DROPPED:
+    if locked.standing == TaskStatus.DROPPED:
         return locked
     rules.check_task_open(locked)
-    locked.reason = write_line("reason", reason)
+    locked.reason = _clean_field("reason", reason)
     if not locked.reason:
-        raise NotPossible(_("Say why it is dropped."))
+        raise NotAllowedError(_("Say why it is dropped."))
     locked.ended_at, locked.ended_by = clock.now(), by
-    return move(locked, Standing.DROPPED, by, locked.reason)
+    return _set_status(locked, TaskStatus.DROPPED, by, locked.reason)
 
 
 @transaction.atomic
-def reopen(*, task: Task, by: User) -> Task:
-    """A tick taken back, a task taken up again; open already, nothing changes. What was said stays in its steps."""
-    locked = lock_task(task)
-    if locked.standing == Standing.DROPPED:
+def reopen_task(*, task: Task, by: User) -> Task:
+    """Reopen an ended task; its evidence and reason remain in the steps."""
+    locked = _lock_task(task)
+    if locked.standing == TaskStatus.DROPPED:
         rules.check_drop(locked, by)
     else:
-        rules.check_do(locked, by)
+        rules.check_perform(locked, by)
     if locked.is_open:
         return locked
     if not locked.role and locked.owner is None:
-        raise NotPossible(_("Say who does it: a person, or a role."))
+        raise NotAllowedError(_("Say who does it: a person, or a role."))
     locked.ended_at, locked.ended_by, locked.reason, locked.evidence = None, None, "", ""
-    return move(locked, Standing.TO_DO, by)
+    return _set_status(locked, TaskStatus.TO_DO, by)
 
 
 @transaction.atomic
-def give(*, task: Task, by: User, to: User | None, role: str = "") -> Task:
-    """From now on this person does it, or whoever fills this role. An empty role leaves the one that it has.
-
-    Raises NotPossible when that leaves nobody, or once it is done or dropped."""
-    locked = lock_task(task)
-    rules.check_give(locked, by, to)
+def assign_task(*, task: Task, by: User, to: User | None, role: str = "") -> Task:
+    """Assign an open task to a person, or to its role if `to` is None. An empty `role` leaves it unchanged."""
+    locked = _lock_task(task)
+    rules.check_assign(locked, by, to)
     rules.check_task_open(locked)
-    kept = write_line("role", role) or locked.role
-    if (locked.owner, locked.role) == (to, kept):
+    new_role = _clean_field("role", role) or locked.role
+    if (locked.owner, locked.role) == (to, new_role):
         return locked
-    if not kept and to is None:
-        raise NotPossible(_("Say who does it: a person, or a role."))
-    locked.owner, locked.role = to, kept
+    if not new_role and to is None:
+        raise NotAllowedError(_("Say who does it: a person, or a role."))
+    locked.owner, locked.role = to, new_role
     locked.save(update_fields=["owner", "role"])
-    note_step(locked, Standing(locked.standing), by, "")
-    registry.tell_listeners(locked, by, locked.steps.count())
+    _append_step(locked, TaskStatus(locked.standing), by, "")
+    registry.notify_assignment(locked, by, locked.steps.count())
     return locked
 
 
 @transaction.atomic
-def correct_task(*, task: Task, draft: Draft) -> Task:
-    """Its words, its day and who does it, as what it comes from says them anew; one that is over stays as it was."""
-    locked = lock_task(task)
+def update_task(*, task: Task, draft: TaskDraft) -> Task:
+    """Update an open task from its origin's new content; an ended one is left alone."""
+    locked = _lock_task(task)
     if not locked.is_open:
         return locked
-    locked.title, locked.detail, locked.due_at = write_line("title", draft.title), draft.detail, draft.due_at
-    locked.role, locked.owner = write_line("role", draft.role), draft.owner or locked.owner
+    locked.title, locked.detail, locked.due_at = _clean_field("title", draft.title), draft.detail, draft.due_at
+    locked.role, locked.owner = _clean_field("role", draft.role), draft.owner or locked.owner
     locked.save(update_fields=["title", "detail", "due_at", "role", "owner"])
     return locked
 
 
 @transaction.atomic
-def entrust(*, tasks: Sequence[Task], contact: Contact) -> None:
-    """From now on the link of this person's letter answers for these tasks. Said twice, nothing changes."""
+def assign_to_contact(*, tasks: Sequence[Task], contact: Contact) -> None:
+    """Let a contact without an account respond to these tasks by private link; idempotent."""
     now = clock.now()
-    entrusteds = [Entrusted(task=task, contact=contact, at=now) for task in tasks]
-    Entrusted.objects.bulk_create(entrusteds, ignore_conflicts=True)
+    assignments = [Entrusted(task=task, contact=contact, at=now) for task in tasks]
+    Entrusted.objects.bulk_create(assignments, ignore_conflicts=True)
 
 
 @transaction.atomic
-def answer_task(*, task: Task, contact: Contact, target: Standing, evidence: str = "") -> Task:
-    """Whoever it was entrusted to is on it, or has done it. Somebody was first: it stays as they left it.
-
-    Raises NotAllowed for a task that was not entrusted to them, NotPossible once it is dropped."""
-    locked = lock_task(task)
-    rules.check_entrusted(locked, contact)
-    if locked.standing == Standing.DROPPED:
-        raise NotPossible(rules.ended_sentence(locked))
-    if locked.standing in (target, Standing.DONE):
+def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus, evidence: str = "") -> Task:
+    """Start or finish a task for an assigned contact; a no-op if it is already in that status, or done."""
+    locked = _lock_task(task)
+    rules.check_assigned_contact(locked, contact)
+    if locked.standing == TaskStatus.DROPPED:
+        raise NotAllowedError(rules.get_ended_message(locked))
+    if locked.standing in (target, TaskStatus.DONE):
         return locked
-    shown = write_line("evidence", evidence)
-    if target == Standing.DONE:
-        locked.evidence, locked.ended_at = shown, clock.now()
-    return move(locked, target, None, shown)
+    cleaned_evidence = _clean_field("evidence", evidence)
+    if target == TaskStatus.DONE:
+        locked.evidence, locked.ended_at = cleaned_evidence, clock.now()
+    return _set_status(locked, target, None, cleaned_evidence)
 
 
-def lock_task(task: Task) -> Task:
+def _lock_task(task: Task) -> Task:
     tasks = Task.objects.select_related("territory", "situation", "owner")
     return tasks.select_for_update(of=("self",)).get(pk=task.pk)
 
 
-def move(task: Task, target: Standing, by: User | None, said: str = "") -> Task:
-    source = Standing(task.standing)
+def _set_status(task: Task, target: TaskStatus, by: User | None, note: str = "") -> Task:
+    source = TaskStatus(task.standing)
     task.standing = target
     task.save(update_fields=["standing", "evidence", "reason", "ended_at", "ended_by"])
     if not task.is_open:
         events.task_ended.send(sender=None, task=task, user=by)
-    return note_step(task, source, by, said)
+    return _append_step(task, source, by, note)
 
 
-def note_step(task: Task, source: Standing, by: User | None, said: str) -> Task:
-    """The step that stays; its number follows the last one, while the row is held."""
+def _append_step(task: Task, source: TaskStatus, by: User | None, note: str) -> Task:
+    """Append a history step; the caller holds the row lock."""
     last = task.steps.order_by("-number").values_list("number", flat=True).first() or 0
     Step.objects.create(
         task=task,
@@ -252,10 +246,10 @@ def note_step(task: Task, source: Standing, by: User | None, said: str) -> Task:
         by=by,
         role=task.role,
         owner=task.owner,
-        note=said,
+        note=note,
     )
     return task
 
 
-def write_line(name: str, value: str) -> str:
-    return text.clean_line(value)[: LONGEST[name]]
+def _clean_field(name: str, value: str) -> str:
+    return text.clean_line(value)[: MAX_LENGTHS[name]]

@@ -1,17 +1,17 @@
-"""Counts over tasks: pure, on plain values."""
+"""Pure lateness rules and counts over tasks."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Protocol
 
-from boucle.foundation.tasks.enums import OPEN, Standing
+from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 
-AT_ONCE = timedelta(minutes=10)  # to do what is due at the moment when it is asked
+IMMEDIATE_GRACE = timedelta(minutes=10)  # time allowed for a task that is due immediately
 
 
-class Counted(Protocol):
-    """What is read of a task; moments are aware."""
+class TaskLike(Protocol):
+    """The task attributes used here; datetimes are timezone-aware."""
 
     @property
     def standing(self) -> str: ...
@@ -24,11 +24,12 @@ class Counted(Protocol):
 
 
 @dataclass(frozen=True)
-class Tally:
-    """How tasks stand at a moment. `total` is done + dropped + under_way + to_do.
+class TaskCounts:
+    """Counts at one time; `total` is done + dropped + under_way + to_do.
 
-    `on_time`: done by the moment when they were due. `late_done`: done after it. `late_open`: neither done nor dropped,
-    and past it. A task without a deadline is never late."""
+    `on_time` and `late_done` split the done tasks; `late_open` are open and overdue. A task without a deadline is never
+    late.
+    """
 
     total: int = 0
     done: int = 0
@@ -48,45 +49,44 @@ class Tally:
         return self.late_done + self.late_open
 
     def share(self, count: int) -> float:
-        """From 0 to 1; 0 where there is nothing."""
+        """Return `count` as a fraction of the total; 0 if there are no tasks."""
         return count / self.total if self.total else 0.0
 
 
-def tally(tasks: Iterable[Counted], now: datetime) -> Tally:
+def count_tasks(tasks: Iterable[TaskLike], now: datetime) -> TaskCounts:
     rows = list(tasks)
-    done = [task for task in rows if task.standing == Standing.DONE]
-    late = [task for task in done if is_after(task, task.ended_at)]
-    return Tally(
+    done = [task for task in rows if task.standing == TaskStatus.DONE]
+    late = [task for task in done if is_past_deadline(task, task.ended_at)]
+    return TaskCounts(
         total=len(rows),
         done=len(done),
         on_time=len(done) - len(late),
         late_done=len(late),
         late_open=sum(is_late(task, now) for task in rows),
-        under_way=sum(task.standing == Standing.UNDER_WAY for task in rows),
-        to_do=sum(task.standing == Standing.TO_DO for task in rows),
-        dropped=sum(task.standing == Standing.DROPPED for task in rows),
+        under_way=sum(task.standing == TaskStatus.UNDER_WAY for task in rows),
+        to_do=sum(task.standing == TaskStatus.TO_DO for task in rows),
+        dropped=sum(task.standing == TaskStatus.DROPPED for task in rows),
     )
 
 
-def is_late(task: Counted, now: datetime) -> bool:
-    """Still open past the moment when it was due."""
-    return task.standing in OPEN and is_after(task, now)
+def is_late(task: TaskLike, now: datetime) -> bool:
+    """Return whether a task is open and overdue."""
+    return task.standing in OPEN_STATUSES and is_past_deadline(task, now)
 
 
-def is_after(task: Counted, moment: datetime | None) -> bool:
-    """Whether a moment is past its deadline. “At once” is no deadline that somebody could keep: it leaves ten minutes
-    from when the task was made."""
-    if task.due_at is None or moment is None:
+def is_past_deadline(task: TaskLike, timestamp: datetime | None) -> bool:
+    """An immediate task's deadline is ten minutes after its creation, since nobody could meet it otherwise."""
+    if task.due_at is None or timestamp is None:
         return False
-    return moment > (task.created_at + AT_ONCE if is_at_once(task) else task.due_at)
+    return timestamp > (task.created_at + IMMEDIATE_GRACE if is_immediate(task) else task.due_at)
 
 
-def is_at_once(task: Counted) -> bool:
-    """Due about when it was asked: people are told “at once”, no hour."""
-    return task.due_at is not None and abs(task.due_at - task.created_at) < AT_ONCE
+def is_immediate(task: TaskLike) -> bool:
+    """Return whether a task is due at about its creation time, and so is shown as “at once”."""
+    return task.due_at is not None and abs(task.due_at - task.created_at) < IMMEDIATE_GRACE
 
 
-def minutes_to_first(tasks: Iterable[Counted], start: datetime) -> int | None:
-    """Whole minutes from a start to the first task that was done; None where none was."""
-    moments = [task.ended_at for task in tasks if task.standing == Standing.DONE and task.ended_at]
-    return max(0, int((min(moments) - start).total_seconds() // 60)) if moments else None
+def minutes_to_first_done(tasks: Iterable[TaskLike], start: datetime) -> int | None:
+    """Return whole minutes from `start` to the first completion, or None."""
+    ended = [task.ended_at for task in tasks if task.standing == TaskStatus.DONE and task.ended_at]
+    return max(0, int((min(ended) - start).total_seconds() // 60)) if ended else None

@@ -1,4 +1,4 @@
-"""What is asked of whoever moves a task: evidence, a reason, somebody to give it to."""
+"""Forms to finish, drop and assign a task."""
 
 from typing import Any
 
@@ -26,8 +26,8 @@ class ReasonForm(forms.Form):
     )
 
 
-class GiveForm(forms.Form):
-    """Among the members who see the territory; nobody: whoever fills the role."""
+class AssignForm(forms.Form):
+    """Choose a member who can see the territory; blank assigns the task to its role."""
 
     to = forms.ModelChoiceField(
         label=gettext_lazy("Who does it"),

@@ -1,4 +1,4 @@
-"""Tables of tasks: see the package's introduction."""
+"""Tasks, their history and their assignments to contacts."""
 
 from django.conf import settings
 from django.db import models
@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.core import ids
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.tasks.enums import OPEN, Standing
+from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
@@ -20,15 +20,15 @@ class Task(models.Model):
     origin = models.ForeignKey(Contribution, models.PROTECT, null=True, blank=True, related_name="tasks")
     title = models.CharField(max_length=160)
     detail = models.TextField(max_length=2000, blank=True)  # Markdown
-    role = models.CharField(max_length=60, blank=True)  # whoever fills it does it: "Logistics", "Rescue"
+    role = models.CharField(max_length=60, blank=True)  # assigned role: "Logistics", "Rescue"
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="tasks")
     means = models.CharField(max_length=300, blank=True)  # money, people, equipment that it needs
     due_at = models.DateTimeField(null=True, blank=True)
     is_rescue = models.BooleanField(default=False)  # given for an emergency: listed before any deadline
-    standing = models.CharField(max_length=9, choices=Standing.choices, default=Standing.TO_DO)
-    evidence = models.CharField(max_length=1000, blank=True)  # what shows that it is done: words, or an address
+    standing = models.CharField(max_length=9, choices=TaskStatus.choices, default=TaskStatus.TO_DO)
+    evidence = models.CharField(max_length=1000, blank=True)  # text or URL
     reason = models.CharField(max_length=500, blank=True)  # why it was dropped
-    form_key = models.UUIDField(null=True, blank=True, unique=True)  # a form sent twice makes one task
+    form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
     created_at = models.DateTimeField()
     created_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     ended_at = models.DateTimeField(null=True, blank=True)
@@ -38,7 +38,7 @@ class Task(models.Model):
         ordering = [models.F("due_at").asc(nulls_last=True), "id"]
         constraints = [
             models.CheckConstraint(
-                condition=models.Q(standing__in=Standing.values),
+                condition=models.Q(standing__in=TaskStatus.values),
                 name="task_standing_known",
                 violation_error_message=_("A task is to do, under way, done or dropped."),
             ),
@@ -48,26 +48,28 @@ class Task(models.Model):
                 violation_error_message=_("Say in a few words what is to be done."),
             ),
             models.CheckConstraint(
-                condition=models.Q(owner__isnull=False) | ~models.Q(role="") | ~models.Q(standing__in=OPEN),
+                condition=models.Q(owner__isnull=False) | ~models.Q(role="") | ~models.Q(standing__in=OPEN_STATUSES),
                 name="task_owned",
                 violation_error_message=_("Say who does it: a person, or a role."),
             ),
             models.CheckConstraint(
-                condition=models.Q(standing__in=OPEN, ended_at__isnull=True)
-                | (~models.Q(standing__in=OPEN) & models.Q(ended_at__isnull=False)),
+                condition=models.Q(standing__in=OPEN_STATUSES, ended_at__isnull=True)
+                | (~models.Q(standing__in=OPEN_STATUSES) & models.Q(ended_at__isnull=False)),
                 name="task_ended_dated",
                 violation_error_message=_("What is done or dropped says when."),
             ),
             models.CheckConstraint(
-                condition=~models.Q(standing=Standing.DROPPED) | ~models.Q(reason=""),
+                condition=~models.Q(standing=TaskStatus.DROPPED) | ~models.Q(reason=""),
                 name="task_dropped_reasoned",
                 violation_error_message=_("Say why it is dropped."),
             ),
         ]
         indexes = [
             models.Index(fields=["situation", "due_at"], name="task_situation"),
-            models.Index(fields=["owner", "due_at"], condition=models.Q(standing__in=OPEN), name="task_owner"),
-            models.Index(fields=["territory", "due_at"], condition=models.Q(standing__in=OPEN), name="task_territory"),
+            models.Index(fields=["owner", "due_at"], condition=models.Q(standing__in=OPEN_STATUSES), name="task_owner"),
+            models.Index(
+                fields=["territory", "due_at"], condition=models.Q(standing__in=OPEN_STATUSES), name="task_territory"
+            ),
         ]
 
     def __str__(self) -> str:
@@ -75,11 +77,11 @@ class Task(models.Model):
 
     @property
     def is_open(self) -> bool:
-        return self.standing in OPEN
+        return self.standing in OPEN_STATUSES
 
 
 class Entrusted(models.Model):
-    """Whoever has no account and was written to about a task: the link of their letter answers for it."""
+    """A task's assignment to a contact without an account, who responds by private link."""
 
     task = models.ForeignKey(Task, models.CASCADE, related_name="entrusted")
     contact = models.ForeignKey(Contact, models.CASCADE, related_name="entrusted")
@@ -94,25 +96,25 @@ class Entrusted(models.Model):
 
 
 class Step(models.Model):
-    """One move of a task, never changed nor deleted."""
+    """An append-only history entry of a task."""
 
     task = models.ForeignKey(Task, models.PROTECT, related_name="steps")
-    number = models.PositiveSmallIntegerField()  # 1 is its making
-    source = models.CharField(max_length=9, choices=Standing.choices, blank=True)
-    target = models.CharField(max_length=9, choices=Standing.choices)
+    number = models.PositiveSmallIntegerField()  # 1 is the creation
+    source = models.CharField(max_length=9, choices=TaskStatus.choices, blank=True)
+    target = models.CharField(max_length=9, choices=TaskStatus.choices)
     at = models.DateTimeField()
     by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")
-    # none: Boucle itself, or whoever it was entrusted to
-    role = models.CharField(max_length=60, blank=True)  # whose it was from then on
+    # null: the system, or a contact without an account
+    role = models.CharField(max_length=60, blank=True)  # assignee from this step on
     owner = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")
-    note = models.CharField(max_length=1000, blank=True)  # evidence, reason
+    note = models.CharField(max_length=1000, blank=True)  # evidence or reason
 
     class Meta:
         ordering = ["task", "number"]
         constraints = [
             models.UniqueConstraint(fields=["task", "number"], name="task_step_once"),
             models.CheckConstraint(
-                condition=models.Q(target__in=Standing.values),
+                condition=models.Q(target__in=TaskStatus.values),
                 name="task_step_known",
                 violation_error_message=_("A task is to do, under way, done or dropped."),
             ),

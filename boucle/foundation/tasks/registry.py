@@ -1,43 +1,41 @@
-"""What other rooms add, in `apps.ready`: who fills a role, where they know better than the scopes, and where to
-write to them; who tells somebody that a task is theirs."""
+"""Hooks that other packages register in `ready()`: role membership, role contacts and assignment notifiers."""
 
 from collections.abc import Callable, Sequence
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.queries import Somebody
+from boucle.foundation.accounts.queries import AnyUser
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 
-Fills = Callable[[Task, Somebody], bool]
-Tells = Callable[[Task, User | None, int], object]  # the task, who gave it, the number of that step
+RoleCheck = Callable[[Task, AnyUser], bool]
+Notifier = Callable[[Task, User | None, int], object]  # (task, assigner, step number)
 
-Addresses = Callable[[str, Territory], Sequence[Contact]]  # of those who fill a role in a place
+ContactProvider = Callable[[str, Territory], Sequence[Contact]]
 
-FILLS: dict[str, Fills] = {}
-TELLS: dict[str, Tells] = {}
-ADDRESSES: dict[str, Addresses] = {}
-
-
-def register_filling(name: str, fills: Fills) -> None:
-    FILLS[name] = fills
+ROLE_CHECKS: dict[str, RoleCheck] = {}
+NOTIFIERS: dict[str, Notifier] = {}
+CONTACT_PROVIDERS: dict[str, ContactProvider] = {}
 
 
-def register_addresses(name: str, addresses: Addresses) -> None:
-    ADDRESSES[name] = addresses
+def register_role_check(name: str, role_check: RoleCheck) -> None:
+    ROLE_CHECKS[name] = role_check
 
 
-def addresses(role: str, territory: Territory) -> list[Contact]:
-    """Where whoever fills a role can be written to, as the rooms know it."""
-    return [contact for name in sorted(ADDRESSES) for contact in ADDRESSES[name](role, territory)]
+def register_contact_provider(name: str, provider: ContactProvider) -> None:
+    CONTACT_PROVIDERS[name] = provider
 
 
-def register_telling(name: str, tells: Tells) -> None:
-    TELLS[name] = tells
+def list_role_contacts(role: str, territory: Territory) -> list[Contact]:
+    return [contact for name in sorted(CONTACT_PROVIDERS) for contact in CONTACT_PROVIDERS[name](role, territory)]
 
 
-def tell_listeners(task: Task, by: User | None, step: int) -> None:
-    """In the transaction that gives it: a person who gave it to themselves knows already."""
+def register_notifier(name: str, notifier: Notifier) -> None:
+    NOTIFIERS[name] = notifier
+
+
+def notify_assignment(task: Task, by: User | None, step: int) -> None:
+    """Notify the owner, in the assigning transaction, unless they assigned the task to themselves."""
     if task.owner is not None and task.owner != by:
-        for tells in TELLS.values():
-            tells(task, by, step)
+        for notifier in NOTIFIERS.values():
+            notifier(task, by, step)

@@ -1,98 +1,96 @@
-"""Who may do what to a task.
+"""Permissions on tasks.
 
-Its *owner*; whoever coordinates its territory; and, for a task given to a role, whoever fills that role: the members
-who see everything in the territory, or whom another room names (see registry).
+They go to the owner, the territory's coordinators and, for a role task, whoever fills the role: members who see every
+theme there, or those whom a registered check accepts.
 """
 
 from django.utils.translation import gettext as _
 
-from boucle.foundation.accounts import rules as accounts
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.queries import Somebody
+from boucle.foundation.accounts.queries import AnyUser
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.tasks import registry
-from boucle.foundation.tasks.enums import Standing
+from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 
-def can_make(territory_id: int, user: Somebody) -> bool:
-    return accounts.can_coordinate(user, territory_id)
+def can_create(territory_id: int, user: AnyUser) -> bool:
+    return accounts_rules.can_coordinate(user, territory_id)
 
 
-def check_make(territory_id: int, user: Somebody) -> None:
-    if not can_make(territory_id, user):
-        raise NotAllowed(_("Tasks are given by the coordinators of this territory."))
+def check_create(territory_id: int, user: AnyUser) -> None:
+    if not can_create(territory_id, user):
+        raise ForbiddenError(_("Tasks are given by the coordinators of this territory."))
 
 
-def is_owner(task: Task, user: Somebody) -> bool:
+def is_owner(task: Task, user: AnyUser) -> bool:
     return user.is_authenticated and user.is_active and task.owner_id == user.pk
 
 
-def fills_role(task: Task, user: Somebody) -> bool:
-    """Whether somebody is there to do what was given to a role."""
+def fills_role(task: Task, user: AnyUser) -> bool:
     if not task.role or not (user.is_authenticated and user.is_active):
         return False
-    sees = accounts.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)
-    return sees or any(fills(task, user) for fills in registry.FILLS.values())
+    sees = accounts_rules.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)
+    return sees or any(role_check(task, user) for role_check in registry.ROLE_CHECKS.values())
 
 
-def can_do(task: Task, user: Somebody) -> bool:
-    """Starts it, ticks it, takes a tick back."""
-    return is_owner(task, user) or fills_role(task, user) or can_direct(task, user)
+def can_perform(task: Task, user: AnyUser) -> bool:
+    """Return whether the user may start, finish or reopen the task."""
+    return is_owner(task, user) or fills_role(task, user) or can_manage(task, user)
 
 
-def check_do(task: Task, user: Somebody) -> None:
-    if not can_do(task, user):
-        raise NotAllowed(_("This task was given to somebody else: ask whoever coordinates the territory."))
+def check_perform(task: Task, user: AnyUser) -> None:
+    if not can_perform(task, user):
+        raise ForbiddenError(_("This task was given to somebody else: ask whoever coordinates the territory."))
 
 
-def can_direct(task: Task, user: Somebody) -> bool:
-    """Gives it to others."""
-    return accounts.can_coordinate(user, task.territory_id)
+def can_manage(task: Task, user: AnyUser) -> bool:
+    """Coordinators may reassign or drop any task."""
+    return accounts_rules.can_coordinate(user, task.territory_id)
 
 
-def can_drop(task: Task, user: Somebody) -> bool:
-    return is_owner(task, user) or can_direct(task, user)
+def can_drop(task: Task, user: AnyUser) -> bool:
+    return is_owner(task, user) or can_manage(task, user)
 
 
-def check_drop(task: Task, user: Somebody) -> None:
+def check_drop(task: Task, user: AnyUser) -> None:
     if not can_drop(task, user):
-        raise NotAllowed(_("A task is dropped by its owner, or by whoever coordinates the territory."))
+        raise ForbiddenError(_("A task is dropped by its owner, or by whoever coordinates the territory."))
 
 
-def check_give(task: Task, user: User, to: User | None) -> None:
-    """Owners pass their task on; whoever fills the role may take it; coordinators give it to anybody."""
-    if is_owner(task, user) or (to == user and fills_role(task, user)) or can_direct(task, user):
+def check_assign(task: Task, user: User, to: User | None) -> None:
+    """Owners may pass a task on, role holders may take it, and coordinators may assign it to anybody."""
+    if is_owner(task, user) or (to == user and fills_role(task, user)) or can_manage(task, user):
         return
-    raise NotAllowed(_("A task is given by its owner, or by whoever coordinates the territory."))
+    raise ForbiddenError(_("A task is given by its owner, or by whoever coordinates the territory."))
 
 
-def can_see_task(task: Task, user: Somebody) -> bool:
-    """Whoever may do it, and the members who see everything in its territory."""
+def _can_see_task(task: Task, user: AnyUser) -> bool:
+    """Allow whoever can perform it, and members who see every theme in its territory."""
     if not (user.is_authenticated and user.is_active):
         return False
-    return can_do(task, user) or accounts.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)
+    return can_perform(task, user) or accounts_rules.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)
 
 
-def check_see(task: Task, user: Somebody) -> None:
-    if not can_see_task(task, user):
-        raise NotAllowed(_("This task is not yours to read."))
+def check_see(task: Task, user: AnyUser) -> None:
+    if not _can_see_task(task, user):
+        raise ForbiddenError(_("This task is not yours to read."))
 
 
-def check_entrusted(task: Task, contact: Contact) -> None:
+def check_assigned_contact(task: Task, contact: Contact) -> None:
     if not task.entrusted.filter(contact=contact).exists():
-        raise NotAllowed(_("This task was given to somebody else: ask whoever coordinates the territory."))
+        raise ForbiddenError(_("This task was given to somebody else: ask whoever coordinates the territory."))
 
 
 def check_task_open(task: Task) -> None:
     if not task.is_open:
-        raise NotPossible(ended_sentence(task))
+        raise NotAllowedError(get_ended_message(task))
 
 
-def ended_sentence(task: Task) -> str:
-    """What became of it, for whoever comes second."""
-    if task.standing == Standing.DROPPED:
+def get_ended_message(task: Task) -> str:
+    if task.standing == TaskStatus.DROPPED:
         return _("This task was dropped meanwhile.")
     return _("This task is already done.")

@@ -1,4 +1,4 @@
-"""Routes."""
+"""Routes of tasks."""
 
 from django.urls import path
 
@@ -7,8 +7,8 @@ from boucle.foundation.tasks import views
 app_name = "tasks"
 
 urlpatterns = [
-    path("", views.mine, name="mine"),
-    path("yours/<str:token>/", views.entrusted, name="entrusted"),
-    path("<uuid:uid>/", views.show_task, name="task"),
-    path("<uuid:uid>/move/", views.move, name="move"),
+    path("", views.task_list, name="mine"),
+    path("yours/<str:token>/", views.contact_task_list, name="entrusted"),
+    path("<uuid:uid>/", views.task_detail, name="task"),
+    path("<uuid:uid>/move/", views.update_task, name="move"),
 ]

@@ -1,4 +1,4 @@
-"""Levels of territories, from the widest to the closest."""
+"""Territory levels, from widest to narrowest."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _

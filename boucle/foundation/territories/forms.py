@@ -1,7 +1,7 @@
-"""Where: a commune by name or postal code, an address, a point.
+"""Location fields: commune, address and coordinates.
 
-An address becomes a point where the addresses of the country are loaded. An import or a program that gives one that is
-not sure gets no point; a page asks whoever typed it: see `AddressChoice`.
+Addresses are geocoded where an address database is loaded. An ambiguous one gets no point in imports and the API; pages
+ask the user to choose (see `AddressChoiceForm`).
 """
 
 from typing import Any
@@ -10,39 +10,39 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core import rows
+from boucle.foundation.core import fast_select
 from boucle.foundation.core.fields import LineField
-from boucle.foundation.territories import queries as territories
-from boucle.foundation.territories.addresses import finding
+from boucle.foundation.territories import queries
+from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
-WITHOUT_POINT = "-"  # none of the addresses that were found
+NO_MATCH_CHOICE = "-"  # "none of these"
 
 
-class AddressSearch(forms.BaseForm):
-    """Turns a typed address into a point. A page that shows territories/addresses.html asks when it is not sure."""
+class GeocodingMixin(forms.BaseForm):
+    """Geocode an address field; pages that include territories/addresses.html let the user choose a match."""
 
-    addresses: tuple[finding.Address, ...] = ()  # what the typed address may mean, the likeliest first
+    addresses: tuple[geocoder.Address, ...] = ()  # matches, best first
     asks_address = False
 
-    def search_address(self, field: str, typed: str, around: Territory, chosen: str) -> finding.Address | None:
-        """The address that was meant; an error on the field where somebody must choose."""
-        if not finding.has_addresses(around):
+    def geocode_address(self, field: str, typed: str, around: Territory, chosen: str) -> geocoder.Address | None:
+        """Return the chosen or unambiguous match; add a field error if the user must choose."""
+        if not geocoder.has_addresses(around):
             return None
-        answer = finding.find_address(typed, inside=around)
-        self.addresses = answer.addresses
-        if chosen == WITHOUT_POINT:
+        result = geocoder.geocode(typed, inside=around)
+        self.addresses = result.addresses
+        if chosen == NO_MATCH_CHOICE:
             return None
-        for address in answer.addresses:
+        for address in result.addresses:
             if address.label == chosen:
                 return address
-        if self.asks_address and answer.addresses and answer.only is None:
+        if self.asks_address and result.addresses and result.only is None:
             self.add_error(field, _("We are not sure of this address: choose the right one below."))
-        return answer.only
+        return result.only
 
 
-class PlaceForm(AddressSearch, forms.Form):
+class PlaceForm(GeocodingMixin, forms.Form):
     address = LineField(
         label=gettext_lazy("Address"),
         help_text=gettext_lazy("A place where people come. Never the address of a private home."),
@@ -57,7 +57,7 @@ class PlaceForm(AddressSearch, forms.Form):
         max_length=120,
         widget=forms.TextInput(attrs={"autocomplete": "postal-code"}),
     )
-    territory = LineField(required=False, max_length=20, widget=forms.HiddenInput)  # the code of the one chosen
+    territory = LineField(required=False, max_length=20, widget=forms.HiddenInput)  # code of the chosen commune
     point = LineField(
         label=gettext_lazy("Precise point"),
         help_text=gettext_lazy("Latitude and longitude, as maps give them: 45.7712, 4.8803"),
@@ -67,43 +67,46 @@ class PlaceForm(AddressSearch, forms.Form):
     lat = forms.FloatField(required=False, min_value=-90, max_value=90, widget=forms.HiddenInput)
     lon = forms.FloatField(required=False, min_value=-180, max_value=180, widget=forms.HiddenInput)
 
-    home: Territory  # where the form was opened
-    place: Territory  # where the fiche is
-    candidates: tuple[territories.Candidate, ...] = ()  # to choose from, when the commune's name is shared
+    home: Territory  # the territory whose site shows the form
+    place: Territory  # the resolved territory
+    candidates: tuple[queries.Candidate, ...] = ()  # when the commune's name is ambiguous
 
-    def settle_place(self) -> tuple[float | None, float | None]:
-        """Finds the commune and the point; each error lands on its field."""
+    def resolve_place(self) -> tuple[float | None, float | None]:
+        """Set `place` and return the point, adding any error to its field."""
         typed = self.cleaned_data
-        point = self.read_point(typed)
-        commune = self.read_commune(typed.get("territory") or "", typed.get("commune") or "", point)
-        if typed.get("address") and not self.errors and (point is None or self.is_of_former_address(typed)):
-            address = self.search_address("address", typed["address"], commune or self.home, typed.get("spot") or "")
+        point = self.resolve_point(typed)
+        commune = self.resolve_commune(typed.get("territory") or "", typed.get("commune") or "", point)
+        if typed.get("address") and not self.errors and (point is None or self.has_stale_point(typed)):
+            address = self.geocode_address("address", typed["address"], commune or self.home, typed.get("spot") or "")
             if address is not None and address.label == typed.get("spot") and not address.has_more:
                 typed["address"] = address.line
             if address is not None:
-                point, commune = (address.lat, address.lon), rows.by_key(Territory, "id", address.territory_id)
-        is_wide = self.home.level != Level.COMMUNE  # a point of a commune lies in it: `read_point` looked
+                point, commune = (
+                    (address.lat, address.lon),
+                    fast_select.get_by_unique_field(Territory, "id", address.territory_id),
+                )
+        is_wide = self.home.level != Level.COMMUNE  # in a commune, `resolve_point` already checked the point
         if commune is None and point is not None and is_wide and not self.errors:
-            commune = territories.commune_at(*point, inside=self.home)
+            commune = queries.find_commune_at(*point, inside=self.home)
         self.place = commune or self.home
         return point if point is not None else (None, None)
 
-    def is_of_former_address(self, typed: dict[str, Any]) -> bool:
-        """Whether somebody corrected the address, and left the point as it was."""
+    def has_stale_point(self, typed: dict[str, Any]) -> bool:
+        """Return whether the address was edited but not the point."""
         point, address = self.initial.get("point"), self.initial.get("address")
         return bool(point) and typed.get("point") == point and typed["address"] != address
 
-    def read_point(self, typed: dict[str, Any]) -> tuple[float, float] | None:
+    def resolve_point(self, typed: dict[str, Any]) -> tuple[float, float] | None:
         field, point = "point", None
         if typed.get("point"):
-            point = finding.find_point(typed["point"], inside=self.home)
+            point = geocoder.find_point(typed["point"], inside=self.home)
             if point is None:
                 self.add_error("point", _("Write the latitude, then the longitude, such as 45.7712, 4.8803."))
         elif typed.get("lat") is not None and typed.get("lon") is not None:
             field, point = "lat", (typed["lat"], typed["lon"])
         elif (typed.get("lat") is None) != (typed.get("lon") is None) and not {"lat", "lon"} & set(self.errors):
             self.add_error("lat", _("Give the latitude and the longitude, both in degrees."))
-        if point is not None and not territories.contains(self.home, *point):
+        if point is not None and not queries.contains_point(self.home, *point):
             self.add_error(
                 field,
                 _("This point is outside %(territory)s. Check the latitude and the longitude, or leave it empty.")
@@ -112,42 +115,42 @@ class PlaceForm(AddressSearch, forms.Form):
             return None
         return point
 
-    def read_commune(self, code: str, name: str, point: tuple[float, float] | None) -> Territory | None:
+    def resolve_commune(self, code: str, name: str, point: tuple[float, float] | None) -> Territory | None:
         if code:
-            chosen = territories.by_code(code)
-            if chosen is not None and territories.is_within(chosen.pk, self.home.pk):
+            chosen = queries.find_by_code(code)
+            if chosen is not None and queries.is_within(chosen.pk, self.home.pk):
                 return chosen
             if not name:
-                self.add_error("commune", self.outside(code))
+                self.add_error("commune", self.format_unknown_commune(code))
                 return None
         return self.find_commune(name, point) if name else None
 
     def find_commune(self, name: str, point: tuple[float, float] | None) -> Territory | None:
         inside = tuple(
-            candidate for candidate in territories.find(name, inside=self.home).candidates if candidate.is_inside
+            candidate for candidate in queries.search_places(name, inside=self.home).candidates if candidate.is_inside
         )
         exact = tuple(candidate for candidate in inside if candidate.is_exact) or inside
         if len(exact) == 1:
             return exact[0].territory
         if not exact:
-            self.add_error("commune", self.outside(name))
+            self.add_error("commune", self.format_unknown_commune(name))
             return None
-        here = territories.commune_at(*point, inside=self.home) if point else None
+        here = queries.find_commune_at(*point, inside=self.home) if point else None
         if here in [candidate.territory for candidate in exact]:
             return here
         self.candidates = exact
         self.add_error("commune", _("Several communes answer to “%(name)s”. Choose yours.") % {"name": name})
         return None
 
-    def outside(self, name: str) -> str:
+    def format_unknown_commune(self, name: str) -> str:
         return _("We know no commune “%(name)s” in %(territory)s. Write its full name or its postal code.") % {
             "name": name,
             "territory": self.home.name,
         }
 
 
-class AddressChoice(forms.Form):
-    """Beside a `PlaceForm` on a page: which address was meant, chosen in territories/addresses.html."""
+class AddressChoiceForm(forms.Form):
+    """Adds the choice among address matches to a `PlaceForm`; rendered by territories/addresses.html."""
 
     spot = LineField(label=gettext_lazy("The right address"), required=False, max_length=400)
     asks_address = True

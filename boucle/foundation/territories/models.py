@@ -1,9 +1,7 @@
-"""Tables of territories.
+"""Territories, their closure table, search names, borders and streets.
 
-A `Territory` is a place with people in charge. Communes nest in an intercommunality, a département, a region and a
-country; a basin groups communes freely. `Within` is the closure of that nesting: every territory is within itself.
-A `PostalName` is a name or postal code under which people look for a territory. An `Outline` is its drawn border. A
-`Street` holds the addresses of one street, a `StreetWord` a word of their names; a `StreetWordUse` says which has it.
+`Within` is the closure of the hierarchy, in which every territory is within itself. `PostalName` indexes names and
+postal codes. `StreetWord` and `StreetWordUse` are an inverted index of street names.
 """
 
 from django.db import models
@@ -13,7 +11,7 @@ from boucle.foundation.territories.enums import Level
 
 
 class Territory(models.Model):
-    code = models.CharField(max_length=20, unique=True)  # see the package's introduction
+    code = models.CharField(max_length=20, unique=True)  # see the package docstring
     slug = models.SlugField(max_length=80, unique=True)
     name = models.CharField(max_length=120)
     level = models.CharField(max_length=10, choices=Level.choices)
@@ -22,9 +20,9 @@ class Territory(models.Model):
     population = models.PositiveIntegerField(null=True, blank=True)
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
-    radius = models.FloatField(null=True, blank=True)  # metres: of the circle of the same area
-    is_open = models.BooleanField(default=False)  # people are in charge here: it has a home of its own
-    # Moves with each publication here or below: ETags, caches and static copies follow from it.
+    radius = models.FloatField(null=True, blank=True)  # metres, of the circle of equal area
+    is_open = models.BooleanField(default=False)  # has coordinators and its own site
+    # Bumped by each publication here or in a descendant; ETags, caches and static copies depend on it.
     revision = models.PositiveBigIntegerField(default=0)
 
     class Meta:
@@ -38,7 +36,7 @@ class Territory(models.Model):
             models.CheckConstraint(
                 condition=models.Q(lat__isnull=True, lon__isnull=True)
                 | models.Q(
-                    # A comparison with NULL is neither true nor false, and a check lets it pass.
+                    # Explicit, because a CHECK that evaluates to NULL passes.
                     lat__isnull=False,
                     lon__isnull=False,
                     lat__range=(-90, 90),
@@ -60,7 +58,7 @@ class Territory(models.Model):
 class Within(models.Model):
     inside = models.ForeignKey(Territory, models.CASCADE, related_name="outward")
     outside = models.ForeignKey(Territory, models.CASCADE, related_name="inward")
-    distance = models.PositiveSmallIntegerField()  # steps outward: 0 is the territory itself; subsidiarity follows it
+    distance = models.PositiveSmallIntegerField()  # levels up, 0 for itself; orders escalation
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["inside", "outside"], name="within_once")]
@@ -73,12 +71,12 @@ class Within(models.Model):
 class PostalName(models.Model):
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="postal_names")
     postal_code = models.CharField(max_length=10, blank=True)
-    folded = models.CharField(max_length=120)  # the name without accents, capitals or signs
+    folded = models.CharField(max_length=120)  # without accents, capitals or punctuation
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["territory", "postal_code", "folded"], name="postal_name_once")]
         indexes = [
-            # The operator class lets PostgreSQL look for a beginning; SQLite ignores it.
+            # The operator class enables prefix search on PostgreSQL; SQLite ignores it.
             models.Index(fields=["folded"], name="postal_name_folded", opclasses=["text_pattern_ops"]),
             models.Index(fields=["postal_code"], name="postal_name_code", opclasses=["text_pattern_ops"]),
         ]
@@ -88,7 +86,7 @@ class PostalName(models.Model):
 
 
 class Outline(models.Model):
-    """Apart from `Territory`: a page that names forty territories must not load forty borders."""
+    """A border, stored apart from `Territory` so that lists do not load geometry."""
 
     territory = models.OneToOneField(Territory, models.CASCADE, primary_key=True, related_name="drawn")
     geometry = models.JSONField()  # GeoJSON Polygon or MultiPolygon, WGS 84, valid
@@ -119,17 +117,17 @@ class Outline(models.Model):
 
 
 class Street(models.Model):
-    """A million addresses as rows of their own would weigh ten times as much as these texts."""
+    """A street with its house numbers packed in one text: a row per address would be ten times larger."""
 
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="streets")
     postal_code = models.CharField(max_length=10, blank=True)
-    locality = models.CharField(max_length=80, blank=True)  # a commune that merged: its streets may have namesakes
-    names = models.TextField()  # a line for each language, the usual one first
-    words = models.TextField()  # of each of these lines, see addresses/words.py
-    lat = models.FloatField()  # degrees, WGS 84: of the address nearest to the middle
+    locality = models.CharField(max_length=80, blank=True)  # former commune, which tells namesake streets apart
+    names = models.TextField()  # one line per language, the usual one first
+    words = models.TextField()  # tokens of each line; see addresses/tokens.py
+    lat = models.FloatField()  # WGS 84, of the most central address
     lon = models.FloatField()
-    numbers = models.TextField(blank=True)  # `12bis,-3,14`: how far from there, in 1/100,000 of a degree
-    is_hamlet = models.BooleanField(default=False)  # a named place without numbers, which comes in a file of its own
+    numbers = models.TextField(blank=True)  # `12bis,-3,14`: offsets in 1/100,000 of a degree
+    is_hamlet = models.BooleanField(default=False)  # lieu-dit without numbers, loaded from a separate file
 
     class Meta:
         constraints = [
@@ -146,7 +144,7 @@ class Street(models.Model):
 
 class StreetWord(models.Model):
     word = models.CharField(max_length=60, unique=True)
-    backwards = models.CharField(max_length=60)  # a slip in the first letters leaves the end whole
+    backwards = models.CharField(max_length=60)  # for suffix search, when the typo is near the start
 
     class Meta:
         indexes = [models.Index(fields=["backwards"], name="street_word_end", opclasses=["text_pattern_ops"])]
@@ -156,7 +154,7 @@ class StreetWord(models.Model):
 
 
 class StreetWordUse(models.Model):
-    """The commune stands here too, so that `république` is not looked for in every commune of a country."""
+    """Inverted index entry; it repeats the commune so that a common word is searched in one commune only."""
 
     word = models.ForeignKey(StreetWord, models.CASCADE, related_name="uses", db_index=False)
     territory = models.ForeignKey(Territory, models.DO_NOTHING, related_name="+", db_index=False, db_constraint=False)

@@ -1,13 +1,13 @@
-"""Routes."""
+"""Routes of place suggestions, address matches and basemap tiles."""
 
 from django.urls import path, re_path
 
 from boucle.foundation.territories import views
-from boucle.foundation.territories.basemap import serving
+from boucle.foundation.territories.basemap import tile_server
 
 app_name = "territories"
 urlpatterns = [
-    path("suggest", views.suggest, name="suggest"),
-    re_path(r"^streets/(?P<tile>\w+/\d+/\d+/\d+)\.svg$", serving.show_tile, name="street_tile"),
-    path("address", views.show_addresses, name="address"),
+    path("suggest", views.suggest_communes, name="suggest"),
+    re_path(r"^streets/(?P<tile>\w+/\d+/\d+/\d+)\.svg$", tile_server.tile_detail, name="street_tile"),
+    path("address", views.suggest_addresses, name="address"),
 ]

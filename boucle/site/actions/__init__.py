@@ -1,1 +1,1 @@
-"""Writes of the site: the demo's story."""
+"""Demo data seeding."""

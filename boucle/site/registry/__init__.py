@@ -1,1 +1,1 @@
-"""What the navigation offers: rooms for everybody, duties for whoever is in charge of something."""
+"""Public navigation, staff menu and accessibility status."""

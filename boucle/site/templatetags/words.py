@@ -1,4 +1,4 @@
-"""Dates, delays and distances as people say them, in the reader's language."""
+"""Template filters for localised dates, durations and distances."""
 
 from datetime import date, datetime, timedelta
 
@@ -8,36 +8,36 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.foundation.core import clock
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text as core_text
 
 register = template.Library()
 
 NBSP = "\u00a0"
 DAWN, NOON, EVENING = 5, 12, 18
-DAYS_SAID_AS_DAYS, DAYS_SAID_AS_WEEKS, DAYS_SAID_AS_MONTHS = 14, 60, 730
+MAX_DAYS_AS_DAYS, MAX_DAYS_AS_WEEKS, MAX_DAYS_AS_MONTHS = 14, 60, 730
 DAYS_IN_WEEK, DAYS_IN_MONTH, DAYS_IN_YEAR = 7, 30.44, 365.25
-HOURS_SAID_AS_HOURS = 96
+MAX_HOURS_AS_HOURS = 96
 METRES_IN_KILOMETRE = 1000
 
 
-def is_french() -> bool:
+def _is_french() -> bool:
     return (translation.get_language() or "fr").startswith("fr")
 
 
-def local(value: datetime | date) -> datetime | date:
+def _to_local(value: datetime | date) -> datetime | date:
     return timezone.localtime(value) if isinstance(value, datetime) and timezone.is_aware(value) else value
 
 
 @register.filter
 def day(value: datetime | date | None) -> str:
     """`mardi 19 janvier 2027`; in English `Tuesday 19 January 2027`."""
-    return written(value, "l {} F Y")
+    return _format_date(value, "l {} F Y")
 
 
 @register.filter
 def plain_day(value: datetime | date | None) -> str:
     """`19 janvier 2027`."""
-    return written(value, "{} F Y")
+    return _format_date(value, "{} F Y")
 
 
 @register.filter
@@ -45,15 +45,15 @@ def short_day(value: datetime | date | None) -> str:
     """`19 janvier`, with the year when it is not this one."""
     if value is None:
         return ""
-    return written(value, "{} F" if local(value).year == clock.today().year else "{} F Y")
+    return _format_date(value, "{} F" if _to_local(value).year == clock.today().year else "{} F Y")
 
 
-def written(value: datetime | date | None, pattern: str) -> str:
+def _format_date(value: datetime | date | None, pattern: str) -> str:
     if value is None:
         return ""
-    here = local(value)
-    first = is_french() and here.day == 1
-    return formats.date_format(here, pattern.format(r"j\e\r" if first else "j"))
+    local_value = _to_local(value)
+    first = _is_french() and local_value.day == 1
+    return formats.date_format(local_value, pattern.format(r"j\e\r" if first else "j"))
 
 
 @register.filter
@@ -61,11 +61,11 @@ def hour(value: datetime | None) -> str:
     """`10 h 40`, `10 h`; in English `10:40`."""
     if value is None:
         return ""
-    here = local(value)
-    assert isinstance(here, datetime)
-    if not is_french():
-        return f"{here:%H:%M}"
-    return f"{here.hour}{NBSP}h" + (f"{NBSP}{here.minute:02}" if here.minute else "")
+    local_value = _to_local(value)
+    assert isinstance(local_value, datetime)
+    if not _is_french():
+        return f"{local_value:%H:%M}"
+    return f"{local_value.hour}{NBSP}h" + (f"{NBSP}{local_value.minute:02}" if local_value.minute else "")
 
 
 @register.filter
@@ -76,35 +76,35 @@ def moment(value: datetime | None) -> str:
 
 @register.filter
 def ago(value: datetime | date | None) -> str:
-    """How long ago, by the calendar: `ce matin`, `hier`, `il y a 3 jours`, `il y a 5 semaines`."""
+    """Relative calendar time: `ce matin`, `hier`, `il y a 3 jours`, `il y a 5 semaines`."""
     if value is None:
         return ""
-    here = local(value)
-    days = (clock.today() - (here.date() if isinstance(here, datetime) else here)).days
+    local_value = _to_local(value)
+    days = (clock.today() - (local_value.date() if isinstance(local_value, datetime) else local_value)).days
     if days <= 0:
-        return part_of_today(here)
-    return days_ago(days)
+        return _format_part_of_day(local_value)
+    return _format_days_ago(days)
 
 
-def part_of_today(here: datetime | date) -> str:
-    if not isinstance(here, datetime):
+def _format_part_of_day(local_value: datetime | date) -> str:
+    if not isinstance(local_value, datetime):
         return _("today")
-    if here.hour < DAWN:
+    if local_value.hour < DAWN:
         return _("last night")
-    if here.hour < NOON:
+    if local_value.hour < NOON:
         return _("this morning")
-    return _("this afternoon") if here.hour < EVENING else _("this evening")
+    return _("this afternoon") if local_value.hour < EVENING else _("this evening")
 
 
-def days_ago(days: int) -> str:
+def _format_days_ago(days: int) -> str:
     if days == 1:
         return _("yesterday")
-    if days < DAYS_SAID_AS_DAYS:
+    if days < MAX_DAYS_AS_DAYS:
         return ngettext("%(count)s day ago", "%(count)s days ago", days) % {"count": days}
-    if days < DAYS_SAID_AS_WEEKS:
+    if days < MAX_DAYS_AS_WEEKS:
         weeks = days // DAYS_IN_WEEK
         return ngettext("%(count)s week ago", "%(count)s weeks ago", weeks) % {"count": weeks}
-    if days < DAYS_SAID_AS_MONTHS:
+    if days < MAX_DAYS_AS_MONTHS:
         months = int(days / DAYS_IN_MONTH)
         return ngettext("%(count)s month ago", "%(count)s months ago", months) % {"count": months}
     years = int(days / DAYS_IN_YEAR)
@@ -113,7 +113,7 @@ def days_ago(days: int) -> str:
 
 @register.filter
 def waiting(value: datetime | timedelta | None) -> str:
-    """How long something lasts or has waited: `50 min`, `31 h`, `5 jours`."""
+    """A duration, or the time since a datetime: `50 min`, `31 h`, `5 jours`."""
     if value is None:
         return ""
     span = value if isinstance(value, timedelta) else clock.now() - value
@@ -121,7 +121,7 @@ def waiting(value: datetime | timedelta | None) -> str:
     if minutes < 60:
         return f"{minutes}{NBSP}min"
     hours = minutes // 60
-    if hours < HOURS_SAID_AS_HOURS:
+    if hours < MAX_HOURS_AS_HOURS:
         return f"{hours}{NBSP}h"
     return ngettext("%(count)s day", "%(count)s days", hours // 24) % {"count": hours // 24}
 
@@ -140,12 +140,12 @@ def kilometres(metres: float | None) -> str:
 
 @register.filter(is_safe=True)
 def spaced(value: object) -> object:
-    """What somebody typed, with French spaces before its high signs; what is no text stays as it is."""
-    return texts.spaced(value) if isinstance(value, str) else value
+    """Apply French spacing before punctuation to user text; other values pass through."""
+    return core_text.apply_french_spacing(value) if isinstance(value, str) else value
 
 
 @register.filter
 def lowered(value: object) -> str:
-    """A name inside a sentence: `Se réchauffer` as `se réchauffer`."""
+    """Lower-case the first letter: `Se réchauffer` becomes `se réchauffer`."""
     text = str(value)
     return text[:1].lower() + text[1:]

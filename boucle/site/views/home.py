@@ -1,79 +1,85 @@
-"""The home of a territory, and the way to one."""
+"""The site's and the territories' home pages."""
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from boucle.commons.search.counts import overview
+from boucle.commons.search.counts import queries as counts_queries
 from boucle.during.initiatives.queries import listing
-from boucle.during.watch.checking.notices import listing as notices
 from boucle.during.watch.sources import coverage
-from boucle.foundation.core import ready
-from boucle.foundation.situations import queries as situations
+from boucle.during.watch.verification.notices import queries as notices_queries
+from boucle.foundation.core import page_cache
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.situations.views import standing
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.site import queries
 
-LATEST = 3  # of the fiches, and of what was checked
-LONGEST_SEARCH = 200
+LATEST_COUNT = 3  # fiches, and verified notices
+MAX_SEARCH_LENGTH = 200
 
 
 @require_safe
-def show_way_in(request: HttpRequest) -> HttpResponse:
-    """The only open territory; else the choice of one; else how to start."""
-    opened = list(territories.open_territories())
-    if not opened:
+def site_home(request: HttpRequest) -> HttpResponse:
+    """Show the only open territory, else a territory chooser, else how to get started."""
+    open_territories = list(territories_queries.list_open_territories())
+    if not open_territories:
         return render(request, "site/start.html")
-    if len(opened) == 1:
-        return show_home(request, opened[0])
-    return choose(request, opened)
+    if len(open_territories) == 1:
+        return _render_home(request, open_territories[0])
+    return _render_chooser(request, open_territories)
 
 
 @require_safe
-def territory(request: HttpRequest, slug: str) -> HttpResponse:
-    place = standing.find_covered_territory(slug)
+def territory_home(request: HttpRequest, slug: str) -> HttpResponse:
+    """Show a territory's home page."""
+    place = layout.find_covered_territory(slug)
     if place is None:
         raise Http404
-    return show_home(request, place)
+    return _render_home(request, place)
 
 
-def choose(request: HttpRequest, opened: list[Territory]) -> HttpResponse:
-    typed = request.GET.get("ou", "").strip()[:LONGEST_SEARCH]
-    known = {"opened": opened, "typed": {"ou": typed}, "places": queries.find_open_places(typed) if typed else []}
-    return render(request, "site/choose.html", known)
-
-
-def show_home(request: HttpRequest, visited: Territory) -> HttpResponse:
-    """`?situation=` shows another situation than the current one: an exercise is only reached in this way.
-
-    A commune that is not open gets the home of the territory around it, with the situations that concern it."""
-    place = territories.open_around(visited)
-    going_on = situations.list_overlapping(visited)
-    asked = request.GET.get("situation", "")
-    situation = pick(place, asked) if asked or going_on else None
-    standing.stand(request, place, situation)
-    is_apart = situation is not None and standing.is_trial(situation.nature)
+def _render_chooser(request: HttpRequest, open_territories: list[Territory]) -> HttpResponse:
+    query = request.GET.get("ou", "").strip()[:MAX_SEARCH_LENGTH]
     context = {
-        "shows_alerts": True,  # with what to do, below: the frame need not name them
+        "opened": open_territories,
+        "typed": {"ou": query},
+        "places": queries.find_open_places(query) if query else [],
+    }
+    return render(request, "site/choose.html", context)
+
+
+def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
+    """`?situation=` selects another situation than the current one; it is the only way to reach an exercise.
+
+    A commune that is not open gets its enclosing territory's home, with the situations that concern it.
+    """
+    place = territories_queries.find_nearest_open(visited)
+    ongoing = situations_queries.list_overlapping(visited)
+    slug = request.GET.get("situation", "")
+    situation = _resolve_situation(place, slug) if slug or ongoing else None
+    layout.set_page_context(request, place, situation)
+    is_exercise = situation is not None and layout.is_exercise_or_test(situation.nature)
+    context = {
+        "shows_alerts": True,  # shown in full on this page, so the layout omits its banner
         "menu_folder": "boucle.during",
-        "figures": overview.count_everything(place, situation),
-        "themes": overview.count_themes(place, situation),
-        "latest": listing.number_rows(overview.list_latest(place, situation, limit=LATEST)),
-        "checked": [] if is_apart else notices.list_latest(place, LATEST),
-        "kept": situation.slug if situation and asked else "",
-        "others": [] if is_apart else [each for each in going_on if each != situation],
-        "accepts_reports": bool(going_on),
+        "figures": counts_queries.count_totals(place, situation),
+        "themes": counts_queries.count_themes(place, situation),
+        "latest": listing.number_rows(counts_queries.list_latest(place, situation, limit=LATEST_COUNT)),
+        "checked": [] if is_exercise else notices_queries.list_latest(place, LATEST_COUNT),
+        "kept": situation.slug if situation and slug else "",
+        "others": [] if is_exercise else [each for each in ongoing if each != situation],
+        "accepts_reports": bool(ongoing),
         "coverage": coverage.get_coverage(place),
     }
-    return ready.public(render(request, "site/home.html", context), place)
+    return page_cache.mark_public(render(request, "site/home.html", context), place)
 
 
-def pick(place: Territory, asked: str) -> Situation | None:
-    if not asked:
-        return situations.current(place)
-    situation = situations.by_slug(place, asked) if "\x00" not in asked else None
+def _resolve_situation(place: Territory, slug: str) -> Situation | None:
+    if not slug:
+        return situations_queries.get_current_situation(place)
+    situation = situations_queries.find_by_slug(place, slug) if "\x00" not in slug else None
     if situation is None:
         raise Http404
     return situation

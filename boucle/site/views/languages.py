@@ -1,4 +1,4 @@
-"""The choice of a language."""
+"""Language switcher."""
 
 from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
@@ -11,15 +11,15 @@ SECONDS_IN_YEAR = 31_536_000
 
 @require_safe
 @never_cache
-def choose(request: HttpRequest, code: str) -> HttpResponse:
-    """Remembers a language in a cookie and goes back where the reader was; it changes nothing here."""
+def set_language(request: HttpRequest, code: str) -> HttpResponse:
+    """Store the language in a cookie and redirect back."""
     if code not in dict(settings.LANGUAGES):
         raise Http404
     back = request.GET.get("next", "/")
     if not url_has_allowed_host_and_scheme(back, {request.get_host()}, require_https=request.is_secure()):
         back = "/"
-    answer = HttpResponseRedirect(back)
-    answer.set_cookie(
+    response = HttpResponseRedirect(back)
+    response.set_cookie(
         settings.LANGUAGE_COOKIE_NAME,
         code,
         max_age=SECONDS_IN_YEAR,
@@ -27,4 +27,4 @@ def choose(request: HttpRequest, code: str) -> HttpResponse:
         httponly=True,
         samesite="Lax",
     )
-    return answer
+    return response

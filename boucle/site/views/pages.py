@@ -1,6 +1,6 @@
-"""Pages that are read once: who runs this, the charter, the guides; for rights and accessibility see `legal`.
+"""Static pages: legal notice, moderation charter and guides.
 
-Long texts are written in each language as a text of their own (`templates/site/texts`), not message by message.
+Long texts have one template per language (`templates/site/texts`) instead of translated messages.
 """
 
 from django.conf import settings
@@ -10,11 +10,11 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
-from boucle.foundation.core import ready
+from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle.enums import Reason
-from boucle.foundation.situations.views import standing
-from boucle.foundation.territories import queries as territories
-from boucle.foundation.territories.basemap import ground
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.basemap import tile_source
 from boucle.site import queries
 
 GUIDES = {
@@ -22,7 +22,7 @@ GUIDES = {
     "referent": _("Guide for referents"),
     "coordinator": _("Guide for coordinators"),
 }
-GROUNDS = {
+REASON_EXPLANATIONS = {
     Reason.OFF_TOPIC: _("It concerns another place, or has nothing to do with helping one another here."),
     Reason.UNVERIFIABLE: _("Nobody answers, or nothing allows us to check that the place or the help exists."),
     Reason.ADVERTISING: _("It sells something, or makes a brand known. A business that helps is welcome."),
@@ -38,38 +38,44 @@ GROUNDS = {
 }
 
 
-def render_read_page(request: HttpRequest, template: str, context: dict[str, object]) -> HttpResponse:
-    place = queries.only_territory()
-    standing.stand(request, place, None)
-    return ready.public(render(request, template, context), place)
+def _render_static_page(request: HttpRequest, template: str, context: dict[str, object]) -> HttpResponse:
+    place = queries.get_only_territory()
+    layout.set_page_context(request, place, None)
+    return page_cache.mark_public(render(request, template, context), place)
 
 
-def text_page(request: HttpRequest, name: str, title: object, **known: object) -> HttpResponse:
+def render_text_page(request: HttpRequest, name: str, title: object, **context: object) -> HttpResponse:
     language = "en" if (get_language() or "").startswith("en") else "fr"
-    known |= {"title": title, "text": f"site/texts/{name}.{language}.html"}
-    known |= {key.lower(): settings.BOUCLE[key] for key in ("PUBLISHER", "CONTACT", "SOURCE")}
-    return render_read_page(request, "site/text.html", known)
+    context |= {"title": title, "text": f"site/texts/{name}.{language}.html"}
+    context |= {key.lower(): settings.BOUCLE[key] for key in ("PUBLISHER", "CONTACT", "SOURCE")}
+    return _render_static_page(request, "site/text.html", context)
 
 
 @require_safe
 def about(request: HttpRequest) -> HttpResponse:
-    context = {"opened": territories.open_territories(), "tiles": ground.name_tile_server()}
-    return text_page(request, "about", _("Who runs this site"), **context)
+    """Show the legal notice."""
+    context = {"opened": territories_queries.list_open_territories(), "tiles": tile_source.get_external_tile_host()}
+    return render_text_page(request, "about", _("Who runs this site"), **context)
 
 
 @require_safe
 def charter(request: HttpRequest) -> HttpResponse:
-    grounds = [{"label": reason.label, "meaning": GROUNDS[reason]} for reason in Reason]
-    return render_read_page(request, "site/charter.html", {"title": _("How fiches are reviewed"), "grounds": grounds})
+    """Show the moderation charter and the reasons for rejection."""
+    grounds = [{"label": reason.label, "meaning": REASON_EXPLANATIONS[reason]} for reason in Reason]
+    return _render_static_page(
+        request, "site/charter.html", {"title": _("How fiches are reviewed"), "grounds": grounds}
+    )
 
 
 @require_safe
-def guides(request: HttpRequest) -> HttpResponse:
-    return render_read_page(request, "site/guides.html", {"title": _("User guide")})
+def guide_list(request: HttpRequest) -> HttpResponse:
+    """List the user guides."""
+    return _render_static_page(request, "site/guides.html", {"title": _("User guide")})
 
 
 @require_safe
-def guide(request: HttpRequest, role: str) -> HttpResponse:
+def guide_detail(request: HttpRequest, role: str) -> HttpResponse:
+    """Show the user guide for a role."""
     if role not in GUIDES:
         raise Http404
-    return text_page(request, f"guide_{role}", GUIDES[role], is_guide=True)
+    return render_text_page(request, f"guide_{role}", GUIDES[role], is_guide=True)

@@ -1,11 +1,11 @@
-"""Deciding together: one engine, five methods.
+"""Collective decisions by five methods: Delphi, opinion map, dots or budget, consent, and vote.
 
-A *consultation* asks people something by one *method*: Delphi, opinion map, dots or budget, consent, vote. Its *rule*
-says before the first *round* how it will decide, and is locked by it. A round asks *items*; what was asked once is
-never changed. The *panel* is who was invited: *panellists*, in stakeholder *groups*. A *voice* is a participant
-without a name: nothing in the database joins it to a panellist, only the code that its owner holds. A *sheet* is what
-one voice says in one round: its *answers*, then a *receipt*. In an opinion map each *vote* is a line that is never
-changed. A *code* of the codebook names what open answers say; a *coding* says which coder saw it where. An
-*objection* is a reason why a proposal would do harm; it ends integrated, lifted or upheld. A *decision* says what was
-kept, what was not, and why.
+A consultation's rule says how it will decide, and is locked when the first round opens. A round asks items, which are
+immutable once asked. The panel is the invited panellists, in stakeholder groups.
+
+A participant is anonymous: nothing in the database links it to a panellist, only the code that its owner holds. A
+ballot holds one participant's answers in one round, and yields a receipt. Opinion map votes are append-only.
+
+A code of the codebook labels open answers; a coding records which coder applied it where. An objection is a reason why
+a proposal would do harm; it ends integrated, lifted or upheld. A decision says what was retained or not, and why.
 """

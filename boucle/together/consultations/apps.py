@@ -1,11 +1,11 @@
 from django.apps import AppConfig
 
-TEN_YEARS = 3650  # days: a decision has a review of its own
-TURN = 20  # seconds
-MAPS = 10  # seconds: those that are late are begun
-DRAWS = 2  # seconds: somebody waits for it
-HOUR = 3600
-RECOMPUTED = ("opinions", "delphi", "budget", "sortition")
+REVIEW_DAYS = 3650  # a decision has its own review date
+ROUNDS_INTERVAL_SECONDS = 20
+MAPS_INTERVAL_SECONDS = 10  # starts the maps that are out of date
+DRAWS_INTERVAL_SECONDS = 2  # short: a user is waiting
+PURGE_INTERVAL_SECONDS = 3600
+RECOMPUTE_METHODS = ("opinions", "delphi", "budget", "sortition")
 
 
 class ConsultationsConfig(AppConfig):
@@ -13,33 +13,39 @@ class ConsultationsConfig(AppConfig):
     label = "consultations"
 
     def ready(self) -> None:
-        from boucle.foundation.core import recomputing
+        from boucle.foundation.core import recompute_registry
         from boucle.foundation.lifecycle import registry
         from boucle.together.consultations.draw import actions as draw_actions
-        from boucle.together.consultations.opinions import maps as opinions_maps
-        from boucle.together.consultations.opinions import statements as opinions_statements
-        from boucle.together.consultations.rounds import actions as rounds_actions
+        from boucle.together.consultations.opinions import actions as opinions_actions
+        from boucle.together.consultations.opinions import maps
+        from boucle.together.consultations.rounds.actions import rounds
 
-        register_consultations()
-        register_statements()
+        _register_consultations()
+        _register_statements()
         registry.register_job(
-            registry.Job("statements", opinions_statements.take_statement, kinds=frozenset({"statement"}))
+            registry.Job("statements", opinions_actions.sync_statement_item, kinds=frozenset({"statement"}))
         )
-        registry.register_periodic(registry.Periodic("rounds", TURN, rounds_actions.turn_rounds, is_final=True))
-        registry.register_periodic(registry.Periodic("opinion maps", MAPS, opinions_maps.start_maps))
-        registry.register_periodic(registry.Periodic("draws", DRAWS, draw_actions.start_draws))
-        registry.register_periodic(registry.Periodic("names of draws", HOUR, draw_actions.forget_drawn, is_final=True))
-        for name in RECOMPUTED:
-            recomputing.register(name, f"boucle.together.consultations.management.recompute.{name}")
+        registry.register_periodic(
+            registry.PeriodicTask("rounds", ROUNDS_INTERVAL_SECONDS, rounds.process_due_rounds, is_irreversible=True)
+        )
+        registry.register_periodic(registry.PeriodicTask("opinion maps", MAPS_INTERVAL_SECONDS, maps.start_map_refresh))
+        registry.register_periodic(registry.PeriodicTask("draws", DRAWS_INTERVAL_SECONDS, draw_actions.start_draws))
+        registry.register_periodic(
+            registry.PeriodicTask(
+                "names of draws", PURGE_INTERVAL_SECONDS, draw_actions.purge_drawn_names, is_irreversible=True
+            )
+        )
+        for name in RECOMPUTE_METHODS:
+            recompute_registry.register(name, f"boucle.together.consultations.management.recompute.{name}")
 
 
-def register_consultations() -> None:
+def _register_consultations() -> None:
     from django.utils.translation import gettext_lazy as _
 
     from boucle.foundation.lifecycle import registry
     from boucle.together.consultations import actions, exports
     from boucle.together.consultations.models import Consultation
-    from boucle.together.consultations.queries import fields
+    from boucle.together.consultations.queries import content
 
     registry.register_kind(
         registry.Kind(
@@ -48,24 +54,24 @@ def register_consultations() -> None:
             label=_("consultation"),
             plural=_("consultations"),
             model=Consultation,
-            content=fields.consultation_content,
+            content=content.get_consultation_content,
             apply=actions.apply_consultation,
             labels=exports.LABELS,
             columns=exports.COLUMNS,
             url_name="consultations:consultation",
             is_moderated=False,
-            review_days=TEN_YEARS,
+            review_days=REVIEW_DAYS,
         )
     )
 
 
-def register_statements() -> None:
+def _register_statements() -> None:
     from django.utils.translation import gettext_lazy as _
 
     from boucle.foundation.lifecycle import registry
     from boucle.together.consultations import actions, exports
     from boucle.together.consultations.models import Statement
-    from boucle.together.consultations.queries import fields
+    from boucle.together.consultations.queries import content
 
     registry.register_kind(
         registry.Kind(
@@ -74,13 +80,13 @@ def register_statements() -> None:
             label=_("statement"),
             plural=_("statements"),
             model=Statement,
-            content=fields.statement_content,
+            content=content.get_statement_content,
             apply=actions.apply_statement,
             labels=exports.LABELS,
             columns=exports.STATEMENT_COLUMNS,
             url_name="consultations:statement",
             follow_name="consultations:brought",
             is_correctable=False,
-            review_days=TEN_YEARS,
+            review_days=REVIEW_DAYS,
         )
     )

@@ -1,4 +1,4 @@
-"""Methods, stages and types of what is asked."""
+"""Choices for consultations: methods, stages, item and ballot types."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -14,7 +14,7 @@ class Method(models.TextChoices):
 
 
 class Stage(models.TextChoices):
-    """Beside the state of its contribution: a consultation that is prepared is not yet public."""
+    """Progress of a consultation, independent of its contribution's state. Drafts are not public."""
 
     DRAFT = "draft", _("in preparation")
     OPEN = "open", _("open")
@@ -42,7 +42,7 @@ class ItemType(models.TextChoices):
 
 
 class BallotType(models.TextChoices):
-    """How a person says what they prefer among options."""
+    """How participants express their preferences among options."""
 
     DOTS = "dots", _("dots")
     APPROVAL = "approval", _("approval")
@@ -52,7 +52,7 @@ class BallotType(models.TextChoices):
 
 
 class ConsentStep(models.TextChoices):
-    """The way of a proposal: one step is open at a time."""
+    """The steps of a consent process; one is open at a time."""
 
     CLARIFY = "clarify", _("clarification")
     REACT = "react", _("reactions")
@@ -61,9 +61,7 @@ class ConsentStep(models.TextChoices):
     DECIDE = "decide", _("decision")
 
 
-class Fate(models.TextChoices):
-    """What became of an objection."""
-
+class ObjectionOutcome(models.TextChoices):
     RAISED = "raised", _("raised")
     INTEGRATED = "integrated", _("integrated into the proposal")
     LIFTED = "lifted", _("lifted by whoever raised it")
@@ -71,7 +69,7 @@ class Fate(models.TextChoices):
 
 
 class Side(models.TextChoices):
-    """Where a quoted reason stands."""
+    """Whether a quoted reason supports the item."""
 
     FOR = "for", _("for")
     AGAINST = "against", _("against, or otherwise")
@@ -84,7 +82,7 @@ class RemarkType(models.TextChoices):
 
 
 class DrawState(models.TextChoices):
-    """Of a panel that is drawn by lot."""
+    """Progress of a sortition."""
 
     WAITING = "waiting", pgettext_lazy("draw", "waiting")
     RUNNING = "running", pgettext_lazy("draw", "under way")

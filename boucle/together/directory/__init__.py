@@ -1,6 +1,5 @@
-"""The directory: where actors show themselves, find one another and meet.
+"""The directory, where actors present themselves, find each other and ask to meet.
 
-A *list* with its map, the *page* of an actor, the form by which somebody presents themselves, their *private page* (who
-works with them, whom they should meet), and the *picture* of who works with whom. The actors themselves, their ties and
-their meetings are of the foundation (`foundation/actors`), where any room may name them.
+It provides the list and map, actors' public and private pages, the submission form and the network chart. The models of
+actors, ties and meetings are in `foundation.actors`, so that any package can refer to them.
 """

@@ -1,3 +1,5 @@
+"""App configuration; registers the actor contribution kind."""
+
 from django.apps import AppConfig
 
 
@@ -12,11 +14,11 @@ class DirectoryConfig(AppConfig):
         from boucle.foundation.actors.actions import content
         from boucle.foundation.actors.models import Actor
         from boucle.foundation.actors.queries import fields
-        from boucle.foundation.core import ready
+        from boucle.foundation.core import page_cache
         from boucle.foundation.lifecycle import registry
         from boucle.together.directory import exports
-        from boucle.together.directory.forms import actor as form
-        from boucle.together.directory.queries import deciding, filters
+        from boucle.together.directory.forms import actor
+        from boucle.together.directory.queries import filters, moderation
         from boucle.together.directory.views import listing
 
         registry.register_kind(
@@ -26,22 +28,22 @@ class DirectoryConfig(AppConfig):
                 label=_("actor"),
                 plural=_("actors"),
                 model=Actor,
-                content=fields.read_actor_content,
-                apply=content.apply_actor,
+                content=fields.get_actor_content,
+                apply=content.save_actor_content,
                 labels=exports.LABELS,
-                searched=fields.searched,
+                search_text=fields.build_search_text,
                 filters=filters.FILTERS,
-                shared=filters.SHARED,
+                open_data_filter=filters.OPEN_DATA_PARAM,
                 columns=exports.COLUMNS,
                 lookups=exports.LOOKUPS,
                 review_months=lambda contribution: 12,
                 url_name="directory:actor",
                 follow_name="directory:follow",
                 form_class="boucle.together.directory.forms.actor.ActorForm",
-                initial=form.fill_actor_form,
-                words=fields.say_actor_field,
-                panels=(deciding.make_agreement_panel,),
-                check=rules.check_agreed,
+                initial=actor.build_initial,
+                words=fields.format_actor_field,
+                panels=(moderation.build_consent_panel,),
+                check=rules.check_consent,
             )
         )
-        ready.register_data(r"/t/(?P<slug>[-\w]+)/actors/", "format=json", listing.listing_page)
+        page_cache.register_fast_route(r"/t/(?P<slug>[-\w]+)/actors/", "format=json", listing.actor_list)

@@ -1,8 +1,8 @@
-"""Workshops: a facilitated meeting, in a room or at a distance, from first questions to projects that somebody carries.
+"""Facilitated workshops, in a room or remote, leading from questions to projects with an owner.
 
-A *workshop* is a chain of *steps*. Each has a *way* (write cards, group them, place dots, write anew, place on two
-axes, consent, project sheets) and takes up the *cards* that an earlier step gave. A *card* keeps the words and the
-column that it came with: a *group* joins cards, and a card that is written from others names them, so that a project
-leads back to the first questions. *Participants* have a nickname and no account. A *mark* is what one of them, or the
-whole room by a show of hands, says of a card. A *format* is a ready chain of steps.
+A `Workshop` is a sequence of `Step`s. Each has a type (write cards, group them, vote with dots, rewrite, place on two
+axes, consent, project sheets) and takes an earlier step's cards as input. A `Card` retains its text and column when
+grouped, and records the cards it derives from, so that a project can be traced to the first questions. A `Participant`
+has a nickname and no account. A `Mark` is a participant's vote on a card, or the room's show of hands. A format is a
+preset sequence of steps.
 """

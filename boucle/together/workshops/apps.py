@@ -1,6 +1,8 @@
+"""App configuration; registers the workshop contribution kind."""
+
 from django.apps import AppConfig
 
-TEN_YEARS = 3650  # days: what was said stays as it was
+REVIEW_DAYS = 3650  # ten years: a record of a meeting does not go stale
 
 
 class WorkshopsConfig(AppConfig):
@@ -21,12 +23,12 @@ class WorkshopsConfig(AppConfig):
                 label=_("workshop"),
                 plural=_("workshops"),
                 model=Workshop,
-                content=content.read_content,
-                apply=content.write_content,
+                content=content.get_content,
+                apply=content.apply_content,
                 labels=content.LABELS,
                 columns=content.COLUMNS,
                 url_name="workshops:workshop",
                 is_moderated=False,
-                review_days=TEN_YEARS,
+                review_days=REVIEW_DAYS,
             )
         )

@@ -1,4 +1,4 @@
-"""Stages of a workshop, and ways of a step."""
+"""Workshop stages, step types and answer choices."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -11,8 +11,8 @@ class Stage(models.TextChoices):
     ENDED = "ended", pgettext_lazy("workshop", "over")
 
 
-class Way(models.TextChoices):
-    """What a step does with cards."""
+class StepType(models.TextChoices):
+    """What participants do with cards in a step."""
 
     CARDS = "cards", _("write cards")
     GROUP = "group", _("group cards")
@@ -24,27 +24,27 @@ class Way(models.TextChoices):
     TALK = "talk", _("talk")
 
 
-WRITTEN = (Way.CARDS, Way.GROUP, Way.REWRITE, Way.PROJECT)  # each has cards of its own
+TYPES_WITH_OWN_CARDS = (StepType.CARDS, StepType.GROUP, StepType.REWRITE, StepType.PROJECT)
 
 
-class Answer(models.IntegerChoices):
-    """To “shall we do this?”. Everybody says yes: consensus. Nobody objects: consent."""
+class ConsentAnswer(models.IntegerChoices):
+    """Answer to a proposal. Consensus means that everybody says yes; consent, that nobody objects."""
 
     YES = 1, _("yes")
     NO_OBJECTION = 0, _("no objection")
     OBJECTION = -1, _("objection")
 
 
-class Suits(models.IntegerChoices):
-    """Whether somebody can come on a proposed date."""
+class DateAnswer(models.IntegerChoices):
+    """Whether someone can attend on a proposed date."""
 
     NO = 0, _("no")
     IF_NEEDED = 1, _("if need be")
     YES = 2, _("yes")
 
 
-class Need(models.TextChoices):
-    """What somebody needs to take part. Only how many people need it is kept."""
+class AccessNeed(models.TextChoices):
+    """An accessibility need; only the number of people who have it is stored."""
 
     STEP_FREE = "step_free", _("a way in without steps")
     HEARING = "hearing", _("sign language, or words on a screen")

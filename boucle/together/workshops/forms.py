@@ -1,11 +1,11 @@
-"""Numbers that a button sends."""
+"""Parse numbers from POST data."""
 
 from django.http import HttpRequest
 
-LONGEST = 15  # digits
+MAX_DIGITS = 15
 
 
-def read_typed_number(request: HttpRequest, name: str, default: int = 0) -> int:
-    """A whole number of a form; anything else is the default."""
-    typed = request.POST.get(name, "")
-    return int(typed) if typed.isascii() and typed.isdigit() and len(typed) <= LONGEST else default
+def get_post_int(request: HttpRequest, name: str, default: int = 0) -> int:
+    """Return a non-negative integer from the POST data, or the default if it is missing or invalid."""
+    value = request.POST.get(name, "")
+    return int(value) if value.isascii() and value.isdigit() and len(value) <= MAX_DIGITS else default

@@ -1,4 +1,4 @@
-"""Tables of workshops: see the package's introduction."""
+"""Workshop models; the package docstring explains how they relate."""
 
 from datetime import datetime, timedelta
 
@@ -10,25 +10,25 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.tasks.models import Task
-from boucle.together.workshops.enums import Need, Stage, Suits, Way
+from boucle.together.workshops.enums import AccessNeed, DateAnswer, Stage, StepType
 
-AXIS = 100  # a place on an axis: from 0 to 100
+AXIS_MAX = 100  # axes run from 0
 
 
 class Workshop(models.Model):
-    """Title, text, territory, situation and nature are those of its contribution."""
+    """A workshop; its title, text, territory, situation and nature are on its contribution."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="workshop")
-    code = models.CharField(max_length=6, unique=True)  # typed by whoever joins
+    code = models.CharField(max_length=6, unique=True)  # entered to join
     stage = models.CharField(max_length=8, choices=Stage.choices, default=Stage.PREPARED)
     facilitator = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
-    held_at = models.DateTimeField(null=True, blank=True)  # when people meet
+    held_at = models.DateTimeField(null=True, blank=True)  # meeting time
     where = models.CharField(max_length=200, blank=True)
-    wanted = models.JSONField(default=list)  # who should be there: [role, number of people]
-    step = models.PositiveSmallIntegerField(default=0)  # the number of the one under way; 0: none yet
+    wanted = models.JSONField(default=list)  # expected attendance: [role, number of people]
+    step = models.PositiveSmallIntegerField(default=0)  # current step number; 0 before the start
     opened_at = models.DateTimeField(null=True, blank=True)
     ended_at = models.DateTimeField(null=True, blank=True)
-    reported_at = models.DateTimeField(null=True, blank=True)  # when its facilitator published the report
+    reported_at = models.DateTimeField(null=True, blank=True)  # when the report was published
 
     class Meta:
         ordering = ["-pk"]
@@ -58,33 +58,34 @@ class Workshop(models.Model):
 
     @property
     def channel(self) -> str:
-        """Its name in `foundation.live`."""
+        """Channel name in `foundation.live`."""
         return f"workshop {self.pk}"
 
 
 class Step(models.Model):
     workshop = models.ForeignKey(Workshop, models.CASCADE, related_name="steps")
     number = models.PositiveSmallIntegerField()
-    way = models.CharField(max_length=8, choices=Way.choices)
+    way = models.CharField(max_length=8, choices=StepType.choices)
     title = models.CharField(max_length=120)
-    instruction = models.TextField(max_length=2000, blank=True)  # Markdown, for everybody
-    help = models.TextField(max_length=2000, blank=True)  # Markdown, for whoever facilitates
+    instruction = models.TextField(max_length=2000, blank=True)  # Markdown, for participants
+    help = models.TextField(max_length=2000, blank=True)  # Markdown, for the facilitator
     minutes = models.PositiveSmallIntegerField(default=15)
-    lanes = models.JSONField(default=list)  # names of the columns; empty: one without a name
-    settings = models.JSONField(default=dict)  # dots: how many each has and how many cards are kept; plane: four ends
+    lanes = models.JSONField(default=list)  # column names; empty: a single unnamed column
+    # Dots: dots per person and cards that advance; plane: the four axis labels.
+    settings = models.JSONField(default=dict)
     source = models.ForeignKey(
         "self", models.SET_NULL, null=True, blank=True, related_name="uses"
-    )  # whose cards it takes
+    )  # the step that provides its input cards
     began_at = models.DateTimeField(null=True, blank=True)
     ends_at = models.DateTimeField(null=True, blank=True)
-    seconds_left = models.PositiveIntegerField(null=True, blank=True)  # while it is paused
+    seconds_left = models.PositiveIntegerField(null=True, blank=True)  # set while paused
 
     class Meta:
         ordering = ["number"]
         constraints = [
             models.UniqueConstraint(fields=["workshop", "number"], name="workshop_step_once"),
             models.CheckConstraint(
-                condition=Q(way__in=Way.values),
+                condition=Q(way__in=StepType.values),
                 name="workshop_step_way_known",
                 violation_error_message=_("This way of a step is not known."),
             ),
@@ -95,29 +96,29 @@ class Step(models.Model):
 
     @property
     def dots(self) -> int:
-        """That each participant has."""
+        """Dots per participant."""
         return int(self.settings.get("dots", 2))
 
     @property
-    def kept(self) -> int:
-        """Cards that go on after the dots."""
+    def winner_count(self) -> int:
+        """Number of cards that advance after a dot vote."""
         return int(self.settings.get("kept", 4))
 
     @property
-    def events_told(self) -> list[str]:
-        """Of a scenario, in their order."""
+    def revealed_events(self) -> list[str]:
+        """Scenario events revealed so far, in order."""
         return list(self.settings.get("events", []))[: int(self.settings.get("told", 0))]
 
     @property
     def events_newest_first(self) -> list[str]:
-        return self.events_told[::-1]
+        return self.revealed_events[::-1]
 
     @property
-    def events_to_come(self) -> list[str]:
+    def pending_events(self) -> list[str]:
         return list(self.settings.get("events", []))[int(self.settings.get("told", 0)) :]
 
-    def count_seconds(self, now: datetime | None = None) -> int:
-        """Left on its clock; 0 when the time is over."""
+    def get_remaining_seconds(self, now: datetime | None = None) -> int:
+        """Return the time left on the step's timer, 0 once it has run out."""
         if self.seconds_left is not None:
             return self.seconds_left
         if self.ends_at is None:
@@ -128,12 +129,13 @@ class Step(models.Model):
 class Participant(models.Model):
     workshop = models.ForeignKey(Workshop, models.CASCADE, related_name="participants")
     nickname = models.CharField(max_length=40)
-    secret_hash = models.CharField(max_length=64, unique=True)  # of what their device keeps
-    role = models.CharField(max_length=80, blank=True)  # as they say it: resident, nurse, fire brigade
+    secret_hash = models.CharField(max_length=64, unique=True)  # of the secret in their cookie
+    role = models.CharField(max_length=80, blank=True)  # self-described: resident, nurse, fire brigade
     is_remote = models.BooleanField(default=False)
-    contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")  # who wants letters
+    # Set if they want emails.
+    contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     joined_at = models.DateTimeField()
-    left_at = models.DateTimeField(null=True, blank=True)  # nobody waits for them
+    left_at = models.DateTimeField(null=True, blank=True)  # no longer counted as present
 
     class Meta:
         ordering = ["joined_at", "id"]
@@ -150,17 +152,17 @@ class Participant(models.Model):
 
 
 class NeedCount(models.Model):
-    """How many people need it to take part. Who they are is kept nowhere: it says something of their health."""
+    """Number of people with an accessibility need. Who they are is not stored: it is health data."""
 
     workshop = models.ForeignKey(Workshop, models.CASCADE, related_name="needs")
-    need = models.CharField(max_length=10, choices=Need.choices)
+    need = models.CharField(max_length=10, choices=AccessNeed.choices)
     people = models.PositiveSmallIntegerField(default=0)
 
     class Meta:
         ordering = ["id"]
         constraints = [
             models.UniqueConstraint(fields=["workshop", "need"], name="workshop_need_once"),
-            models.CheckConstraint(condition=Q(need__in=Need.values), name="workshop_need_known"),
+            models.CheckConstraint(condition=Q(need__in=AccessNeed.values), name="workshop_need_known"),
         ]
 
     def __str__(self) -> str:
@@ -168,7 +170,7 @@ class NeedCount(models.Model):
 
 
 class ProposedDate(models.Model):
-    """One of those among which people say what suits them."""
+    """A candidate date for the meeting."""
 
     workshop = models.ForeignKey(Workshop, models.CASCADE, related_name="dates")
     starts_at = models.DateTimeField()
@@ -184,13 +186,13 @@ class ProposedDate(models.Model):
 class Availability(models.Model):
     date = models.ForeignKey(ProposedDate, models.CASCADE, related_name="answers")
     participant = models.ForeignKey(Participant, models.CASCADE, related_name="availabilities")
-    suits = models.PositiveSmallIntegerField(choices=Suits.choices)
+    suits = models.PositiveSmallIntegerField(choices=DateAnswer.choices)
 
     class Meta:
         ordering = ["id"]
         constraints = [
             models.UniqueConstraint(fields=["date", "participant"], name="workshop_availability_once"),
-            models.CheckConstraint(condition=Q(suits__in=Suits.values), name="workshop_availability_known"),
+            models.CheckConstraint(condition=Q(suits__in=DateAnswer.values), name="workshop_availability_known"),
         ]
 
     def __str__(self) -> str:
@@ -198,20 +200,20 @@ class Availability(models.Model):
 
 
 class Card(models.Model):
-    """Its words and its column are never changed by a group."""
+    """A card; grouping never changes its text or column."""
 
     step = models.ForeignKey(Step, models.CASCADE, related_name="cards")
     text = models.TextField(max_length=2000)
-    lane = models.PositiveSmallIntegerField(default=0)  # its place among the step's
+    lane = models.PositiveSmallIntegerField(default=0)  # column index
     author = models.ForeignKey(Participant, models.SET_NULL, null=True, blank=True, related_name="cards")
     group = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="members")
     origins = models.ManyToManyField("self", symmetrical=False, related_name="children", blank=True)
-    is_aside = models.BooleanField(default=False)  # taken off the board, never deleted
-    reason = models.CharField(max_length=300, blank=True)  # why it is aside
-    project = models.JSONField(default=dict)  # the lines of a project sheet, by their names in `formats.projects`
+    is_aside = models.BooleanField(default=False)  # hidden from the board, never deleted
+    reason = models.CharField(max_length=300, blank=True)  # why it was set aside
+    project = models.JSONField(default=dict)  # project sheet fields, named in `formats.projects`
     task = models.OneToOneField(Task, models.SET_NULL, null=True, blank=True, related_name="card")
     became = models.ManyToManyField(Contribution, related_name="cards", blank=True)
-    form_key = models.UUIDField(null=True, blank=True, unique=True)  # a form sent twice makes one card
+    form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
     written_at = models.DateTimeField()
 
     class Meta:
@@ -229,12 +231,12 @@ class Card(models.Model):
 
 
 class Mark(models.Model):
-    """What a participant says of a card in a step, or a whole room that raised its hands (no participant)."""
+    """A participant's vote on a card in a step or, without a participant, the room's show of hands."""
 
     step = models.ForeignKey(Step, models.CASCADE, related_name="marks")
     card = models.ForeignKey(Card, models.CASCADE, related_name="marks")
     participant = models.ForeignKey(Participant, models.CASCADE, null=True, blank=True, related_name="marks")
-    value = models.SmallIntegerField(default=0)  # dots, or an Answer; hands that were raised
+    value = models.SmallIntegerField(default=0)  # dots, a ConsentAnswer, or a number of hands
     x = models.PositiveSmallIntegerField(null=True, blank=True)
     y = models.PositiveSmallIntegerField(null=True, blank=True)
     reason = models.CharField(max_length=500, blank=True)  # of an objection
@@ -247,7 +249,7 @@ class Mark(models.Model):
                 fields=["step", "card"], condition=Q(participant__isnull=True), name="workshop_hands_once"
             ),
             models.CheckConstraint(
-                condition=Q(x__isnull=True, y__isnull=True) | Q(x__lte=AXIS, y__lte=AXIS),
+                condition=Q(x__isnull=True, y__isnull=True) | Q(x__lte=AXIS_MAX, y__lte=AXIS_MAX),
                 name="workshop_mark_on_plane",
                 violation_error_message=_("This place is outside the plane."),
             ),
@@ -258,12 +260,12 @@ class Mark(models.Model):
 
 
 class Photo(models.Model):
-    """A board on paper, photographed."""
+    """A photo of a paper board."""
 
     step = models.ForeignKey(Step, models.CASCADE, related_name="photos")
-    key = models.CharField(max_length=64)  # SHA-256 of the bytes, in hexadecimal
+    key = models.CharField(max_length=64)  # hex SHA-256 of the bytes
     image = models.BinaryField()  # WebP, at most 1,600 pixels on its longer side
-    description = models.CharField(max_length=200)  # for whoever does not see it
+    description = models.CharField(max_length=200)  # alt text
     width = models.PositiveSmallIntegerField()
     height = models.PositiveSmallIntegerField()
 

@@ -1,40 +1,40 @@
-"""Who may facilitate, and when cards are taken."""
+"""Who may facilitate a workshop, and when a step accepts input."""
 
 from django.utils.translation import gettext as _
 
-from boucle.foundation.accounts import queries as accounts
-from boucle.foundation.accounts import rules as account_rules
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.together.workshops.enums import Stage
 from boucle.together.workshops.models import Step, Workshop
 
 
-def can_facilitate(workshop: Workshop, user: accounts.Somebody) -> bool:
-    """Its facilitator, on any device, and the coordinators of its territory."""
+def can_facilitate(workshop: Workshop, user: accounts_queries.AnyUser) -> bool:
+    """Allow the facilitator and the territory's coordinators."""
     if not user.is_authenticated or not user.is_active:
         return False
     if workshop.facilitator_id == user.pk:
         return True
-    return account_rules.can_coordinate(user, workshop.contribution.territory_id)
+    return accounts_rules.can_coordinate(user, workshop.contribution.territory_id)
 
 
-def check_facilitate(workshop: Workshop, user: accounts.Somebody) -> None:
-    """Raises NotAllowed with a sentence for people."""
+def check_facilitate(workshop: Workshop, user: accounts_queries.AnyUser) -> None:
     if not can_facilitate(workshop, user):
-        raise NotAllowed(_("This page is for whoever facilitates this workshop."))
+        raise ForbiddenError(_("This page is for whoever facilitates this workshop."))
 
 
 def check_not_ended(workshop: Workshop) -> None:
-    """Raises NotPossible once it is over."""
     if workshop.stage == Stage.ENDED:
-        raise NotPossible(_("This workshop is over: its board is read, no longer changed."))
+        raise NotAllowedError(_("This workshop is over: its board is read, no longer changed."))
 
 
-def check_takes_cards(step: Step) -> None:
-    """From participants: while the workshop is open, in any step that has begun, so that whoever was absent can still
-    add theirs. Raises NotPossible otherwise."""
+def check_accepts_input(step: Step) -> None:
+    """Raise NotAllowedError unless the workshop is open and the step has begun.
+
+    Earlier steps stay open, so that absentees can catch up.
+    """
     check_not_ended(step.workshop)
     if not step.workshop.is_open:
-        raise NotPossible(_("This workshop has not begun: come back when it is opened."))
+        raise NotAllowedError(_("This workshop has not begun: come back when it is opened."))
     if step.began_at is None:
-        raise NotPossible(_("This step has not begun yet. Nothing is lost: your words are still in the form."))
+        raise NotAllowedError(_("This step has not begun yet. Nothing is lost: your words are still in the form."))

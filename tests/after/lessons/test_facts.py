@@ -8,9 +8,9 @@ from django.utils import translation
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.after.lessons.queries import facts
-from boucle.commons.search.counts import searches
+from boucle.commons.search.counts import actions as counts_actions
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.lifecycle.models import Contribution
@@ -19,7 +19,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, initiatives, lesson_pages, lessons
-from tests.factories import search as index
+from tests.factories import search as search_factories
 
 pytestmark = pytest.mark.django_db
 
@@ -32,29 +32,29 @@ def place() -> Territory:
 
 
 def event(place: Territory, nature: Nature = Nature.REAL) -> Situation:
-    with clock.at(START):
+    with clock.freeze(START):
         return contributions.situation(place, nature=nature)
 
 
 def brought(situation: Situation, verb: str = "", after: float = 1.0, place: str = "Bron") -> Contribution:
     """A fiche of an event, decided so many hours later, or left waiting."""
     where = contributions.commune(place)
-    with clock.at(START + timedelta(minutes=1)):
+    with clock.freeze(START + timedelta(minutes=1)):
         row = contributions.proposed(where, situation=situation).contribution
-    by = rules.By(user=accounts.coordinator(where))
-    with clock.at(START + timedelta(minutes=1, hours=after)):
+    by = rules.Principal(user=accounts.coordinator(where))
+    with clock.freeze(START + timedelta(minutes=1, hours=after)):
         if verb == "publish":
-            lifecycle.publish(contribution=row, by=by)
+            lifecycle_actions.publish(contribution=row, by=by)
         elif verb == "reject":
-            lifecycle.reject(contribution=row, by=by, reason=Reason.UNVERIFIABLE)
+            lifecycle_actions.reject(contribution=row, by=by, reason=Reason.UNVERIFIABLE)
         elif verb == "return":
-            lifecycle.return_to_author(contribution=row, by=by, question="À quelle heure ?")
+            lifecycle_actions.return_to_author(contribution=row, by=by, question="À quelle heure ?")
     return row
 
 
 def figures(situation: Situation, room: str, hours: float = 24) -> list[float | None]:
-    with clock.at(START + timedelta(hours=hours)):
-        return [fact.figure for fact in registry.FACTS[room](situation)]
+    with clock.freeze(START + timedelta(hours=hours)):
+        return [fact.figure for fact in registry.FACT_PROVIDERS[room](situation)]
 
 
 def test_decisions_delays_and_what_waits_come_from_the_queue_of_the_event(place: Territory) -> None:
@@ -78,18 +78,18 @@ def test_communes_from_which_nothing_came_are_counted_where_there_are_several() 
     whole, _other = contributions.metropole(), contributions.commune("Oullins")
     found = event(whole)
     brought(found, "publish")
-    silent = registry.FACTS["moderation"](found)[-1]
+    silent = registry.FACT_PROVIDERS["moderation"](found)[-1]
     assert (silent.figure, str(silent.unit)) == (1, "sur 2")
-    assert "Communes d’où rien n’est venu" not in [str(one.what) for one in registry.facts(event(_other))]
+    assert "Communes d’où rien n’est venu" not in [str(one.what) for one in registry.list_facts(event(_other))]
 
 
 def test_an_event_to_which_nothing_was_brought_has_no_figures_of_a_queue(
     django_assert_num_queries: DjangoAssertNumQueries,
 ) -> None:
     found = event(contributions.commune())
-    assert registry.facts(found) == []
+    assert registry.list_facts(found) == []
     with django_assert_num_queries(1):
-        assert registry.FACTS["moderation"](found) == []
+        assert registry.FACT_PROVIDERS["moderation"](found) == []
 
 
 def test_searches_without_an_answer_are_counted_from_the_first_day_to_the_last(place: Territory) -> None:
@@ -99,7 +99,7 @@ def test_searches_without_an_answer_are_counted_from_the_first_day_to_the_last(p
     counted[(place.pk, "glace", first + timedelta(days=1))] = 1
     counted[(place.pk, "glace", first - timedelta(days=1))] = 50
     counted[(contributions.commune("Oullins").pk, "glace", first)] = 70
-    searches.keep_empty_searches(counted)
+    counts_actions.save_empty_searches(counted)
     assert figures(found, "search", hours=1) == [6, 1]
     assert figures(found, "search", hours=48) == [7, 1]
     by = accounts.coordinator(place)
@@ -108,7 +108,7 @@ def test_searches_without_an_answer_are_counted_from_the_first_day_to_the_last(p
 
 
 def test_searches_of_the_public_are_no_facts_of_an_exercise(place: Territory) -> None:
-    searches.keep_empty_searches({(place.pk, "glace", START.date()): 9})
+    counts_actions.save_empty_searches({(place.pk, "glace", START.date()): 9})
     assert figures(event(place, Nature.EXERCISE), "search") == []
 
 
@@ -134,7 +134,7 @@ def test_the_figures_cost_as_many_questions_for_many_fiches_as_for_one(
             brought(found, verb)
     for room, most in (("moderation", 5), ("search", 1), ("initiatives", 4)):
         with django_assert_num_queries(most):
-            registry.FACTS[room](found)
+            registry.FACT_PROVIDERS[room](found)
 
 
 def test_the_figures_are_counted_once_for_all_the_lessons_of_an_event_until_something_moves(
@@ -142,31 +142,31 @@ def test_the_figures_are_counted_once_for_all_the_lessons_of_an_event_until_some
 ) -> None:
     found = event(contributions.metropole())
     brought(found)
-    with clock.at(START + timedelta(hours=24)):
+    with clock.freeze(START + timedelta(hours=24)):
         before = brought_in(found)
         with django_assert_num_queries(0):
             assert brought_in(found) == before == 1
     brought(found)
-    with clock.at(START + timedelta(hours=24, minutes=1)):
+    with clock.freeze(START + timedelta(hours=24, minutes=1)):
         assert brought_in(found) == 2
     brought(found, "publish")
-    with clock.at(START + timedelta(hours=24, minutes=1)):
-        index.work()
+    with clock.freeze(START + timedelta(hours=24, minutes=1)):
+        search_factories.work()
         assert brought_in(Situation.objects.get(pk=found.pk)) == 3
 
 
 def test_figures_that_are_kept_are_kept_in_each_language() -> None:
     found, _other = event(contributions.metropole()), contributions.commune("Oullins")
     brought(found)
-    with clock.at(START + timedelta(hours=24)):
-        assert str(facts.read_event_facts(found)[-1].unit) == "sur 2"
+    with clock.freeze(START + timedelta(hours=24)):
+        assert str(facts.get_event_facts(found)[-1].unit) == "sur 2"
         with translation.override("en"):
-            assert str(facts.read_event_facts(found)[-1].unit) == "out of 2"
-    assert facts.read_event_facts(None) == ()
+            assert str(facts.get_event_facts(found)[-1].unit) == "out of 2"
+    assert facts.get_event_facts(None) == ()
 
 
 def brought_in(situation: Situation) -> float | None:
-    return next(fact.figure for fact in facts.read_event_facts(situation) if fact.what == "Fiches apportées")
+    return next(fact.figure for fact in facts.get_event_facts(situation) if fact.what == "Fiches apportées")
 
 
 def test_a_lesson_shows_the_figures_of_its_event_and_their_pages_to_those_who_coordinate_there() -> None:

@@ -5,9 +5,9 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from boucle.after.lessons import registry
+from boucle.after.lessons import catalogue
 from boucle.after.lessons.enums import ReviewFormat
-from boucle.after.lessons.reviews import formats
+from boucle.after.lessons.reviews.views import formats
 from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
@@ -23,10 +23,10 @@ def place() -> Territory:
 
 
 def test_each_format_has_roles_times_questions_and_room_to_write() -> None:
-    assert [form.name for form in registry.FORMATS] == ReviewFormat.values
-    for form in registry.FORMATS:
+    assert [form.name for form in catalogue.FORMATS] == ReviewFormat.values
+    for form in catalogue.FORMATS:
         assert len(form.roles) >= 3
-        begins = [at for at, _step in form.course]
+        begins = [at for at, _step in form.agenda]
         assert (begins[0], begins[-1] + form.steps[-1].minutes) == (0, form.minutes)
         assert sum(step.lines for step in form.steps) >= 15
         assert sum(len(step.questions) for step in form.steps) >= 3
@@ -89,7 +89,7 @@ def test_what_is_printed_of_no_format_or_of_no_territory_is_not_found(place: Ter
 def test_the_sheet_holds_the_event_its_figures_and_the_hours(place: Territory) -> None:
     event = contributions.situation(place, nature=Nature.EXERCISE)
     facts = [Fact("Fiches", 12.0, "fiches", "/"), Fact("Délai", 1.5, "h", "/"), Fact("Neuf", None, "h", "/")]
-    told = formats.gather_format(registry.FORMATS[0], place, event, facts, "https://bron.example/t/bron/")
+    told = formats.build_typst_data(catalogue.FORMATS[0], place, event, facts, "https://bron.example/t/bron/")
     assert told["facts"] == [["Fiches", "12 fiches"], ["Délai", "1,5 h"], ["Neuf", "–"]]
     assert (told["event"], told["is_exercise"], told["address"]) == (event.name, True, "https://bron.example/t/bron/")
     assert [row[0] for row in told["course"]] == ["0 h 00", "0 h 15", "0 h 45", "1 h 30", "1 h 45", "2 h 45", "3 h 15"]
@@ -97,4 +97,4 @@ def test_the_sheet_holds_the_event_its_figures_and_the_hours(place: Territory) -
 
 
 def test_a_long_time_is_said_in_hours() -> None:
-    assert [formats.say_duration(minutes) for minutes in (45, 90, 210)] == ["45 min", "90 min", "3 h 30"]
+    assert [formats.format_duration(minutes) for minutes in (45, 90, 210)] == ["45 min", "90 min", "3 h 30"]

@@ -8,11 +8,11 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.after.lessons.engine import levels
 from boucle.after.lessons.engine.medians import median
-from boucle.after.lessons.engine.ring import Ring, Station
+from boucle.after.lessons.engine.ring import RingChart, Station
 from boucle.after.lessons.enums import Speaker, Stage
-from boucle.after.lessons.loop import counts as loop_counts
+from boucle.after.lessons.loop import queries as loop_queries
 from boucle.after.lessons.models import Lesson
-from boucle.after.lessons.steps import understanding
+from boucle.after.lessons.steps.actions import lessons as steps_lessons
 from boucle.foundation.core import clock
 from boucle.foundation.figures.engine import figure
 from boucle.foundation.tasks.models import Task
@@ -36,18 +36,18 @@ def test_what_arrives_waits_and_stops_is_counted_in_one_query(
     lessons.lesson(Stage.ANALYSED, place, is_public=False)
     lessons.lesson(Stage.ANALYSED, contributions.commune("Oullins"))
     with django_assert_num_queries(1):
-        found = loop_counts.count_loop(place)
+        found = loop_queries.get_loop_stats(place)
     assert found.arrived == (3, 6, 5, 3, 2, 1)
     assert (found.undecided, found.stage(Stage.DECIDED), found.stage(Stage.REFUSED)) == (1, 1, 1)
-    assert (found.residents, found.voices, found.unread) == (2, 3, 3)
-    assert (found.delays, found.whole) == ((0, 0, 0, 0, 0), 0)
+    assert (found.residents, found.witnesses, found.unread) == (2, 3, 3)
+    assert (found.delays, found.total_delay) == ((0, 0, 0, 0, 0), 0)
 
 
 def test_a_territory_sees_what_goes_round_in_everything_inside_it(place: Territory, db: None) -> None:
     inside = place
     lessons.lesson(Stage.ANALYSED, inside)
-    assert loop_counts.count_loop(contributions.metropole()).lessons == 1
-    assert loop_counts.count_loop(contributions.commune("Oullins")).lessons == 0
+    assert loop_queries.get_loop_stats(contributions.metropole()).lessons == 1
+    assert loop_queries.get_loop_stats(contributions.commune("Oullins")).lessons == 0
 
 
 def test_delays_are_medians_of_whole_days(db: None) -> None:
@@ -55,17 +55,17 @@ def test_delays_are_medians_of_whole_days(db: None) -> None:
     for days in (10, 20, 90):
         row = lessons.lesson(Stage.DECIDED, place)
         Lesson.objects.filter(pk=row.pk).update(observed_on=today - timedelta(days=days), analysed_on=today)
-    found = loop_counts.count_loop(place)
+    found = loop_queries.get_loop_stats(place)
     assert found.delays[0] == 20
     assert found.slowest == 0
-    assert found.whole is None
+    assert found.total_delay is None
 
 
 def test_actions_late_and_in_somebody_s_hands_are_counted(place: Territory, db: None) -> None:
     row = lessons.lesson(Stage.UNDER_WAY, place)
     lessons.act(row, owner=lessons.keeper(row))
     Task.objects.filter(owner=None).update(due_at=clock.now() - timedelta(days=1))
-    found = loop_counts.count_loop(place)
+    found = loop_queries.get_loop_stats(place)
     assert (found.tasks, found.owned, found.late) == (2, 1, 1)
 
 
@@ -74,8 +74,8 @@ def test_what_came_back_and_the_sections_touched_are_counted(place: Territory, d
     section = lessons.changed_section(place, keeper)
     first = lessons.lesson(Stage.VERIFIED, place, section=section, user=keeper)
     second = lessons.lesson(Stage.ANALYSED, place)
-    understanding.learn_from(lesson=second, user=lessons.keeper(second), source=first.contribution)
-    found = loop_counts.count_loop(place)
+    steps_lessons.link_source(lesson=second, user=lessons.keeper(second), source=first.contribution)
+    found = loop_queries.get_loop_stats(place)
     assert (found.recurring, found.touched, found.sections) == (1, 1, 1)
 
 
@@ -93,15 +93,17 @@ def test_nothing_has_no_median() -> None:
 
 
 def test_the_level_of_a_debrief_rises_with_novelty_and_severity() -> None:
-    assert [levels.level(new, grave) for new, grave in ((1, 1), (1, 3), (2, 2), (3, 3))] == [1, 2, 2, 3]
-    assert [levels.level(*pair) for pair in ((0, 3), (3, 0), (4, 1))] == [0, 0, 0]
+    assert [levels.get_debrief_level(new, grave) for new, grave in ((1, 1), (1, 3), (2, 2), (3, 3))] == [1, 2, 2, 3]
+    assert [levels.get_debrief_level(*pair) for pair in ((0, 3), (3, 0), (4, 1))] == [0, 0, 0]
     for row in levels.GRID:
         assert list(row) == sorted(row)
 
 
 def test_the_ring_names_each_station_and_draws_what_is_stuck_apart() -> None:
     stations = [Station(f"S{number}", 10 - number, f"{number} j", number == 2) for number in range(6)]
-    svg = figure.svg("a", Ring(stations, "4 sur 9", "ont fait le tour", "3 sans action"), "La boucle", "Six stations")
+    svg = figure.render_svg(
+        "a", RingChart(stations, "4 sur 9", "ont fait le tour", "3 sans action"), "La boucle", "Six stations"
+    )
     assert [f">S{number}<" in svg for number in range(6)] == [True] * 6
     assert svg.count('class="f-clay"') == 1
     assert "▲ 3 sans action" in svg
@@ -109,5 +111,5 @@ def test_the_ring_names_each_station_and_draws_what_is_stuck_apart() -> None:
 
 
 def test_an_empty_ring_draws_no_band() -> None:
-    svg = figure.svg("a", Ring([Station("S", 0)] * 6, "0", ""), "La boucle", "Rien")
+    svg = figure.render_svg("a", RingChart([Station("S", 0)] * 6, "0", ""), "La boucle", "Rien")
     assert "f-tint" not in svg

@@ -8,15 +8,16 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.after.lessons.enums import Stage, Target, Verdict
-from boucle.after.lessons.steps import changing, understanding
+from boucle.after.lessons.steps.actions import changes
+from boucle.after.lessons.steps.actions import lessons as steps_lessons
 from boucle.before.plans.enums import Content
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import Verb
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import jobs
-from boucle.foundation.tasks import queries as tasks
-from boucle.foundation.tasks.enums import Standing
+from boucle.foundation.tasks import queries as tasks_queries
+from boucle.foundation.tasks.enums import TaskStatus
 from tests.factories import accounts, contributions, lessons, plan_entries, plans
 
 pytestmark = pytest.mark.django_db
@@ -41,7 +42,7 @@ def test_nobody_who_asked_not_to_be_quoted_reads_that_their_words_are_on_the_sit
     client: Client, mailoutbox: list[Any]
 ) -> None:
     row = lessons.published(contact=ContactDetails(email=WITNESS), may_quote=False)
-    jobs.tell_author(row.contribution.transitions.get(verb=Verb.PUBLISH).pk)
+    jobs.notify_author(row.contribution.transitions.get(verb=Verb.PUBLISH).pk)
     jobs.send_due()
     received, read = [str(mail.body) for mail in mailoutbox]
     assert "ils ne sont pas montrés sur le site" in received and "ne sont pas montrés sur le site" in read
@@ -53,7 +54,7 @@ def test_nobody_who_asked_not_to_be_quoted_reads_that_their_words_are_on_the_sit
 
 def test_what_changed_since_the_lesson_is_offered_the_last_written_first(client: Client) -> None:
     place = contributions.commune()
-    with clock.at(clock.now() - timedelta(days=40)):
+    with clock.freeze(clock.now() - timedelta(days=40)):
         plan = plans.plan(place)
         plans.section(plan, title="Annuaire")
     row = lessons.lesson(Stage.UNDER_WAY, place)
@@ -69,10 +70,10 @@ def test_what_changed_since_the_lesson_is_offered_the_last_written_first(client:
 def test_the_text_of_a_closed_lesson_changes_only_beside_what_it_was(client: Client) -> None:
     row = lessons.lesson(Stage.VERIFIED)
     user = lessons.keeper(row)
-    with pytest.raises(NotPossible, match="terminé"):
-        understanding.change_lesson_text(lesson=row, user=user, content={"happened": "Il n’est rien arrivé."})
+    with pytest.raises(NotAllowedError, match="terminé"):
+        steps_lessons.revise_lesson(lesson=row, user=user, content={"happened": "Il n’est rien arrivé."})
     content = {"happened": "Il s’est vidé en 65 minutes."}
-    understanding.change_lesson_text(lesson=row, user=user, content=content, why="La mesure était fausse.")
+    steps_lessons.revise_lesson(lesson=row, user=user, content=content, why="La mesure était fausse.")
     page = client.get(reverse("lessons:lesson", args=[row.contribution.reference])).content.decode()
     assert "La mesure était fausse." in page and "<del>" in page and "70" in page
     client.force_login(user)
@@ -82,7 +83,7 @@ def test_the_text_of_a_closed_lesson_changes_only_beside_what_it_was(client: Cli
         for more in ({}, {"reason": "Dite en mots."})
     ]
     assert known == [422, 302]
-    understanding.publish_error(lesson=row, user=user, words="Personne n’avait mesuré.")  # which says why by itself
+    steps_lessons.publish_error(lesson=row, user=user, words="Personne n’avait mesuré.")  # which says why by itself
 
 
 def test_an_action_given_to_a_service_reaches_it_and_its_link_answers(client: Client, mailoutbox: list[Any]) -> None:
@@ -92,15 +93,15 @@ def test_an_action_given_to_a_service_reaches_it_and_its_link_answers(client: Cl
     letter = next(mail for mail in mailoutbox if mail.to == ["eaux@example.org"])
     assert task.title in letter.subject
     (entrusted,) = task.entrusted.all()
-    path = tasks.make_answer_link(entrusted.contact)
+    path = tasks_queries.build_contact_path(entrusted.contact)
     assert path in letter.body and task.title in client.get(path).content.decode()
     client.post(path, {"task": task.pk, "do": "finish", "evidence": "Posée."})
     task.refresh_from_db()
-    assert (task.standing, task.evidence, task.ended_by) == (Standing.DONE, "Posée.", None)
+    assert (task.standing, task.evidence, task.ended_by) == (TaskStatus.DONE, "Posée.", None)
     other = lessons.act(row, title="Autre chose")
     client.post(path, {"task": other.pk, "do": "finish"})
     other.refresh_from_db()
-    assert other.standing == Standing.TO_DO
+    assert other.standing == TaskStatus.TO_DO
     assert client.get(path[:-3] + "x/").status_code == 404
 
 
@@ -118,9 +119,9 @@ def test_a_section_that_is_new_is_a_change(client: Client) -> None:
     user = lessons.keeper(row)
     section = plans.section(plans.plan(row.contribution.territory, user=user), text="Le réservoir tient une heure.")
     known: dict[str, Any] = {"lesson": row, "user": user, "target": Target.SECTION, "section": section.contribution}
-    with pytest.raises(NotPossible):
-        changing.note_change(**known, revisions=(0, 7))
-    changing.note_change(**known, revisions=(0, 1))
+    with pytest.raises(NotAllowedError):
+        changes.record_change(**known, revisions=(0, 7))
+    changes.record_change(**known, revisions=(0, 1))
     client.force_login(accounts.coordinator(row.contribution.territory))
     page = client.get(reverse("lessons:lesson", args=[row.contribution.reference])).content.decode()
     assert "Nouveau dans le plan" in page and "<ins>" in page

@@ -11,13 +11,13 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
-from boucle.after.lessons.register import alike
-from boucle.after.lessons.steps import understanding
+from boucle.after.lessons.register import similarity
+from boucle.after.lessons.steps.actions import lessons as steps_lessons
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import LinkType
 from boucle.foundation.lifecycle.models import Link
-from boucle.foundation.tasks import actions as tasks
+from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -68,7 +68,7 @@ def test_a_lesson_goes_all_the_way_round_by_its_pages(place: Territory) -> None:
     post(client, path(row, "decide"), verdict="amended", body="Collège", words="Un groupe mobile.", reason="0 €.")
     day = (clock.today() + timedelta(days=9)).isoformat()
     post(client, path(row, "act"), title="Poser la prise", role="Travaux", due=day)
-    tasks.finish(task=Task.objects.get(), by=keeper, evidence="Procès-verbal")
+    tasks_actions.finish_task(task=Task.objects.get(), by=keeper, evidence="Procès-verbal")
     section = lessons.changed_section(place, keeper).contribution
     choice = f"{section.reference}:{section.number - 1}:{section.number}"
     assert choice in lesson_pages.page(client, path(row, "change"))
@@ -148,7 +148,7 @@ def test_a_button_that_cannot_says_why(place: Territory) -> None:
 
 def test_a_circle_is_refused_in_words(place: Territory) -> None:
     first, second = lessons.lesson(territory=place), lessons.lesson(territory=place)
-    understanding.learn_from(lesson=second, user=lessons.keeper(second), source=first.contribution)
+    steps_lessons.link_source(lesson=second, user=lessons.keeper(second), source=first.contribution)
     client = lesson_pages.signed(lessons.keeper(first))
     html = post(client, path(first, "learn-from"), 422, reference=second.contribution.reference)
     assert "chacun expliquerait l’autre" in html
@@ -269,9 +269,9 @@ def test_what_was_learnt_is_told_still_open_first(place: Territory) -> None:
     section = lessons.changed_section(place, keeper)
     for at in (Stage.VERIFIED, Stage.DONE):
         lessons.lesson(at, place, section=section, user=keeper)
-    found = registry.learnt(registry.Taught([section.pk]))
+    found = registry.list_past_lessons(registry.LessonQuery([section.pk]))
     assert [one.is_open for one in found] == [True, False]
-    assert registry.learnt(registry.Taught()) == []
+    assert registry.list_past_lessons(registry.LessonQuery()) == []
 
 
 def test_the_register_leaves_as_csv_and_json_with_its_reasons(place: Territory) -> None:
@@ -291,14 +291,14 @@ def test_what_looks_like_a_lesson_of_another_territory_is_found_by_its_words(pla
     first = lessons.lesson(Stage.VERIFIED, contributions.commune("Oullins"))
     other = lessons.begun(place, title="Deux réponses à la radio", raw="Le standard n’avait pas le message.")
     told = {"happened": "Le standard a dit le contraire du message.", "why": "Personne n’avait le feuillet."}
-    other = understanding.change_lesson_text(lesson=other, user=lessons.keeper(other), content=told)
-    understanding.publish_lesson(lesson=other, user=lessons.keeper(other))
+    other = steps_lessons.revise_lesson(lesson=other, user=lessons.keeper(other), content=told)
+    steps_lessons.publish_lesson(lesson=other, user=lessons.keeper(other))
     row = lessons.lesson(Stage.ANALYSED, place)
     search.work()
-    assert [one.lesson for one in alike.list_alike(row)] == [first]
+    assert [one.lesson for one in similarity.list_similar_lessons(row)] == [first]
     assert "Ressemble à" in lesson_pages.page(Client(), path(row))
-    understanding.learn_from(lesson=row, user=lessons.keeper(row), source=first.contribution)
-    assert alike.list_alike(lessons.fresh(row)) == []
+    steps_lessons.link_source(lesson=row, user=lessons.keeper(row), source=first.contribution)
+    assert similarity.list_similar_lessons(lessons.fresh(row)) == []
 
 
 def test_a_lesson_that_is_open_becomes_an_inject_of_the_next_exercise(first: Any) -> None:

@@ -19,7 +19,7 @@ def place() -> Territory:
 
 
 def test_the_register_holds_every_lesson_and_counts_them_all(place: Territory, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(views, "ON_A_PAGE", 2)
+    monkeypatch.setattr(views, "PAGE_SIZE", 2)
     rows = [lessons.lesson(territory=place) for _ in range(5)]
     seen: list[str] = []
     for number in (1, 2, 3):
@@ -32,7 +32,7 @@ def test_the_register_holds_every_lesson_and_counts_them_all(place: Territory, m
 def test_a_narrowed_register_keeps_its_group_from_page_to_page(
     place: Territory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(views, "ON_A_PAGE", 2)
+    monkeypatch.setattr(views, "PAGE_SIZE", 2)
     for _ in range(3):
         lessons.lesson(territory=place)
     page = Client().get(f"/t/{place.slug}/lessons/?show=open").content.decode()

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from boucle.after.lessons.enums import Stage
-from boucle.after.lessons.loop import reminders as loop_reminders
+from boucle.after.lessons.loop import reminders
 from boucle.foundation.accounts.models import Scope
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
@@ -17,45 +17,45 @@ pytestmark = pytest.mark.django_db
 
 def test_a_decision_without_an_action_is_recalled_after_a_month_once_a_week() -> None:
     row = lessons.lesson(Stage.DECIDED)
-    assert loop_reminders.remind_keepers() == 0
-    with clock.at(clock.now() + timedelta(days=31)):
-        assert [one.lesson.pk for one in loop_reminders.list_waiting_lessons()] == [row.pk]
-        assert loop_reminders.remind_keepers() == 1
-        assert loop_reminders.remind_keepers() == 0
+    assert reminders.send_reminders() == 0
+    with clock.freeze(clock.now() + timedelta(days=31)):
+        assert [one.lesson.pk for one in reminders.list_stalled_lessons()] == [row.pk]
+        assert reminders.send_reminders() == 1
+        assert reminders.send_reminders() == 0
     letter = Letter.objects.get(template="lessons_waiting")
     assert letter.user == lessons.keeper(row)
     assert [line["title"] for line in letter.context["fiches"]] == [row.contribution.title]
-    with clock.at(clock.now() + timedelta(days=38)):
-        assert loop_reminders.remind_keepers() == 1
+    with clock.freeze(clock.now() + timedelta(days=38)):
+        assert reminders.send_reminders() == 1
 
 
 def test_what_still_waits_is_told_to_the_territory_around() -> None:
     row = lessons.lesson(Stage.DECIDED)
     around = accounts.coordinator(contributions.metropole())
-    with clock.at(clock.now() + timedelta(days=31)):
-        (one,) = loop_reminders.list_waiting_lessons()
-        assert loop_reminders.find_people_to_remind(one) == [lessons.keeper(row)]
-    with clock.at(clock.now() + timedelta(days=61)):
-        (one,) = loop_reminders.list_waiting_lessons()
-        assert set(loop_reminders.find_people_to_remind(one)) == {lessons.keeper(row), around}
+    with clock.freeze(clock.now() + timedelta(days=31)):
+        (one,) = reminders.list_stalled_lessons()
+        assert reminders.list_recipients(one) == [lessons.keeper(row)]
+    with clock.freeze(clock.now() + timedelta(days=61)):
+        (one,) = reminders.list_stalled_lessons()
+        assert set(reminders.list_recipients(one)) == {lessons.keeper(row), around}
 
 
 def test_where_nobody_is_there_the_closest_around_is_told_at_once() -> None:
     row = lessons.lesson(Stage.DECIDED)
     around = accounts.coordinator(contributions.metropole())
     Scope.objects.filter(territory=row.contribution.territory).delete()
-    with clock.at(clock.now() + timedelta(days=31)):
-        (one,) = loop_reminders.list_waiting_lessons()
-        assert loop_reminders.find_people_to_remind(one) == [around]
+    with clock.freeze(clock.now() + timedelta(days=31)):
+        (one,) = reminders.list_stalled_lessons()
+        assert reminders.list_recipients(one) == [around]
 
 
 def test_what_is_closed_refused_or_moved_lately_waits_for_nothing() -> None:
     lessons.lesson(Stage.VERIFIED)
     lessons.lesson(Stage.REFUSED)
-    with clock.at(clock.now() + timedelta(days=400)):
-        assert list(loop_reminders.list_waiting_lessons()) == []
-        assert loop_reminders.remind_keepers() == 0
+    with clock.freeze(clock.now() + timedelta(days=400)):
+        assert list(reminders.list_stalled_lessons()) == []
+        assert reminders.send_reminders() == 0
 
 
 def test_the_worker_does_it_by_itself() -> None:
-    assert registry.PERIODIC["lesson reminders"].run is loop_reminders.remind_keepers
+    assert registry.PERIODIC_TASKS["lesson reminders"].run is reminders.send_reminders

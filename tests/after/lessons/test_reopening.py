@@ -9,13 +9,14 @@ from django.apps import apps
 from django.db import connection
 
 from boucle.after.lessons.enums import Stage, Verdict
-from boucle.after.lessons.loop import counts as loop_counts
+from boucle.after.lessons.loop import queries as loop_queries
 from boucle.after.lessons.models import Lesson
-from boucle.after.lessons.register import pages
-from boucle.after.lessons.steps import changing, understanding
+from boucle.after.lessons.register import timeline
+from boucle.after.lessons.steps.actions import changes
+from boucle.after.lessons.steps.actions import lessons as steps_lessons
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.tasks import actions as tasks
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import contributions, lessons
@@ -31,7 +32,7 @@ def place() -> Territory:
 
 
 def on(day: int) -> Any:
-    return clock.at(START + timedelta(days=day))
+    return clock.freeze(START + timedelta(days=day))
 
 
 def closed(place: Territory) -> Lesson:
@@ -39,8 +40,8 @@ def closed(place: Territory) -> Lesson:
     with on(0):
         row = lessons.begun(place)
     with on(2):
-        understanding.change_lesson_text(lesson=row, user=lessons.keeper(row), content=lessons.ANALYSIS)
-        understanding.publish_lesson(lesson=row, user=lessons.keeper(row))
+        steps_lessons.revise_lesson(lesson=row, user=lessons.keeper(row), content=lessons.ANALYSIS)
+        steps_lessons.publish_lesson(lesson=row, user=lessons.keeper(row))
     round_of(row, 5, 6, 10, 30)
     return lessons.fresh(row)
 
@@ -51,16 +52,16 @@ def round_of(row: Lesson, decided: int, acted: int, changed: int, verified: int,
     with on(acted):
         task = lessons.act(row, title=f"Poser : {words}", due_at=clock.now() + timedelta(days=10))
     with on(changed):
-        tasks.finish(task=task, by=lessons.keeper(row), evidence="Essayé dix minutes.")
+        tasks_actions.finish_task(task=task, by=lessons.keeper(row), evidence="Essayé dix minutes.")
         lessons.change(row, words=words)
-        changing.finish_actions(lesson=row, user=lessons.keeper(row))
+        changes.mark_done(lesson=row, user=lessons.keeper(row))
     with on(verified):
         lessons.check(row)
 
 
 def reopened(row: Lesson, day: int = 400) -> Lesson:
     with on(day):
-        understanding.reopen_lesson(lesson=row, user=lessons.keeper(row), why="Revu lors d’une vraie coupure.")
+        steps_lessons.reopen_lesson(lesson=row, user=lessons.keeper(row), why="Revu lors d’une vraie coupure.")
     return lessons.fresh(row)
 
 
@@ -73,13 +74,16 @@ def days(row: Lesson) -> list[int | None]:
 def test_taken_up_again_it_counts_where_it_stands_now(place: Territory) -> None:
     row = closed(place)
     assert days(row) == [2, None, 5, 6, 10, 30, None]
-    assert (loop_counts.count_loop(place).arrived, loop_counts.count_loop(place).whole) == ((0, 1, 1, 1, 1, 1), 30)
+    assert (loop_queries.get_loop_stats(place).arrived, loop_queries.get_loop_stats(place).total_delay) == (
+        (0, 1, 1, 1, 1, 1),
+        30,
+    )
     row = reopened(row)
     assert days(row) == [2, 400, None, None, None, None, None]
-    found = loop_counts.count_loop(place)
-    assert (found.arrived, found.whole) == ((0, 1, 0, 0, 0, 0), None)
+    found = loop_queries.get_loop_stats(place)
+    assert (found.arrived, found.total_delay) == ((0, 1, 0, 0, 0, 0), None)
     assert found.delays == (2, None, None, None, None)
-    assert pages.list_steps(row, lessons.keeper(row)).days is None
+    assert timeline.build_timeline(row, lessons.keeper(row)).days is None
     assert [move.target for move in row.moves.all()][-2:] == ["verified", "analysed"]
 
 
@@ -87,16 +91,16 @@ def test_closed_again_the_whole_way_goes_from_what_was_first_seen_to_the_check_t
     row = reopened(closed(place))
     round_of(row, 403, 410, 420, 430, words="Un groupe de secours")
     assert days(row) == [2, 400, 403, 410, 420, 430, None]
-    found = loop_counts.count_loop(place)
-    assert (found.whole, found.delays) == (430, (2, 3, 7, 10, 10))
-    assert pages.list_steps(lessons.fresh(row), lessons.keeper(row)).days == 430
+    found = loop_queries.get_loop_stats(place)
+    assert (found.total_delay, found.delays) == (430, (2, 3, 7, 10, 10))
+    assert timeline.build_timeline(lessons.fresh(row), lessons.keeper(row)).days == 430
 
 
 def test_the_median_stays_that_of_lessons_whose_end_holds(place: Territory) -> None:
     row = closed(place)
     closed(place)
     reopened(row)
-    assert loop_counts.count_loop(place).whole == 30
+    assert loop_queries.get_loop_stats(place).total_delay == 30
 
 
 def test_it_does_not_close_again_on_the_action_and_the_change_of_before(place: Territory) -> None:
@@ -104,17 +108,17 @@ def test_it_does_not_close_again_on_the_action_and_the_change_of_before(place: T
     with on(401):
         lessons.decide(row)
         task = lessons.act(row, title="Autre chose", due_at=clock.now() + timedelta(days=10))
-        tasks.drop_task(task=task, by=lessons.keeper(row), reason="Trop cher.")
+        tasks_actions.drop_task(task=task, by=lessons.keeper(row), reason="Trop cher.")
         lessons.change(row, words="Un groupe de secours")
-        with pytest.raises(NotPossible, match="Aucune"):
-            changing.finish_actions(lesson=row, user=lessons.keeper(row))
+        with pytest.raises(NotAllowedError, match="Aucune"):
+            changes.mark_done(lesson=row, user=lessons.keeper(row))
         task = lessons.act(row, title="Encore", due_at=clock.now() + timedelta(days=10))
-        tasks.finish(task=task, by=lessons.keeper(row), evidence="Essayé.")
+        tasks_actions.finish_task(task=task, by=lessons.keeper(row), evidence="Essayé.")
         Lesson.objects.filter(pk=row.pk).update(changed_on=None)
-        with pytest.raises(NotPossible, match="ce qui a changé"):
-            changing.finish_actions(lesson=row, user=lessons.keeper(row))
+        with pytest.raises(NotAllowedError, match="ce qui a changé"):
+            changes.mark_done(lesson=row, user=lessons.keeper(row))
         lessons.change(row, words="Une prise")  # the one of the first round, said again
-        changing.finish_actions(lesson=row, user=lessons.keeper(row))
+        changes.mark_done(lesson=row, user=lessons.keeper(row))
     assert days(row)[4] == 401
 
 
@@ -123,12 +127,12 @@ def test_refused_and_taken_up_again_it_waits_for_its_decision_from_that_day_on(p
         row = lessons.lesson(Stage.ANALYSED, place)
     with on(3):
         lessons.decide(row, Verdict.REFUSED, reason="Trop cher.")
-    assert loop_counts.count_loop(place).delays[1] == 3
+    assert loop_queries.get_loop_stats(place).delays[1] == 3
     row = reopened(row, 100)
-    assert (loop_counts.count_loop(place).arrived[2], loop_counts.count_loop(place).delays[1]) == (0, None)
+    assert (loop_queries.get_loop_stats(place).arrived[2], loop_queries.get_loop_stats(place).delays[1]) == (0, None)
     with on(107):
         lessons.decide(row)
-    assert (loop_counts.count_loop(place).arrived[2], loop_counts.count_loop(place).delays[1]) == (1, 7)
+    assert (loop_queries.get_loop_stats(place).arrived[2], loop_queries.get_loop_stats(place).delays[1]) == (1, 7)
 
 
 def test_rows_of_before_are_counted_again_from_their_moves(place: Territory) -> None:

@@ -8,14 +8,14 @@ from django.db import IntegrityError, transaction
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.after.lessons import registry
+from boucle.after.lessons import catalogue
 from boucle.after.lessons.engine import validity
 from boucle.after.lessons.enums import ReviewFormat
 from boucle.after.lessons.models import Review
-from boucle.after.lessons.reviews import writing
-from boucle.after.lessons.steps import understanding
+from boucle.after.lessons.reviews import actions as reviews_actions
+from boucle.after.lessons.steps.actions import lessons as steps_lessons
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, lesson_pages, lessons
@@ -30,11 +30,11 @@ def place() -> Territory:
 
 def written(place: Territory, **fields: Any) -> Review:
     known = {"form": ReviewFormat.INTRA, "held_on": clock.today(), "changed": "Deux personnes au standard.", **fields}
-    return writing.write_review(territory=place, **{"user": accounts.coordinator(place), **known})
+    return reviews_actions.create_review(territory=place, **{"user": accounts.coordinator(place), **known})
 
 
 def test_every_question_of_the_meter_has_its_words() -> None:
-    assert tuple(name for name, _words in registry.VALIDITY) == validity.QUESTIONS
+    assert tuple(name for name, _words in catalogue.VALIDITY_QUESTIONS) == validity.QUESTIONS
     assert len(validity.QUESTIONS) == 11
 
 
@@ -62,7 +62,7 @@ def test_a_review_is_written_while_the_crisis_lasts_and_read_by_everybody(place:
 
 def test_a_review_is_written_by_those_who_keep_the_lessons(place: Territory) -> None:
     stranger = accounts.coordinator(contributions.commune("Oullins"))
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         written(place, user=stranger)
     path = f"/t/{place.slug}/lessons/work/review/"
     assert lesson_pages.signed(stranger).get(path).status_code == 403
@@ -72,7 +72,7 @@ def test_a_review_is_written_by_those_who_keep_the_lessons(place: Territory) -> 
 def test_a_review_that_cannot_be_is_refused(place: Territory) -> None:
     closed = contributions.situation(place, closed_at=clock.now(), closed_by=accounts.coordinator(place))
     for fields in ({"changed": " "}, {"held_on": clock.today() + timedelta(days=1)}, {"event": closed}):
-        with pytest.raises(NotPossible):
+        with pytest.raises(NotAllowedError):
             written(place, **fields)
     assert not Review.objects.exists()
 
@@ -105,8 +105,8 @@ def test_a_line_of_a_review_becomes_a_lesson_and_each_shows_the_other(place: Ter
     public = lesson_pages.page(Client(), own)
     assert "Aucun enseignement publié n’en vient encore." in public
     assert row.contribution.reference not in public
-    understanding.publish_lesson(
-        lesson=understanding.change_lesson_text(lesson=row, user=keeper, content=lessons.ANALYSIS), user=keeper
+    steps_lessons.publish_lesson(
+        lesson=steps_lessons.revise_lesson(lesson=row, user=keeper, content=lessons.ANALYSIS), user=keeper
     )
     assert f"/l/{row.contribution.reference}/" in lesson_pages.page(Client(), own)
     assert own in lesson_pages.page(Client(), f"/l/{row.contribution.reference}/")
@@ -129,9 +129,9 @@ def test_the_drafts_of_a_wider_territory_are_not_a_communes_to_read(place: Terri
     review, around, metropole = written(place), contributions.metropole(), {}
     for title, is_public in (("Brouillon de la métropole", False), ("Publié par la métropole", True)):
         row = metropole[is_public] = lessons.lesson(territory=around, title=title, is_public=is_public)
-        understanding.name_review(lesson=row, user=lessons.keeper(row), review=review)
+        steps_lessons.set_review(lesson=row, user=lessons.keeper(row), review=review)
     own = lessons.lesson(territory=place, title="Brouillon de la commune", is_public=False)
-    understanding.name_review(lesson=own, user=lessons.keeper(own), review=review)
+    steps_lessons.set_review(lesson=own, user=lessons.keeper(own), review=review)
     here = f"/t/{place.slug}/lessons/reviews/"
     titles = ("Brouillon de la métropole", "Brouillon de la commune", "Publié par la métropole")
     readers = (
@@ -148,9 +148,9 @@ def test_the_drafts_of_a_wider_territory_are_not_a_communes_to_read(place: Terri
 def test_what_a_lesson_taught_elsewhere_stays_a_draft_there(place: Territory) -> None:
     row, around = lessons.lesson(territory=place), contributions.metropole()
     draft = lessons.lesson(territory=around, title="Brouillon de la métropole", is_public=False)
-    understanding.learn_from(lesson=draft, user=lessons.keeper(draft), source=row.contribution)
+    steps_lessons.link_source(lesson=draft, user=lessons.keeper(draft), source=row.contribution)
     voice = lessons.published(place)
-    understanding.learn_from(lesson=draft, user=lessons.keeper(draft), source=voice.contribution)
+    steps_lessons.link_source(lesson=draft, user=lessons.keeper(draft), source=voice.contribution)
     for path in (f"/l/{row.contribution.reference}/", f"/testimonies/{voice.contribution.reference}/"):
         own, wide = (lesson_pages.page(lesson_pages.signed(accounts.coordinator(at)), path) for at in (place, around))
         assert ["Brouillon de la métropole" in page for page in (own, wide)] == [False, True]
@@ -159,10 +159,10 @@ def test_what_a_lesson_taught_elsewhere_stays_a_draft_there(place: Territory) ->
 def test_a_review_held_elsewhere_raises_no_lesson_here(place: Territory) -> None:
     row = lessons.lesson(territory=place)
     elsewhere = written(lesson_pages.opened("Oullins"))
-    with pytest.raises(NotPossible):
-        understanding.name_review(lesson=row, user=lessons.keeper(row), review=elsewhere)
+    with pytest.raises(NotAllowedError):
+        steps_lessons.set_review(lesson=row, user=lessons.keeper(row), review=elsewhere)
     around = written(contributions.metropole())
-    assert understanding.name_review(lesson=row, user=lessons.keeper(row), review=around).review == around
+    assert steps_lessons.set_review(lesson=row, user=lessons.keeper(row), review=around).review == around
 
 
 def test_reviews_with_their_lessons_ask_as_many_questions_for_many_as_for_one(
@@ -170,6 +170,6 @@ def test_reviews_with_their_lessons_ask_as_many_questions_for_many_as_for_one(
 ) -> None:
     for _number in range(4):
         row = lessons.lesson(territory=place)
-        understanding.name_review(lesson=row, user=lessons.keeper(row), review=written(place))
+        steps_lessons.set_review(lesson=row, user=lessons.keeper(row), review=written(place))
     with django_assert_max_num_queries(9):
         Client().get(f"/t/{place.slug}/lessons/reviews/")

@@ -15,11 +15,11 @@ from boucle.after.lessons.engine import names
 from boucle.after.lessons.enums import Channel, Speaker
 from boucle.after.lessons.testimonies import actions as testimonies_actions
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, queries, registry, rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Revision
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -104,7 +104,7 @@ def test_names_that_are_no_people_are_kept_by_choice(place: Territory) -> None:
     ],
 )
 def test_what_looks_like_people_is_found(text: str, found: list[str]) -> None:
-    assert [one.text for one in names.find(text, {"La Brouck", "Prayon"})] == found
+    assert [one.text for one in names.find_personal_data(text, {"La Brouck", "Prayon"})] == found
 
 
 def test_words_not_to_be_quoted_stand_in_no_public_row(place: Territory) -> None:
@@ -118,7 +118,7 @@ def test_words_not_to_be_quoted_stand_in_no_public_row(place: Territory) -> None
     assert SECRET not in page
     keeper = lesson_pages.signed(accounts.coordinator(place))
     assert SECRET in lesson_pages.page(keeper, f"/testimonies/{kept.reference}/")
-    columns = [column.name for column in registry.kind("testimony").columns]
+    columns = [column.name for column in registry.get_kind("testimony").columns]
     assert columns == ["speaker", "channel", "may_quote"]
 
 
@@ -126,7 +126,7 @@ def test_whoever_refuses_to_be_quoted_shows_neither_name_nor_role_nor_event(plac
     event = contributions.situation(place)
     known = {"event": event, "pseudonym": SECRET, "speaker": Speaker.FIELD, "seen_on": date(2026, 1, 14)}
     row = lessons.published(place, words="Rien à citer.", may_quote=False, **known)
-    while jobs.work():
+    while jobs.process_outbox():
         pass
     found = f"/t/{place.slug}/search/?kind=testimony&format="
     reference, uid = row.contribution.reference, row.contribution.uid
@@ -148,10 +148,10 @@ def test_a_testimony_waits_while_an_inquiry_runs(place: Territory) -> None:
     testimonies_actions.set_embargo(testimony=row, user=keeper, is_inquired=True)
     row.contribution.refresh_from_db()
     assert row.contribution.state == State.ARCHIVED
-    with pytest.raises(NotPossible, match="enquête"):
-        lifecycle.restore(contribution=row.contribution, by=rules.By(user=keeper))
+    with pytest.raises(NotAllowedError, match="enquête"):
+        lifecycle_actions.restore(contribution=row.contribution, by=rules.Principal(user=keeper))
     testimonies_actions.set_embargo(testimony=row, user=keeper, is_inquired=False)
-    lifecycle.restore(contribution=row.contribution, by=rules.By(user=keeper))
+    lifecycle_actions.restore(contribution=row.contribution, by=rules.Principal(user=keeper))
 
 
 def test_an_embargo_until_a_day_ends_on_that_day(place: Territory) -> None:
@@ -160,16 +160,16 @@ def test_an_embargo_until_a_day_ends_on_that_day(place: Territory) -> None:
     testimonies_actions.set_embargo(
         testimony=row, user=keeper, is_inquired=False, until=clock.today() + timedelta(days=3)
     )
-    with pytest.raises(NotPossible, match="embargo"):
-        lifecycle.publish(contribution=row.contribution, by=rules.By(user=keeper))
-    with clock.at(clock.now() + timedelta(days=3)):
-        lifecycle.publish(contribution=row.contribution, by=rules.By(user=keeper))
+    with pytest.raises(NotAllowedError, match="embargo"):
+        lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=keeper))
+    with clock.freeze(clock.now() + timedelta(days=3)):
+        lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=keeper))
 
 
 def test_only_who_keeps_the_lessons_sets_an_embargo(place: Territory) -> None:
     row = lessons.testimony(place)
     stranger = accounts.coordinator(contributions.commune("Oullins"))
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         testimonies_actions.set_embargo(testimony=row, user=stranger, is_inquired=True)
     path = f"/testimonies/{row.contribution.reference}/embargo/"
     assert lesson_pages.signed(stranger).get(path).status_code == 403
@@ -245,4 +245,4 @@ def test_the_database_knows_who_speaks_and_how(place: Territory) -> None:
     for fields in ({"speaker": "ghost"}, {"channel": "dream"}):
         with pytest.raises(IntegrityError), transaction.atomic():
             models.Testimony.objects.filter(pk=row.pk).update(**fields)
-    assert queries.broken_line(row.contribution) is None
+    assert queries.verify_history(row.contribution) is None

@@ -7,12 +7,13 @@ from django.db import DatabaseError, IntegrityError, transaction
 
 from boucle.after.lessons.enums import Method, Stage, Target, Verdict
 from boucle.after.lessons.models import Decision, Lesson, Move
-from boucle.after.lessons.steps import changing, settling, understanding
+from boucle.after.lessons.steps.actions import changes, decisions
+from boucle.after.lessons.steps.actions import lessons as steps_lessons
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.models import Link
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
-from boucle.foundation.tasks import actions as tasks
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
+from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from tests import scenes
 from tests.factories import accounts, contributions, lessons
@@ -61,17 +62,17 @@ def test_somebody_who_does_not_coordinate_the_place_keeps_no_lesson() -> None:
     row = lessons.lesson(Stage.ANALYSED)
     stranger = accounts.coordinator(contributions.commune("Oullins"))
     for act in (
-        lambda: understanding.begin_lesson(territory=row.contribution.territory, user=stranger, title="x", raw="x"),
-        lambda: settling.recommend_action(lesson=row, user=stranger, text="x"),
-        lambda: understanding.publish_lesson(lesson=row, user=stranger),
+        lambda: steps_lessons.create_lesson(territory=row.contribution.territory, user=stranger, title="x", raw="x"),
+        lambda: decisions.add_recommendation(lesson=row, user=stranger, text="x"),
+        lambda: steps_lessons.publish_lesson(lesson=row, user=stranger),
     ):
-        with pytest.raises(NotAllowed):
+        with pytest.raises(ForbiddenError):
             act()
 
 
 def test_a_refused_decision_needs_its_reason() -> None:
     row = lessons.lesson(Stage.ANALYSED)
-    with pytest.raises(NotPossible, match="motif"):
+    with pytest.raises(NotAllowedError, match="motif"):
         lessons.decide(row, Verdict.REFUSED, reason="  ")
     assert (lessons.fresh(row).stage, Decision.objects.count()) == (Stage.ANALYSED, 0)
 
@@ -81,15 +82,15 @@ def test_a_refused_lesson_says_why_and_can_be_taken_up_again() -> None:
     last = row.moves.last()
     assert last is not None
     assert (last.target, last.why) == (Stage.REFUSED, "Deux groupes de plus coûtent 31 000 €.")
-    with pytest.raises(NotPossible):
-        understanding.reopen_lesson(lesson=row, user=lessons.keeper(row), why="")
-    row = understanding.reopen_lesson(lesson=row, user=lessons.keeper(row), why="Un don de la province.")
+    with pytest.raises(NotAllowedError):
+        steps_lessons.reopen_lesson(lesson=row, user=lessons.keeper(row), why="")
+    row = steps_lessons.reopen_lesson(lesson=row, user=lessons.keeper(row), why="Un don de la province.")
     assert row.stage == Stage.ANALYSED
 
 
 def test_an_amended_decision_says_what_is_decided() -> None:
     row = lessons.lesson(Stage.ANALYSED)
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         lessons.decide(row, Verdict.AMENDED)
     made = lessons.decide(row, Verdict.AMENDED, words="Le groupe mobile plutôt qu’un groupe fixe.")
     assert made.words == "Le groupe mobile plutôt qu’un groupe fixe."
@@ -98,17 +99,17 @@ def test_an_amended_decision_says_what_is_decided() -> None:
 def test_a_decision_names_who_decides_and_is_not_of_tomorrow() -> None:
     row = lessons.lesson(Stage.ANALYSED)
     for fields in ({"body": ""}, {"on": clock.today() + timedelta(days=1)}):
-        with pytest.raises(NotPossible):
+        with pytest.raises(NotAllowedError):
             lessons.decide(row, **fields)
 
 
 def test_an_action_needs_somebody_a_date_and_a_decision() -> None:
     row = lessons.lesson(Stage.ANALYSED)
-    with pytest.raises(NotPossible, match="d’abord"):
+    with pytest.raises(NotAllowedError, match="d’abord"):
         lessons.act(row)
     lessons.decide(row)
     for fields in ({"role": ""}, {"due_at": None}, {"title": ""}):
-        with pytest.raises(NotPossible):
+        with pytest.raises(NotAllowedError):
             lessons.act(row, **fields)
     assert (lessons.fresh(row).stage, Task.objects.count()) == (Stage.DECIDED, 0)
     task = lessons.act(row)
@@ -119,30 +120,30 @@ def test_nothing_is_done_while_an_action_is_open_or_nothing_changed() -> None:
     row = lessons.lesson(Stage.UNDER_WAY)
     user = lessons.keeper(row)
     lessons.change(row)
-    with pytest.raises(NotPossible, match="ouvertes"):
-        changing.finish_actions(lesson=row, user=user)
+    with pytest.raises(NotAllowedError, match="ouvertes"):
+        changes.mark_done(lesson=row, user=user)
     task = Task.objects.get(origin=row.pk)
-    tasks.drop_task(task=task, by=user, reason="La commune voisine prête le sien.")
-    with pytest.raises(NotPossible, match="Aucune"):
-        changing.finish_actions(lesson=row, user=user)
+    tasks_actions.drop_task(task=task, by=user, reason="La commune voisine prête le sien.")
+    with pytest.raises(NotAllowedError, match="Aucune"):
+        changes.mark_done(lesson=row, user=user)
 
 
 def test_nothing_is_done_before_something_changed() -> None:
     row = lessons.lesson(Stage.UNDER_WAY)
-    tasks.finish(task=Task.objects.get(origin=row.pk), by=lessons.keeper(row))
-    with pytest.raises(NotPossible, match="ce qui a changé"):
-        changing.finish_actions(lesson=row, user=lessons.keeper(row))
+    tasks_actions.finish_task(task=Task.objects.get(origin=row.pk), by=lessons.keeper(row))
+    with pytest.raises(NotAllowedError, match="ce qui a changé"):
+        changes.mark_done(lesson=row, user=lessons.keeper(row))
 
 
 def test_a_lesson_does_not_close_without_evidence() -> None:
     row = lessons.lesson(Stage.DONE)
-    with pytest.raises(NotPossible, match="preuve"):
+    with pytest.raises(NotAllowedError, match="preuve"):
         lessons.check(row, evidence=" ")
     assert lessons.fresh(row).stage == Stage.DONE
 
 
 def test_a_lesson_is_not_checked_before_it_is_done() -> None:
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         lessons.check(lessons.lesson(Stage.UNDER_WAY))
 
 
@@ -156,7 +157,7 @@ def test_a_change_that_does_not_hold_goes_back_to_its_actions() -> None:
 def test_half_a_figure_is_refused() -> None:
     row = lessons.lesson(Stage.DONE)
     for fields in ({"measure": "minutes sans eau", "before": 185.0}, {"before": 185.0, "after": 0.0}):
-        with pytest.raises(NotPossible):
+        with pytest.raises(NotAllowedError):
             lessons.check(row, **fields)
     made = lessons.check(row, measure="minutes sans eau", before=185.0, after=0.0)
     assert (made.before, made.after) == (185.0, 0.0)
@@ -166,47 +167,47 @@ def test_a_change_of_a_section_names_two_of_its_revisions() -> None:
     row = lessons.lesson(Stage.UNDER_WAY)
     section = lessons.changed_section(row.contribution.territory, lessons.keeper(row)).contribution
     for revisions in ((2, 1), (1, 1), (1, 9), None):
-        with pytest.raises(NotPossible):
-            changing.note_change(
+        with pytest.raises(NotAllowedError):
+            changes.record_change(
                 lesson=row, user=lessons.keeper(row), target=Target.SECTION, section=section, revisions=revisions
             )
     fields = {"target": Target.SECTION, "section": section, "revisions": (1, 2)}
-    made = changing.note_change(lesson=row, user=lessons.keeper(row), **fields)
-    assert changing.note_change(lesson=row, user=lessons.keeper(row), **fields) == made
+    made = changes.record_change(lesson=row, user=lessons.keeper(row), **fields)
+    assert changes.record_change(lesson=row, user=lessons.keeper(row), **fields) == made
     assert Link.objects.filter(source=row.pk, target=section, type=LinkType.CHANGES).count() == 1
 
 
 def test_another_change_says_what_and_shows_a_proof() -> None:
     row = lessons.lesson(Stage.UNDER_WAY)
     for fields in ({"evidence": ""}, {"words": ""}):
-        with pytest.raises(NotPossible):
+        with pytest.raises(NotAllowedError):
             lessons.change(row, **fields)
 
 
 def test_lessons_that_explain_one_another_in_a_circle_are_refused() -> None:
     first, second, third = (lessons.lesson() for _ in range(3))
-    understanding.learn_from(lesson=second, user=lessons.keeper(second), source=first.contribution)
-    understanding.learn_from(lesson=third, user=lessons.keeper(third), source=second.contribution)
+    steps_lessons.link_source(lesson=second, user=lessons.keeper(second), source=first.contribution)
+    steps_lessons.link_source(lesson=third, user=lessons.keeper(third), source=second.contribution)
     for lesson, source in ((first, third), (first, first)):
-        with pytest.raises(NotPossible):
-            understanding.learn_from(lesson=lesson, user=lessons.keeper(lesson), source=source.contribution)
+        with pytest.raises(NotAllowedError):
+            steps_lessons.link_source(lesson=lesson, user=lessons.keeper(lesson), source=source.contribution)
     assert Link.objects.filter(type=LinkType.LEARNT_FROM).count() == 2
 
 
 def test_a_lesson_is_learnt_from_testimonies_and_lessons_only(row: Lesson) -> None:
     other = contributions.contribution()
-    with pytest.raises(NotPossible):
-        understanding.learn_from(lesson=row, user=lessons.keeper(row), source=other)
+    with pytest.raises(NotAllowedError):
+        steps_lessons.link_source(lesson=row, user=lessons.keeper(row), source=other)
 
 
 def test_nothing_is_published_before_it_is_understood() -> None:
     row = lessons.lesson(Stage.OBSERVED)
-    with pytest.raises(NotPossible):
-        understanding.publish_lesson(lesson=row, user=lessons.keeper(row))
+    with pytest.raises(NotAllowedError):
+        steps_lessons.publish_lesson(lesson=row, user=lessons.keeper(row))
 
 
 def test_a_published_lesson_that_is_corrected_shows_its_new_text_at_once(row: Lesson) -> None:
-    row = understanding.change_lesson_text(
+    row = steps_lessons.revise_lesson(
         lesson=row, user=lessons.keeper(row), content={"title": "Le réservoir tenait une heure"}
     )
     assert (row.contribution.title, row.contribution.number) == ("Le réservoir tenait une heure", 3)
@@ -215,9 +216,9 @@ def test_a_published_lesson_that_is_corrected_shows_its_new_text_at_once(row: Le
 
 def test_an_error_is_published_in_words() -> None:
     row = lessons.lesson(is_public=False)
-    with pytest.raises(NotPossible):
-        understanding.publish_error(lesson=row, user=lessons.keeper(row), words=" ")
-    row = understanding.publish_error(lesson=row, user=lessons.keeper(row), words="Nous avions compté l’été.")
+    with pytest.raises(NotAllowedError):
+        steps_lessons.publish_error(lesson=row, user=lessons.keeper(row), words=" ")
+    row = steps_lessons.publish_error(lesson=row, user=lessons.keeper(row), words="Nous avions compté l’été.")
     assert (row.is_error, row.error_words, row.contribution.state) == (
         True,
         "Nous avions compté l’été.",

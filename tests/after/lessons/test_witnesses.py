@@ -11,14 +11,14 @@ from django.test import Client
 from boucle.after.lessons import models
 from boucle.after.lessons.enums import Speaker, Stage, Verdict
 from boucle.after.lessons.models import Lesson
-from boucle.after.lessons.steps import understanding
+from boucle.after.lessons.steps.actions import lessons as steps_lessons
 from boucle.after.lessons.testimonies import actions as testimonies_actions
-from boucle.after.lessons.testimonies import witnesses
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.after.lessons.testimonies import emails
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import Letter
 from boucle.foundation.territories.models import Territory
@@ -85,11 +85,11 @@ def test_a_link_that_nobody_signed_opens_nothing(place: Territory) -> None:
 def test_the_same_end_is_told_once_and_another_end_once_more(place: Territory) -> None:
     row = taught(place, Stage.REFUSED, witness(place))
     keeper = lessons.keeper(row)
-    row = understanding.reopen_lesson(lesson=row, user=keeper, why="Un don de la province.")
+    row = steps_lessons.reopen_lesson(lesson=row, user=keeper, why="Un don de la province.")
     lessons.decide(row, Verdict.REFUSED, reason="Le don n’est pas venu.")
-    assert witnesses.write_to_witnesses(lesson=lessons.fresh(row)) == 1
+    assert emails.notify_witnesses(lesson=lessons.fresh(row)) == 1
     assert [letter.context["why"] for letter in told()] == ["Deux groupes de plus coûtent 31 000 €."]
-    row = understanding.reopen_lesson(lesson=lessons.fresh(row), user=keeper, why="Il est venu.")
+    row = steps_lessons.reopen_lesson(lesson=lessons.fresh(row), user=keeper, why="Il est venu.")
     lessons.decide(row)
     lessons.act(row)
     lessons.done(row)
@@ -102,14 +102,14 @@ def test_nothing_is_told_before_the_end_nor_of_a_lesson_that_only_the_staff_read
     assert told() == []
     lessons.check(row)
     assert told() == []
-    understanding.publish_lesson(lesson=row, user=lessons.keeper(row))
+    steps_lessons.publish_lesson(lesson=row, user=lessons.keeper(row))
     assert [letter.context["end"] for letter in told()] == ["verified"]
 
 
 def test_who_took_their_testimony_back_hears_nothing(place: Territory) -> None:
     made = lessons.brought(place, contact=ContactDetails(email="voisine@exemple.be"))
     row = taught(place, Stage.DONE, models.Testimony.objects.get(pk=made.contribution.pk))
-    lifecycle.withdraw(contribution=made.contribution, by=rules.By(secret=made.secret))
+    lifecycle_actions.withdraw(contribution=made.contribution, by=rules.Principal(secret=made.secret))
     lessons.check(row)
     assert told() == []
 
@@ -117,12 +117,18 @@ def test_who_took_their_testimony_back_hears_nothing(place: Territory) -> None:
 def brought(place: Territory, state: State = State.PROPOSED, **fields: Any) -> tuple[models.Testimony, str]:
     made = lessons.brought(place, **fields)
     if state == State.PUBLISHED:
-        lifecycle.publish(contribution=made.contribution, by=rules.By(user=accounts.coordinator(place)))
+        lifecycle_actions.publish(contribution=made.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     return models.Testimony.objects.get(pk=made.contribution.pk), made.secret
 
 
 def corrected(row: models.Testimony, secret: str, **fields: Any) -> models.Testimony:
-    known = {"words": OTHER, "speaker": Speaker.FIELD, "may_quote": True, "by": rules.By(secret=secret), **fields}
+    known = {
+        "words": OTHER,
+        "speaker": Speaker.FIELD,
+        "may_quote": True,
+        "by": rules.Principal(secret=secret),
+        **fields,
+    }
     return testimonies_actions.correct_testimony(testimony=row, **known)
 
 
@@ -145,7 +151,7 @@ def test_what_is_public_waits_for_a_referent_and_the_staff_reads_the_new_words(p
     assert (row.contribution.text, row.words) == (lessons.WORDS, OTHER)
     assert row.contribution.has_waiting_revision
     assert "Votre correction attend un référent" in lesson_pages.page(Client(), f"/my-testimony/{secret}/")
-    lifecycle.publish(contribution=row.contribution, by=rules.By(user=accounts.coordinator(place)))
+    lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     row.refresh_from_db()
     assert (row.contribution.text, row.speaker) == (OTHER, "field")
 
@@ -164,8 +170,8 @@ def test_a_consent_that_waits_and_is_taken_back_is_never_published(place: Territ
     assert row.contribution.has_waiting_revision
     row = corrected(row, secret, speaker=row.speaker, may_quote=False)
     assert not row.contribution.has_waiting_revision
-    with pytest.raises(NotPossible):
-        lifecycle.publish(contribution=row.contribution, by=rules.By(user=accounts.coordinator(place)))
+    with pytest.raises(NotAllowedError):
+        lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     row.refresh_from_db()
     assert (row.may_quote, row.words) == (False, OTHER)
     kept = str(list(row.contribution.revisions.values_list("content", flat=True)))
@@ -181,7 +187,7 @@ def test_a_second_correction_begins_with_what_waits_and_undoes_nothing_of_it(pla
     sent = {name: form[name].value() for name in ("words", "seen_on", "speaker", "pseudonym", "may_quote", "seen")}
     assert sent | {"seen": 0} == {"words": OTHER, **first, "seen_on": "2026-01-14", "may_quote": True, "seen": 0}
     assert Client().post(path, {**sent, "words": "Autre chose."}).status_code == 302
-    waiting = queries.waiting_revision(models.Testimony.objects.get(pk=row.pk).contribution)
+    waiting = queries.get_pending_revision(models.Testimony.objects.get(pk=row.pk).contribution)
     assert waiting is not None
     known = {name: waiting.content[name] for name in ("speaker", "pseudonym", "seen_on", "may_quote", "text")}
     assert known == {**first, "seen_on": "2026-01-14", "may_quote": True, "text": "Autre chose."}
@@ -189,7 +195,7 @@ def test_a_second_correction_begins_with_what_waits_and_undoes_nothing_of_it(pla
 
 def test_words_that_are_public_are_hidden_by_taking_them_back_not_by_a_correction(place: Territory) -> None:
     row, secret = brought(place, State.PUBLISHED)
-    with pytest.raises(NotPossible, match="retirez"):
+    with pytest.raises(NotAllowedError, match="retirez"):
         corrected(row, secret, may_quote=False)
     page = lesson_pages.page(Client(), f"/my-testimony/{secret}/revise/")
     assert 'name="may_quote"' not in page
@@ -199,7 +205,7 @@ def test_words_that_are_public_are_hidden_by_taking_them_back_not_by_a_correctio
 def test_a_testimony_under_embargo_is_not_corrected(place: Territory) -> None:
     row, secret = brought(place)
     testimonies_actions.set_embargo(testimony=row, user=accounts.coordinator(place), is_inquired=True)
-    with pytest.raises(NotPossible, match="embargo"):
+    with pytest.raises(NotAllowedError, match="embargo"):
         corrected(row, secret)
     path, client = f"/my-testimony/{secret}/", Client()
     assert f"{path}revise/" not in lesson_pages.page(client, path)
@@ -221,9 +227,9 @@ def test_a_form_that_is_out_of_date_is_told_so_and_loses_nothing(place: Territor
 
 def test_nobody_else_corrects_it_and_an_empty_one_is_refused(place: Territory) -> None:
     row, secret = brought(place)
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         corrected(row, "another")
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         corrected(row, secret, words="  ")
     lesson_pages.page(Client(), "/my-testimony/another/revise/", 404)
 

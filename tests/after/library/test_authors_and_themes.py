@@ -12,10 +12,10 @@ from django.db import IntegrityError, transaction
 from django.test import Client
 
 from boucle.after.library.actions import content
+from boucle.after.library.articles import queries as articles_queries
+from boucle.after.library.articles.forms import AuthorsField
 from boucle.after.library.models import Sheet, Subject
-from boucle.after.library.sheets import listing
-from boucle.after.library.sheets.forms import AuthorsField
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
@@ -52,8 +52,8 @@ def propose(place: Territory, status: int = 200, **changes: Any) -> str:
 
 def publish(sheet: Sheet) -> str:
     sheet.contribution.refresh_from_db()
-    by = rules.By(user=accounts.coordinator(sheet.contribution.territory))
-    lifecycle.publish(contribution=sheet.contribution, by=by)
+    by = rules.Principal(user=accounts.coordinator(sheet.contribution.territory))
+    lifecycle_actions.publish(contribution=sheet.contribution, by=by)
     return f"/b/{sheet.contribution.reference}/"
 
 
@@ -116,17 +116,17 @@ def test_the_themes_of_a_sheet_follow_its_corrections_and_leave_out_a_slug_witho
 ) -> None:
     sheet = library.sheet(territory=place, theme="chaleur", themes=["eau", "eau-potable"])
     assert about(sheet) == ["eau", "eau-potable"]
-    content.apply(sheet.contribution, {"themes": ["eau-potable", "ailleurs"]})
+    content.apply_article(sheet.contribution, {"themes": ["eau-potable", "ailleurs"]})
     assert about(sheet) == ["eau-potable"]
-    content.apply(sheet.contribution, {"title": "Autre"})
+    content.apply_article(sheet.contribution, {"title": "Autre"})
     assert about(sheet) == ["eau-potable"]
-    content.apply(sheet.contribution, {"themes": []})
+    content.apply_article(sheet.contribution, {"themes": []})
     assert about(sheet) == []
 
 
 def test_a_theme_is_looked_for_once_however_many_stand_below_it(place: Territory, offered: None) -> None:
     sheet = library.sheet(territory=place, theme="chaleur", themes=["eau-potable"])
-    kept = listing.filter_by_subject(Contribution.objects.all(), "eau")
+    kept = articles_queries.filter_by_subject(Contribution.objects.all(), "eau")
     assert list(kept) == [sheet.contribution]
     assert (str(kept.query).count("EXISTS"), str(kept.query).count("LIKE")) == (1, 0)
 
@@ -188,7 +188,7 @@ def test_authors_and_themes_leave_as_columns(place: Territory, offered: None) ->
 
 def test_a_revision_that_waited_with_its_authors_on_one_line_keeps_them(place: Territory) -> None:
     sheet = library.sheet(territory=place)
-    content.apply(sheet.contribution, {"byline": "Léa Pré, Atelier du Pré"})
+    content.apply_article(sheet.contribution, {"byline": "Léa Pré, Atelier du Pré"})
     assert Sheet.objects.get().authors == [{"literal": "Léa Pré"}, {"literal": "Atelier du Pré"}]
 
 

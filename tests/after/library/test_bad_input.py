@@ -8,7 +8,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from boucle.after.library.engine import report
+from boucle.after.library.engine import report_parser
 from boucle.after.library.models import Draft, Sheet
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -75,7 +75,7 @@ def test_a_session_that_stands_twice_is_told_and_its_pieces_are_together(place: 
 
 def test_one_title_on_two_days_is_two_sessions() -> None:
     words = "4 février 2031\n\nSESSION 1 – Débat\n\nUn.\n\n5 février 2031\n\nSESSION 1 – Débat\n\nDeux.\n"
-    found = report.read(words)
+    found = report_parser.parse_report(words)
     assert [(each.date, each.introduction) for each in found.sessions] == [
         ("2031-02-04", "Un."),
         ("2031-02-05", "Deux."),

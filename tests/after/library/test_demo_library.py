@@ -6,8 +6,8 @@ from django.test import Client
 from boucle.after.library.actions import demo
 from boucle.after.library.models import Sheet
 from boucle.foundation.accounts.models import User
-from boucle.site.actions import winter
-from config.translations import hold_signs
+from boucle.site.actions import demo_plan
+from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import accounts, library, plans, search
 
@@ -19,14 +19,14 @@ def keeper() -> User:
     """Who told the demo's library, in the territory that they coordinate."""
     place = library.place()
     somebody = accounts.coordinator(place)
-    demo.tell(territory=place, user=somebody)
+    demo.seed_demo(territory=place, user=somebody)
     search.work()
     return somebody
 
 
 def test_the_library_of_the_demo_is_told_once_and_whole(keeper: User) -> None:
     counted = Sheet.objects.count()
-    demo.tell(territory=keeper.scopes.get().territory, user=keeper)
+    demo.seed_demo(territory=keeper.scopes.get().territory, user=keeper)
     assert Sheet.objects.count() == counted
     whole = Sheet.objects.get(variety="session", session=None)
     assert [each.contribution.title for each in whole.parts.order_by("position")] == [
@@ -50,9 +50,9 @@ def test_nobody_of_the_demo_is_named_without_agreement() -> None:
 
 def test_a_winter_told_before_the_library_existed_gets_its_sheets_once() -> None:
     plan = plans.plan()
-    accounts.coordinator(plan.territory, email=winter.MEMBERS[0].email)
+    accounts.coordinator(plan.territory, email=demo_plan.MEMBERS[0].email)
     said: list[object] = []
     for _time in range(2):
-        winter.gather(plan, said.append)
+        demo_plan.seed_library(plan, said.append)
     count = Sheet.objects.filter(contribution__territory=plan.territory).count()
-    assert said == [hold_signs(f"Bibliothèque : {count} fiches")]
+    assert said == [insert_no_break_spaces(f"Bibliothèque : {count} fiches")]

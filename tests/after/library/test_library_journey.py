@@ -9,7 +9,7 @@ from pytest_django.live_server_helper import LiveServer
 from boucle.after.library import jobs
 from boucle.after.library.models import Sheet
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.territories.models import Territory
 from boucle.site.registry import navigation
@@ -46,7 +46,7 @@ def share(page: Page, title: str) -> None:
 def publish(title: str) -> Sheet:
     sheet = Sheet.objects.select_related("contribution__territory").get(contribution__title=title)
     keeper = accounts.coordinator(sheet.contribution.territory)
-    lifecycle.publish(contribution=sheet.contribution, by=rules.By(user=keeper))
+    lifecycle_actions.publish(contribution=sheet.contribution, by=rules.Principal(user=keeper))
     search.work()
     return sheet
 
@@ -130,7 +130,7 @@ def test_no_page_of_the_library_shuts_anybody_out(page: Page, place: Territory) 
 @pytest.mark.usefixtures("own_demo")
 def test_the_demo_holds_a_session_read_from_its_text(page: Page) -> None:
     session = Sheet.objects.get(contribution__title="Frapper aux portes")
-    home = navigation.home_territory(session.contribution.territory)
+    home = navigation.find_home_territory(session.contribution.territory)
     assert home is not None
     page.goto(f"/t/{home.slug}/library/?type=session")
     page.get_by_role("link", name="Frapper aux portes").click()

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from boucle.after.library import jobs
-from boucle.after.library.engine import links, visits
+from boucle.after.library.engine import link_probe, links
 from boucle.after.library.models import Check
 from boucle.after.library.references import links as references_links
 from boucle.foundation.core import clock
@@ -49,32 +49,32 @@ def server() -> Iterator[str]:
     thread.join()
 
 
-def here(address: str) -> visits.Visit:
+def here(address: str) -> link_probe.ProbeResult:
     """A visit to this machine, which the worker never makes."""
-    return visits.visit(address, allows=lambda _place, _port: True, timeout=5)
+    return link_probe.probe_url(address, allows=lambda _place, _port: True, timeout=5)
 
 
 def test_an_address_that_answers_is_asked_once_without_its_page(server: str) -> None:
-    assert here(f"{server}/a") == visits.Visit("answers", "200")
+    assert here(f"{server}/a") == link_probe.ProbeResult("answers", "200")
     assert [(method, path) for method, path, _name in Pages.asked] == [("HEAD", "/a")]
     assert Pages.asked[0][2].startswith("Boucle")
 
 
 def test_an_address_that_refuses_head_is_asked_for_its_page(server: str) -> None:
-    assert here(f"{server}/head") == visits.Visit("answers", "200")
+    assert here(f"{server}/head") == link_probe.ProbeResult("answers", "200")
     assert [method for method, _path, _name in Pages.asked] == ["HEAD", "GET"]
 
 
 def test_an_address_that_shuts_programs_out_is_not_dead(server: str) -> None:
-    assert here(f"{server}/shut") == visits.Visit("answers", "403")
+    assert here(f"{server}/shut") == link_probe.ProbeResult("answers", "403")
 
 
 def test_an_address_that_moved_is_said_with_the_new_one(server: str) -> None:
-    assert here(f"{server}/moved") == visits.Visit("moved", f"{server}/a")
+    assert here(f"{server}/moved") == link_probe.ProbeResult("moved", f"{server}/a")
 
 
 def test_an_address_that_is_gone_is_said(server: str) -> None:
-    assert here(f"{server}/nothing") == visits.Visit("gone", "404")
+    assert here(f"{server}/nothing") == link_probe.ProbeResult("gone", "404")
 
 
 def test_a_port_where_nobody_listens_is_gone() -> None:
@@ -84,7 +84,7 @@ def test_a_port_where_nobody_listens_is_gone() -> None:
 
 
 def test_the_inner_network_is_never_visited(server: str) -> None:
-    assert visits.visit(f"{server}/a") == visits.Visit("gone", "inner address")
+    assert link_probe.probe_url(f"{server}/a") == link_probe.ProbeResult("gone", "inner address")
     assert Pages.asked == []
 
 
@@ -136,10 +136,10 @@ def test_a_link_is_said_dead_after_three_failures_and_alive_after_one_answer(ser
     ],
 )
 def test_addresses_are_found_with_or_without_their_scheme(text: str, addresses: list[str]) -> None:
-    assert [each.address for each in links.found(text)] == addresses
+    assert [each.url for each in links.find_links(text)] == addresses
 
 
 def test_addresses_become_links_once() -> None:
     said = "Voir www.exemple.fr, et <https://a.example.org>."
-    assert links.marked(said) == "Voir <https://www.exemple.fr>, et <https://a.example.org>."
-    assert links.marked(links.marked(said)) == links.marked(said)
+    assert links.linkify(said) == "Voir <https://www.exemple.fr>, et <https://a.example.org>."
+    assert links.linkify(links.linkify(said)) == links.linkify(said)

@@ -13,13 +13,13 @@ from django.test import Client
 from boucle.after.lessons.enums import Stage
 from boucle.after.library.models import Entry, Notebook, Sheet
 from boucle.after.library.notebooks import actions as notebooks_actions
-from boucle.after.library.notebooks import notebooks
-from boucle.after.library.publications import documents as publications_documents
+from boucle.after.library.notebooks import queries as notebooks_queries
+from boucle.after.library.publications import documents
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Reason, State
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -43,7 +43,7 @@ def notebook(place: Territory, keeper: User, *, is_open: bool = True) -> Noteboo
     made = notebooks_actions.create_notebook(
         territory=place, user=keeper, title="L’eau", introduction="Ce qui se mesure."
     )
-    return notebooks_actions.write_notebook(
+    return notebooks_actions.update_notebook(
         notebook=made, user=keeper, title=made.title, introduction=made.introduction, is_open=is_open
     )
 
@@ -68,7 +68,7 @@ def test_a_notebook_gathers_contributions_of_any_room(place: Territory, keeper: 
 def test_what_is_no_longer_public_leaves_the_page_of_a_notebook(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     row = made.entries.all()[0].contribution
-    lifecycle.archive(contribution=row, by=rules.By(user=keeper), reason="outdated")
+    lifecycle_actions.archive(contribution=row, by=rules.Principal(user=keeper), reason="outdated")
     assert "Pour commencer." not in Client().get(f"/notebooks/{made.slug}/").content.decode()
 
 
@@ -79,7 +79,7 @@ def test_editors_see_what_is_outdated(place: Territory, keeper: User) -> None:
     editor = Client()
     editor.force_login(keeper)
     assert "Périmé" not in editor.get(f"/notebooks/{made.slug}/edit/").content.decode()
-    lifecycle.archive(contribution=sheet.contribution, by=rules.By(user=keeper), reason=Reason.OUTDATED)
+    lifecycle_actions.archive(contribution=sheet.contribution, by=rules.Principal(user=keeper), reason=Reason.OUTDATED)
     page = editor.get(f"/notebooks/{made.slug}/edit/").content.decode()
     assert page.index("Périmé") < page.index("Remplir les citernes")
 
@@ -119,7 +119,7 @@ def test_what_is_of_an_exercise_does_not_enter_a_notebook(place: Territory, keep
     made = notebook(place, keeper)
     exercise = contributions.situation(place, nature=Nature.EXERCISE)
     row = contributions.contribution(State.PUBLISHED, territory=place, situation=exercise)
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         notebooks_actions.add_entry(notebook=made, user=keeper, reference=row.reference)
 
 
@@ -164,24 +164,24 @@ def test_a_lesson_leaves_in_a_book_with_its_decision_its_diff_and_its_proof(plac
     section = lessons.changed_section(place, keeper)
     row = lessons.lesson(Stage.VERIFIED, place, section=section, user=keeper)
     notebooks_actions.add_entry(notebook=made, user=keeper, reference=row.contribution.reference, chapter="", why="")
-    booklet = notebooks.make_notebook_booklet(made)
-    said = publications_documents.write_html(booklet).decode()
+    booklet = notebooks_queries.build_notebook_booklet(made)
+    said = documents.render_html(booklet).decode()
     for words in ("Collège communal", "Le groupe est déjà à nous.", "trois heures.</s>", "Poser la prise"):
         assert words in said, words
     assert row.checks.get().evidence in said
     for name in ("pdf", "odt", "epub"):
-        assert publications_documents.write_document(booklet, name).body
+        assert documents.render_document(booklet, name).body
 
 
 def test_a_notebook_of_several_licences_says_each_below_its_text(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
-    one = notebooks.make_notebook_booklet(made)
+    one = notebooks_queries.build_notebook_booklet(made)
     assert one.licence == "Licence Ouverte 2.0" and "Licence" not in one.chapters[1].text
     reference = library.sheet(territory=place, title="La soif des villes", variety="reference", licence="NOASSERTION")
     notebooks_actions.add_entry(
         notebook=made, user=keeper, reference=reference.contribution.reference, chapter="", why=""
     )
-    several = notebooks.make_notebook_booklet(made)
+    several = notebooks_queries.build_notebook_booklet(made)
     said = "".join(each.text for each in several.chapters)
     assert several.licence == "Chaque texte a sa licence, écrite dessous"
     assert said.count("Licence Ouverte 2") == 2 and said.count("Licence non précisée") == 1
@@ -233,7 +233,7 @@ def test_a_reader_proposes_a_sheet_for_a_notebook_and_its_editors_put_it_in(plac
     client, address = desk_of(keeper), f"/notebooks/{made.slug}/edit/"
     assert "1 fiche proposée par un lecteur" in client.get(f"/notebooks/{made.slug}/").content.decode()
     assert "Un référent la lit d’abord." in client.get(address).content.decode()
-    lifecycle.publish(contribution=sheet.contribution, by=rules.By(user=keeper))
+    lifecycle_actions.publish(contribution=sheet.contribution, by=rules.Principal(user=keeper))
     assert "Une fontaine par quartier" not in Client().get(f"/notebooks/{made.slug}/").content.decode()
     assert f'name="reference" value="{sheet.contribution.reference}"' in client.get(address).content.decode()
     sent = {"reference": sheet.contribution.reference, "chapter": "Voisins", "why": "Écrite pour nous."}
@@ -247,11 +247,11 @@ def test_a_reader_proposes_a_sheet_for_a_notebook_and_its_editors_put_it_in(plac
 def test_editors_see_as_many_proposals_as_a_page_holds_the_public_ones_first_and_how_many_more(
     place: Territory, keeper: User, monkeypatch: pytest.MonkeyPatch, django_assert_max_num_queries: Any
 ) -> None:
-    monkeypatch.setattr(notebooks, "MOST_OFFERED", 2)
+    monkeypatch.setattr(notebooks_queries, "MAX_SUGGESTIONS", 2)
     made = filled(place, keeper)
     for title, state in (("Une", State.PROPOSED), ("Deux", State.PROPOSED), ("Trois", State.PUBLISHED)):
         row = library.sheet(state, territory=place, title=title).contribution
-        notebooks_actions.offer_entry(notebook=made, contribution=row)
+        notebooks_actions.suggest_entry(notebook=made, contribution=row)
     client = desk_of(keeper)
     page = client.get(f"/notebooks/{made.slug}/edit/").content.decode()
     assert re.findall(r">(Une|Deux|Trois)</a>", page) == ["Trois", "Une"]
@@ -285,7 +285,7 @@ def test_a_form_in_error_keeps_what_was_typed_and_the_notebook(place: Territory,
 def test_the_count_of_a_notebook_is_what_everybody_reads_of_it(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     proposed(made)
-    assert [each.size for each in notebooks.list_notebooks(place, is_editor=False)] == [2]
+    assert [each.size for each in notebooks_queries.list_notebooks(place, is_editor=False)] == [2]
 
 
 # On paper

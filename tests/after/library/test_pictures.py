@@ -14,7 +14,7 @@ from PIL import Image
 
 from boucle.after.library.models import Notebook, Picture, Sheet
 from boucle.after.library.notebooks import actions as notebooks_actions
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -50,7 +50,7 @@ def read(sheet: Sheet, client: Client | None = None) -> str:
 def publish(sheet: Sheet) -> None:
     row = sheet.contribution
     row.refresh_from_db()
-    lifecycle.publish(contribution=row, by=rules.By(user=accounts.coordinator(row.territory)))
+    lifecycle_actions.publish(contribution=row, by=rules.Principal(user=accounts.coordinator(row.territory)))
 
 
 def test_a_picture_stands_where_the_text_shows_it(place: Territory) -> None:
@@ -142,7 +142,7 @@ def gathered(place: Territory) -> Notebook:
         sheet = Sheet.objects.get(contribution__title=f"Fiche {number}")
         publish(sheet)
         notebooks_actions.add_entry(notebook=made, user=keeper, reference=sheet.contribution.reference)
-    return notebooks_actions.write_notebook(notebook=made, user=keeper, title="L’eau", introduction="", is_open=True)
+    return notebooks_actions.update_notebook(notebook=made, user=keeper, title="L’eau", introduction="", is_open=True)
 
 
 def taken(notebook: Notebook, name: str) -> bytes:

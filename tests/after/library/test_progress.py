@@ -11,16 +11,16 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from boucle.after.library import jobs
-from boucle.after.library.engine import report_sheets as engine
+from boucle.after.library.engine import report_articles
 from boucle.after.library.models import Draft
-from boucle.after.library.reports import checking, publishing
+from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, library
 
 pytestmark = pytest.mark.django_db
-WORDS = engine.Words("somebody", "[removed]", "speaker")
+WORDS = report_articles.Placeholders("somebody", "[removed]", "speaker")
 TEXT, FOUND = '"library_draft"."text"', '"library_draft"."found"'
 
 
@@ -36,7 +36,7 @@ def keeper(place: Territory) -> User:
 
 @scenes.scene
 def asked(place: Territory, keeper: User) -> Draft:
-    return publishing.ask_to_publish(draft=library.draft(territory=place, user=keeper), user=keeper)
+    return publish.queue_draft(draft=library.draft(territory=place, user=keeper), user=keeper)
 
 
 def client_of(user: User) -> Client:
@@ -51,12 +51,12 @@ def set_aside(made: Draft, keeper: User) -> Draft:
         {"title": each["title"], "date": each["date"], "agreed": set(), "aside": {0} if number == 0 else set()}
         for number, each in enumerate(made.found["sessions"])
     ]
-    return checking.correct_draft(draft=made, user=keeper, title=made.title, preface="", sessions=sessions)
+    return drafts.correct_draft(draft=made, user=keeper, title=made.title, preface="", sessions=sessions)
 
 
 def test_the_progress_of_a_report_is_seen_and_sends_the_page_on_once_it_is_done(asked: Draft, keeper: User) -> None:
     client = client_of(keeper)
-    publishing.publish_next(draft_id=asked.pk)
+    publish.publish_next(draft_id=asked.pk)
     part = client.get(f"/library/drafts/{asked.key}/progress/")
     assert 'max="12" value="8"' in part.content.decode()
     assert "HX-Redirect" not in part
@@ -83,10 +83,10 @@ def test_drafts_from_before_they_were_counted_are_counted(place: Territory, keep
 
 def test_a_session_planned_apart_is_the_one_of_the_whole_plan(place: Territory, keeper: User) -> None:
     found = set_aside(library.draft(territory=place, user=keeper), keeper).found
-    whole = engine.plan(found, WORDS)
-    assert [each.number for each in whole.sheets] == list(range(1, 12))
-    reader = engine.Reader(found, WORDS)
-    assert [reader.session(1), reader.session(0)] == [whole.sessions[1], whole.sessions[0]]
+    whole = report_articles.build_import_plan(found, WORDS)
+    assert [each.number for each in whole.articles] == list(range(1, 12))
+    reader = report_articles.ArticlePlanner(found, WORDS)
+    assert [reader.plan_session(1), reader.plan_session(0)] == [whole.sessions[1], whole.sessions[0]]
 
 
 def test_the_bar_and_the_list_of_drafts_read_neither_the_text_nor_what_was_found(
@@ -102,7 +102,7 @@ def test_the_bar_and_the_list_of_drafts_read_neither_the_text_nor_what_was_found
 
 def test_publishing_a_session_writes_the_report_no_second_time(asked: Draft) -> None:
     with CaptureQueriesContext(connection) as noted:
-        publishing.publish_next(draft_id=asked.pk)
+        publish.publish_next(draft_id=asked.pk)
     written = [each["sql"] for each in noted if each["sql"].startswith('UPDATE "library_draft"')]
     columns = [re.findall(r'"(\w+)" = ', sql.partition(" WHERE ")[0]) for sql in written]
     assert columns == [["stage", "report_id", "sessions_done", "written", "known", "published_at"]]

@@ -10,16 +10,16 @@ from django.test import Client
 
 from boucle.after.library import jobs
 from boucle.after.library.models import Draft, Sheet
-from boucle.after.library.reports import checking, publishing
+from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.running.actions import work as running
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.running.actions import scheduler
 from boucle.foundation.territories.models import Territory
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import accounts, library
 
@@ -40,7 +40,7 @@ def keeper(place: Territory) -> User:
 
 def asked(place: Territory, keeper: User, words: str = library.REPORT) -> Draft:
     made = library.draft(words, territory=place, user=keeper)
-    return publishing.ask_to_publish(draft=made, user=keeper)
+    return publish.queue_draft(draft=made, user=keeper)
 
 
 def work() -> int:
@@ -59,7 +59,7 @@ def test_nothing_of_a_report_bears_a_licence_that_nobody_gave(place: Territory, 
     made = library.draft(territory=place, user=keeper)
     made.found["licence"] = given
     made.save()
-    publishing.publish_draft(draft=made, user=keeper)
+    publish.publish_draft(draft=made, user=keeper)
     found = {(sheet.variety == "reference", sheet.licence, sheet.contribution.licence) for sheet in Sheet.objects.all()}
     own = given or "NOASSERTION"
     assert found == {(True, "NOASSERTION", "NOASSERTION"), (False, own, own)}
@@ -67,14 +67,14 @@ def test_nothing_of_a_report_bears_a_licence_that_nobody_gave(place: Territory, 
 
 def test_each_session_comes_whole_with_the_report_above_it(place: Territory, keeper: User) -> None:
     made = asked(place, keeper)
-    assert publishing.publish_next(draft_id=made.pk) == 1 + 1 + 6
+    assert publish.publish_next(draft_id=made.pk) == 1 + 1 + 6
     assert Sheet.objects.count() == 8
     made.refresh_from_db()
     assert (made.stage, made.sessions_done, made.written, made.published_at) == ("waiting", 1, 8, None)
-    assert publishing.publish_next(draft_id=made.pk) == 4
+    assert publish.publish_next(draft_id=made.pk) == 4
     made.refresh_from_db()
     assert (made.stage, made.sessions_done, made.written, made.known) == ("done", 2, SHEETS, 0)
-    assert publishing.publish_next(draft_id=made.pk) == 0
+    assert publish.publish_next(draft_id=made.pk) == 0
     assert Sheet.objects.count() == SHEETS
 
 
@@ -88,7 +88,7 @@ def test_the_worker_publishes_every_report_that_waits(place: Territory, keeper: 
 def test_a_round_of_the_worker_is_one_session_and_others_write_before_the_next(place: Territory, keeper: User) -> None:
     made = asked(place, keeper)
     for stage, sessions, sheets in (("waiting", 1, 8), ("done", 2, SHEETS)):
-        running.run_round(registry.PERIODIC["library reports"])
+        scheduler.run_task(registry.PERIODIC_TASKS["library reports"])
         made.refresh_from_db()
         assert (made.stage, made.sessions_done, Sheet.objects.count()) == (stage, sessions, sheets)
 
@@ -97,7 +97,7 @@ def test_a_session_that_stops_in_its_middle_leaves_nothing_and_comes_whole_the_n
     place: Territory, keeper: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     made = asked(place, keeper)
-    publishing.publish_next(draft_id=made.pk)
+    publish.publish_next(draft_id=made.pk)
 
     def broken(**_named: Any) -> None:
         raise RuntimeError("the power went")
@@ -105,7 +105,7 @@ def test_a_session_that_stops_in_its_middle_leaves_nothing_and_comes_whole_the_n
     with monkeypatch.context() as patched:
         patched.setattr("boucle.foundation.lifecycle.actions.link", broken)
         with pytest.raises(RuntimeError), transaction.atomic():
-            publishing.publish_next(draft_id=made.pk)
+            publish.publish_next(draft_id=made.pk)
     assert Sheet.objects.count() == 8
     assert work() == 4
     assert Sheet.objects.count() == SHEETS
@@ -163,7 +163,7 @@ def test_what_was_erased_does_not_come_back_and_what_is_new_hangs_on_the_report(
     asked(place, keeper)
     work()
     session = Sheet.objects.get(contribution__title="Boire pendant une coupure")
-    lifecycle.erase(contribution=session.contribution, by=rules.By(user=keeper))
+    lifecycle_actions.erase(contribution=session.contribution, by=rules.Principal(user=keeper))
     asked(place, keeper, library.REPORT.replace("TERRAINS", "→ Une piste de plus.\n\nTERRAINS", 1))
     work()
     assert Sheet.objects.filter(contribution__title="Boire pendant une coupure").count() == 0
@@ -213,8 +213,8 @@ def test_a_piece_kept_after_all_in_a_session_that_had_come_comes_too(place: Terr
     made = library.draft(territory=place, user=keeper)
     made.found["sessions"][0]["pieces"][0]["kept"] = False
     made.save()
-    publishing.ask_to_publish(draft=made, user=keeper)
-    assert publishing.publish_next(draft_id=made.pk) == 7
+    publish.queue_draft(draft=made, user=keeper)
+    assert publish.publish_next(draft_id=made.pk) == 7
     scopes = list(keeper.scopes.all())
     keeper.scopes.all().delete()
     assert work() == 0  # given back between two sessions
@@ -222,7 +222,7 @@ def test_a_piece_kept_after_all_in_a_session_that_had_come_comes_too(place: Terr
     made.refresh_from_db()
     made.found["sessions"][0]["pieces"][0]["kept"] = True
     made.save()
-    publishing.ask_to_publish(draft=made, user=keeper)
+    publish.queue_draft(draft=made, user=keeper)
     assert work() == SHEETS
     made.refresh_from_db()
     assert (made.stage, made.written, made.known, Sheet.objects.count()) == ("done", SHEETS, 7, SHEETS)
@@ -231,28 +231,28 @@ def test_a_piece_kept_after_all_in_a_session_that_had_come_comes_too(place: Terr
 def test_a_report_whose_asker_has_left_is_given_back_with_a_sentence(place: Territory, keeper: User) -> None:
     made = library.draft(territory=place, user=keeper)
     leaving = accounts.coordinator(place)
-    publishing.ask_to_publish(draft=made, user=leaving)
+    publish.queue_draft(draft=made, user=leaving)
     leaving.delete()
     assert work() == 0
     made.refresh_from_db()
     assert (made.stage, made.problem) == (
         "checking",
-        hold_signs("La personne qui l’a demandé n’a plus de compte ici : publiez de nouveau."),
+        insert_no_break_spaces("La personne qui l’a demandé n’a plus de compte ici : publiez de nouveau."),
     )
 
 
 def test_a_report_that_still_waits_past_its_date_is_deleted_with_its_names(place: Territory, keeper: User) -> None:
     late, other = asked(place, keeper), library.draft(territory=place, user=keeper)
     Draft.objects.filter(pk=late.pk).update(keep_until=clock.today() - timedelta(days=1))
-    assert checking.purge_drafts() == 1
+    assert drafts.purge_drafts() == 1
     assert list(Draft.objects.all()) == [other]
 
 
 def refused_while_publishing(place: Territory, keeper: User) -> list[Callable[[Draft], object]]:
     return [
-        lambda made: publishing.ask_to_publish(draft=made, user=keeper),
-        lambda made: checking.discard_draft(draft=made, user=keeper),
-        lambda made: checking.correct_draft(draft=made, user=keeper, title="T", preface="", sessions=[]),
+        lambda made: publish.queue_draft(draft=made, user=keeper),
+        lambda made: drafts.discard_draft(draft=made, user=keeper),
+        lambda made: drafts.correct_draft(draft=made, user=keeper, title="T", preface="", sessions=[]),
     ]
 
 
@@ -261,7 +261,7 @@ def test_a_report_on_its_way_is_neither_asked_again_nor_corrected_nor_thrown_awa
 ) -> None:
     made = asked(place, keeper)
     for each in refused_while_publishing(place, keeper):
-        with pytest.raises(NotPossible):
+        with pytest.raises(NotAllowedError):
             each(made)
     answer = client_of(keeper).post(f"/library/drafts/{made.key}/discard/")
     assert answer["Location"] == f"/library/drafts/{made.key}/"

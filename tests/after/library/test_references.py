@@ -6,10 +6,10 @@ import pytest
 from django.apps import apps
 from django.test import Client
 
-from boucle.after.library.engine import citing, formats, items
+from boucle.after.library.articles.forms import ArticleForm
+from boucle.after.library.engine import citations, formats, items
 from boucle.after.library.models import Sheet
 from boucle.after.library.references import actions as references_actions
-from boucle.after.library.sheets.forms import SheetForm
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, library, search
@@ -38,17 +38,17 @@ XX  - rien
 
 
 def test_a_bibtex_file_gives_what_can_be_read_and_says_the_rest() -> None:
-    found = formats.FORMATS["bibtex"].read(BIBTEX)
+    found = formats.FORMATS["bibtex"].parse(BIBTEX)
     assert [(each.line, each.item["title"]) for each in found.entries] == [
         (1, "La soif des Villes"),
         (5, "Une page"),
         (6, "Une autre, même clé"),
     ]
-    assert [(each.line, each.why) for each in found.refusals] == [(3, "syntax"), (7, "title"), (8, "twice")]
+    assert [(each.line, each.why) for each in found.rejected] == [(3, "syntax"), (7, "title"), (8, "twice")]
 
 
 def test_latex_and_braces_become_plain_words() -> None:
-    article = formats.FORMATS["bibtex"].read(BIBTEX).items[0]
+    article = formats.FORMATS["bibtex"].parse(BIBTEX).items[0]
     assert article == {
         "id": "soif",
         "type": "article-journal",
@@ -62,34 +62,38 @@ def test_latex_and_braces_become_plain_words() -> None:
 
 
 def test_a_ris_file_gives_what_can_be_read_and_says_the_rest() -> None:
-    found = formats.FORMATS["ris"].read(RIS)
+    found = formats.FORMATS["ris"].parse(RIS)
     assert [each.item["title"] for each in found.entries] == ["La soif des villes"]
-    assert [each.why for each in found.refusals] == ["title", "syntax"]
+    assert [each.why for each in found.rejected] == ["title", "syntax"]
 
 
 def test_a_csl_file_gives_what_can_be_read_and_says_the_rest() -> None:
-    found = formats.FORMATS["csl"].read('[{"title": "Une page", "type": "inconnu"}, 3, {}]')
+    found = formats.FORMATS["csl"].parse('[{"title": "Une page", "type": "inconnu"}, 3, {}]')
     assert found.items == [{"id": "ref", "type": "document", "title": "Une page", "language": "fr"}]
-    assert [each.why for each in found.refusals] == ["syntax", "title"]
-    assert [each.why for each in formats.FORMATS["csl"].read("[{").refusals] == ["syntax"]
+    assert [each.why for each in found.rejected] == ["syntax", "title"]
+    assert [each.why for each in formats.FORMATS["csl"].parse("[{").rejected] == ["syntax"]
 
 
 @pytest.mark.parametrize("name", sorted(formats.FORMATS))
 def test_what_is_written_in_a_format_is_read_again(name: str) -> None:
     form = formats.FORMATS[name]
-    given = formats.FORMATS["bibtex"].read(BIBTEX).items
-    again = form.read(form.write(given))
-    assert again.refusals == []
+    given = formats.FORMATS["bibtex"].parse(BIBTEX).items
+    again = form.parse(form.serialize(given))
+    assert again.rejected == []
     assert [{**each, "id": ""} for each in again.items] == [{**each, "id": ""} for each in given]
 
 
 def test_the_format_of_a_text_is_found_by_its_first_signs() -> None:
-    assert [formats.guess(each).name for each in (BIBTEX, RIS, '\ufeff [{"title": "x"}]')] == ["bibtex", "ris", "csl"]
+    assert [formats.detect_format(each).name for each in (BIBTEX, RIS, '\ufeff [{"title": "x"}]')] == [
+        "bibtex",
+        "ris",
+        "csl",
+    ]
 
 
 def test_a_text_without_any_reference_says_so() -> None:
-    _form, found = formats.read("Bonjour à tous.")
-    assert [(each.why, each.words) for each in found.refusals] == [("empty", "Bonjour à tous.")]
+    _form, found = formats.parse_references("Bonjour à tous.")
+    assert [(each.why, each.excerpt) for each in found.rejected] == [("empty", "Bonjour à tous.")]
 
 
 @pytest.mark.parametrize(
@@ -97,11 +101,11 @@ def test_a_text_without_any_reference_says_so() -> None:
     [("2020-05-12", [2020, 5, 12]), ("2020/05", [2020, 5]), ("2020-13", [2020]), ("mai 2020", [2020]), ("s. d.", [])],
 )
 def test_dates_are_read_as_far_as_they_are_known(typed: str, parts: list[int]) -> None:
-    assert items.read_date(typed) == parts
+    assert items.parse_date(typed) == parts
 
 
 def test_a_citation_follows_iso_690_in_french() -> None:
-    article, page, other = citing.cite(formats.FORMATS["bibtex"].read(BIBTEX).items)
+    article, page, other = citations.format_citations(formats.FORMATS["bibtex"].parse(BIBTEX).items)
     assert article.replace("\xa0", " ").replace("&nbsp;", " ") == (
         "GRANDPRÉ, Octave et VILLE DE BRON, 2029. La soif des Villes. <i>Revue des eaux</i>. mai 2029. pp. 11‑18."
     )
@@ -111,21 +115,21 @@ def test_a_citation_follows_iso_690_in_french() -> None:
 
 def test_a_citation_keeps_the_capitals_of_a_french_title_whatever_its_language_says() -> None:
     english = {"id": "a", "type": "book", "title": "Tenir sans pompe", "language": "en"}
-    assert "Tenir sans pompe" in citing.cite([english])[0]
+    assert "Tenir sans pompe" in citations.format_citations([english])[0]
 
 
 def test_a_citation_holds_no_markup_of_whoever_typed_it() -> None:
     evil = {"id": "a", "type": "book", "title": "<script>alert(1)</script> <img src=x>"}
-    assert "<script" not in citing.cite([evil])[0]
-    assert "<img" not in citing.cite([evil])[0]
+    assert "<script" not in citations.format_citations([evil])[0]
+    assert "<img" not in citations.format_citations([evil])[0]
 
 
 def test_coins_and_tags_say_what_reference_managers_read() -> None:
-    article = formats.FORMATS["bibtex"].read(BIBTEX).items[0]
-    said = citing.coins(article, "boucle")
+    article = formats.FORMATS["bibtex"].parse(BIBTEX).items[0]
+    said = citations.build_coins(article, "boucle")
     assert said.startswith("ctx_ver=Z39.88-2004&rft_val_fmt=info%3Aofi%2Ffmt%3Akev%3Amtx%3Ajournal")
     assert "rft.atitle=La+soif+des+Villes" in said
-    assert citing.tags(article)[:4] == [
+    assert citations.build_meta_tags(article)[:4] == [
         ("citation_title", "La soif des Villes"),
         ("citation_author", "Grandpré, Octave"),
         ("citation_author", "Ville de Bron"),
@@ -158,7 +162,7 @@ def test_a_file_of_references_is_taken_and_told_row_by_row(place: Territory) -> 
         ("reference", ""),
     ]
     assert set(Sheet.objects.values_list("licence", "contribution__licence")) == {("NOASSERTION", "NOASSERTION")}
-    form = SheetForm(initial={"licence": "NOASSERTION"}, territory=place)
+    form = ArticleForm(initial={"licence": "NOASSERTION"}, territory=place)
     assert 'value="NOASSERTION" selected' in str(form["licence"]), "correcting a reference gives it no licence"
 
 
@@ -200,8 +204,8 @@ def test_whoever_does_not_coordinate_brings_no_reference(place: Territory) -> No
 
 def test_the_references_of_a_list_leave_in_each_format(place: Territory) -> None:
     user = accounts.coordinator(place)
-    for entry in formats.FORMATS["bibtex"].read(BIBTEX).entries:
-        references_actions.take_reference(territory=place, user=user, item=entry.item)
+    for entry in formats.FORMATS["bibtex"].parse(BIBTEX).entries:
+        references_actions.import_reference(territory=place, user=user, item=entry.item)
     search.work()
     for name, sign in (("bibtex", "@article{"), ("ris", "TY  - JOUR"), ("csl", '"container-title"')):
         answer = Client().get(f"/t/{place.slug}/library/references/{name}/?type=reference")
@@ -218,7 +222,7 @@ def test_a_session_is_cited_with_the_references_given_there(db: None) -> None:
 
 
 def test_a_bibliography_of_zotero_and_of_hal_is_read_whole() -> None:
-    reading = formats.FORMATS["bibtex"].read(
+    reading = formats.FORMATS["bibtex"].parse(
         r"""@article{morel:hal-09999901,
   TITLE = {{Tenir au chaud}},
   AUTHOR = {Morel, L{\'e}a and Vanderbeke, Ulysse and van der Linden, Ko{\"e}n},
@@ -233,10 +237,10 @@ def test_a_bibliography_of_zotero_and_of_hal_is_read_whole() -> None:
 """
     )
     hal, zotero = reading.items
-    assert [items.names(hal), hal["issued"]["date-parts"], hal["keyword"]] == [
+    assert [items.format_names(hal), hal["issued"]["date-parts"], hal["keyword"]] == [
         ["Morel, Léa", "Vanderbeke, Ulysse", "van der Linden, Koën"], [[2019, 7]], "coupure, chaleur",
     ]  # fmt: skip
-    assert (items.names(zotero), zotero["id"], zotero["abstract"]) == (
+    assert (items.format_names(zotero), zotero["id"], zotero["abstract"]) == (
         ["Dartois, Maëlle", "Service des travaux de Trooz"],
         "dartois_eau_2021",
         "Ce que gardent les réservoirs.",
@@ -247,7 +251,7 @@ def test_a_bibliography_of_zotero_and_of_hal_is_read_whole() -> None:
 
 def test_a_reference_copied_from_a_page_keeps_its_fields() -> None:
     copied = "TY  – JOUR\nTI  – La soif des villes\nAU  – Grandpré, Octave\nER  –\n".replace(" ", "\u00a0")
-    form, reading = formats.read(copied)
-    assert (form.name, [(each["title"], items.names(each)) for each in reading.items]) == (
+    form, reading = formats.parse_references(copied)
+    assert (form.name, [(each["title"], items.format_names(each)) for each in reading.items]) == (
         "ris", [("La soif des villes", ["Grandpré, Octave"])],
     )  # fmt: skip

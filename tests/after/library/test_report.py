@@ -6,39 +6,42 @@ from pathlib import Path
 
 import pytest
 
-from boucle.after.library.engine import links, report
-from boucle.after.library.engine import report_people as people
-from boucle.foundation.core import text as texts
+from boucle.after.library.engine import links, report_parser, report_people
+from boucle.foundation.core import text as core_text
 from tests.factories.library import REPORT
 
 SHARED = Path(__file__).parents[4] / "shared" / "seeds" / "001_5443ef7ba8d0d898.txt"
 HAS_SHARED = SHARED.exists()
 
 
-def everything(found: report.Report) -> str:
+def everything(found: report_parser.Report) -> str:
     """All the words that were kept, folded."""
     said = [found.preface]
     for session in found.sessions:
         said += [session.title, session.introduction]
         said += [f"{each.name} {each.role}" for each in session.speakers]
         said += [f"{piece.part} {piece.text}" for piece in session.pieces]
-    return " ".join(texts.words(links.without(" ".join(said))))
+    return " ".join(core_text.tokenize(links.strip_links(" ".join(said))))
 
 
-def lost(words: str, found: report.Report) -> list[int]:
+def lost(words: str, found: report_parser.Report) -> list[int]:
     """The numbers of the lines of which nothing was kept."""
     kept = everything(found)
-    lines = [(number, links.without(line)) for number, line in enumerate(words.split("\n"), 1)]
-    return [number for number, line in lines if texts.words(line) and " ".join(texts.words(line)) not in kept]
+    lines = [(number, links.strip_links(line)) for number, line in enumerate(words.split("\n"), 1)]
+    return [
+        number for number, line in lines if core_text.tokenize(line) and " ".join(core_text.tokenize(line)) not in kept
+    ]
 
 
-def placed_links(found: report.Report) -> int:
+def placed_links(found: report_parser.Report) -> int:
     inside = [piece.text for session in found.sessions for piece in session.pieces]
-    return sum(len(links.found(words)) for words in [found.preface, *(s.introduction for s in found.sessions), *inside])
+    return sum(
+        len(links.find_links(words)) for words in [found.preface, *(s.introduction for s in found.sessions), *inside]
+    )
 
 
 def test_the_sessions_of_a_report_have_their_title_and_their_day() -> None:
-    found = report.read(REPORT)
+    found = report_parser.parse_report(REPORT)
     assert found.title == "Rencontres de l'eau"
     assert [(each.number, each.title, each.date) for each in found.sessions] == [
         (1, "Boire pendant une coupure", "2031-02-04"),
@@ -47,7 +50,7 @@ def test_the_sessions_of_a_report_have_their_title_and_their_day() -> None:
 
 
 def test_the_speakers_of_a_session_have_their_role() -> None:
-    first, second = report.read(REPORT).sessions
+    first, second = report_parser.parse_report(REPORT).sessions
     assert [(each.name, each.role, each.agreed) for each in first.speakers] == [
         ("Zélie Tournebride", "fontainière, régie des eaux de Valbrune", False),
         ("Octave Grandpré", "sociologue", False),
@@ -56,7 +59,7 @@ def test_the_speakers_of_a_session_have_their_role() -> None:
 
 
 def test_the_pieces_of_a_session_stand_under_their_sub_theme() -> None:
-    first = report.read(REPORT).sessions[0]
+    first = report_parser.parse_report(REPORT).sessions[0]
     assert [(each.variety, each.part, each.title) for each in first.pieces] == [
         ("lead", "Garder de l'eau chez soi", "Six litres par personne suffisent pour deux jours."),
         ("lead", "Garder de l'eau chez soi", "Ce que Zélie Tournebride propose"),
@@ -68,14 +71,14 @@ def test_the_pieces_of_a_session_stand_under_their_sub_theme() -> None:
 
 
 def test_a_list_that_a_lead_announces_stays_with_it() -> None:
-    announced = report.read(REPORT).sessions[0].pieces[1]
+    announced = report_parser.parse_report(REPORT).sessions[0].pieces[1]
     assert announced.text == (
         "Ce que Zélie Tournebride propose :\n\n- une fontaine par quartier ;\n- une clé chez deux voisins."
     )
 
 
 def test_a_reference_is_read_as_far_as_it_can_be() -> None:
-    article, book = report.read(REPORT).sessions[0].pieces[4:]
+    article, book = report_parser.parse_report(REPORT).sessions[0].pieces[4:]
     assert article.item == {
         "id": "ref",
         "type": "article-journal",
@@ -98,7 +101,7 @@ def test_no_line_of_a_report_is_lost() -> None:
     contents = [number for number, line in enumerate(REPORT.split("\n"), 1) if "....." in line]
     announced = [number for number, line in enumerate(REPORT.split("\n"), 1) if line in DAYS]
     headings = [number for number, line in enumerate(REPORT.split("\n"), 1) if line.isupper() or line == SPEAKERS]
-    found = report.read(REPORT)
+    found = report_parser.parse_report(REPORT)
     titles = [session.line for session in found.sessions]
     assert set(lost(REPORT, found)) <= {*contents, *announced, *headings, *titles}
 
@@ -108,12 +111,12 @@ SPEAKERS = "Intervenant.e.s :"
 
 
 def test_every_link_of_a_report_is_in_one_of_its_pieces() -> None:
-    found = report.read(REPORT)
+    found = report_parser.parse_report(REPORT)
     assert (found.link_count, placed_links(found)) == (5, 5)
 
 
 def test_a_link_without_its_scheme_gets_one_and_is_said() -> None:
-    found = report.read(REPORT)
+    found = report_parser.parse_report(REPORT)
     fieldwork = found.sessions[0].pieces[3]
     assert fieldwork.links == ["https://www.valbrune.example.fr/fontaine"]
     assert [(each.code, each.words) for each in found.warnings if each.code == "scheme"] == [
@@ -122,12 +125,12 @@ def test_a_link_without_its_scheme_gets_one_and_is_said() -> None:
 
 
 def test_the_addresses_of_people_in_the_preface_are_said() -> None:
-    assert [each.code for each in report.read(REPORT).warnings if each.code == "mail"] == ["mail"]
+    assert [each.code for each in report_parser.parse_report(REPORT).warnings if each.code == "mail"] == ["mail"]
 
 
 def test_a_session_without_a_date_is_read_and_said() -> None:
     undated = re.sub(r"(?im)^\d février 2031$|^CONNECTEUR.*$", "", REPORT)
-    found = report.read(undated)
+    found = report_parser.parse_report(undated)
     assert [session.date for session in found.sessions] == ["", ""]
     assert [each.words for each in found.warnings if each.code == "date"] == [
         "Session 1 : Boire pendant une coupure",
@@ -137,7 +140,7 @@ def test_a_session_without_a_date_is_read_and_said() -> None:
 
 def test_a_session_that_stands_twice_becomes_one_and_nothing_is_lost() -> None:
     again = "SESSION 1 – Boire pendant une coupure\n\nPISTES\n\n→ Qui compte les bidons qui restent ?\n\n→ Un ajout.\n"
-    found = report.read(f"{REPORT}\n{again}")
+    found = report_parser.parse_report(f"{REPORT}\n{again}")
     first, second = found.sessions
     assert [each.words for each in found.warnings if each.code == "twice"] == ["Session 1 : Boire pendant une coupure"]
     assert [piece.text for piece in first.pieces if piece.variety == "lead"][-1] == "Un ajout."
@@ -146,23 +149,23 @@ def test_a_session_that_stands_twice_becomes_one_and_nothing_is_lost() -> None:
 
 
 def test_two_sessions_of_one_number_on_two_days_are_two() -> None:
-    found = report.read(REPORT.replace("SESSION 2 –", "SESSION 1 –"))
+    found = report_parser.parse_report(REPORT.replace("SESSION 2 –", "SESSION 1 –"))
     assert [each.title for each in found.sessions] == ["Boire pendant une coupure", "Qui prévient qui"]
 
 
 def test_a_text_without_any_session_says_so() -> None:
-    found = report.read("Bonjour,\n\nvoici le compte rendu.")
+    found = report_parser.parse_report("Bonjour,\n\nvoici le compte rendu.")
     assert (found.sessions, [each.code for each in found.warnings]) == ([], ["empty"])
     assert found.preface == "Bonjour,\n\nvoici le compte rendu."
 
 
 def test_an_empty_text_is_an_empty_report() -> None:
-    assert report.read("").sessions == []
+    assert report_parser.parse_report("").sessions == []
 
 
 def test_names_are_masked_whole_and_longest_first() -> None:
     words = "Zélie Tournebride et Zélie ; la Zéliette non."
-    assert people.masked(words, ["Zélie", "Zélie Tournebride"], "X") == "X et X ; la Zéliette non."
+    assert report_people.mask_names(words, ["Zélie", "Zélie Tournebride"], "X") == "X et X ; la Zéliette non."
 
 
 @pytest.fixture
@@ -185,7 +188,7 @@ def speaker_lines(words: str) -> int:
 
 @pytest.mark.shared
 def test_every_session_speaker_and_link_of_a_long_report_is_accounted_for(real: str) -> None:
-    found = report.read(real)
+    found = report_parser.parse_report(real)
     assert [each.title for each in found.sessions] == [each.strip() for each in headings(real)]
     assert sum(len(each.speakers) for each in found.sessions) == speaker_lines(real)
     assert all(each.name and each.role for session in found.sessions for each in session.speakers)
@@ -195,7 +198,7 @@ def test_every_session_speaker_and_link_of_a_long_report_is_accounted_for(real: 
 
 @pytest.mark.shared
 def test_no_line_of_a_long_report_is_lost(real: str) -> None:
-    found = report.read(real)
+    found = report_parser.parse_report(real)
     named = {each.line for each in found.sessions}
     lines = real.split("\n")
     gone = [number for number in lost(real, found) if number not in named]
@@ -207,7 +210,7 @@ def test_no_line_of_a_long_report_is_lost(real: str) -> None:
 
 def test_a_long_report_is_read_in_well_under_two_seconds(real: str) -> None:
     before = time.perf_counter()
-    report.read(real)
+    report_parser.parse_report(real)
     assert time.perf_counter() - before < 2
 
 
@@ -225,7 +228,7 @@ def test_a_long_report_is_read_in_well_under_two_seconds(real: str) -> None:
 def test_people_said_on_one_line_are_asked_like_the_others(line: str, named: list[tuple[str, str]]) -> None:
     """Before anything else of the session, or in the middle of its fieldwork."""
     for text in (f"SESSION 1 : L'eau\n{line}\n", f"SESSION 1 : L'eau\nTERRAINS\n- Une fontaine\n{line}\n"):
-        [session] = report.read(text).sessions
+        [session] = report_parser.parse_report(text).sessions
         assert [(each.name, each.role, each.agreed) for each in session.speakers] == [(*each, False) for each in named]
         rest = " ".join([session.introduction, *(piece.text for piece in session.pieces)])
         assert (line in rest) is not bool(named)
@@ -234,12 +237,13 @@ def test_people_said_on_one_line_are_asked_like_the_others(line: str, named: lis
 def test_a_surname_alone_names_somebody_too() -> None:
     words = "Mme Brixhe, puis S. Brixhe et SOLÈNE BRIXHE ; Brixhe conclut. Un petit pas, dit M. Petit."
     assert (
-        people.masked(words, ["Solène Brixhe", "Jean Petit"], "X") == "X, puis X et X ; X conclut. Un petit pas, dit X."
+        report_people.mask_names(words, ["Solène Brixhe", "Jean Petit"], "X")
+        == "X, puis X et X ; X conclut. Un petit pas, dit X."
     )
 
 
 def test_a_day_right_below_the_heading_of_a_session_is_its_own() -> None:
-    found = report.read(
+    found = report_parser.parse_report(
         "Deux jours\n\nSESSION 1 – Prévenir\n\n12 novembre 2026\n\nIntervenants :\n\n- Léa Morel (pompière)\n\n"
         "SESSION 2 – Tenir au chaud\n\n13 novembre 2026\n\nIntervenants :\n\n- Zoé Petit (assistante sociale)\n"
     )

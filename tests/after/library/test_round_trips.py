@@ -30,13 +30,13 @@ DATES = some.one_of(
     some.tuples(some.integers(1000, 2999), some.integers(1, 12), some.integers(1, 31)),
 ).map(lambda parts: {"date-parts": [list(parts)]})
 ADDRESSES = some.from_regex(r"https://[a-z]{1,9}\.org/[a-zA-Z0-9_~%#&=?/.{}-]{0,20}", fullmatch=True)
-LINES = sorted(items.LINES - {"title", "URL", "DOI", "ISBN", "ISSN", "language", "page"})
+LINES = sorted(items.TEXT_FIELDS - {"title", "URL", "DOI", "ISBN", "ISSN", "language", "page"})
 ITEMS = some.fixed_dictionaries(
     {"type": some.sampled_from(sorted(items.TYPES)), "title": WORDS},
     optional={
         **dict.fromkeys(LINES, WORDS),
-        **dict.fromkeys(items.NAMES, PEOPLE),
-        **dict.fromkeys(items.DATES, DATES),
+        **dict.fromkeys(items.NAME_FIELDS, PEOPLE),
+        **dict.fromkeys(items.DATE_FIELDS, DATES),
         "URL": ADDRESSES,
         "DOI": some.from_regex(r"10\.[0-9]{4}/[a-z0-9_.()-]{1,9}", fullmatch=True),
         "ISBN": some.from_regex(r"97[89]-[0-9]-[0-9]{4}-[0-9]{4}-[0-9]", fullmatch=True),
@@ -44,8 +44,8 @@ ITEMS = some.fixed_dictionaries(
         "page": some.from_regex(r"[1-9][0-9]{0,3}([-–][1-9][0-9]{0,3})?", fullmatch=True),
         "language": some.sampled_from(["fr", "en", "nl", "fr-BE"]),
     },
-).map(items.tidy)
-TYPED: Item = items.tidy(
+).map(items.normalize_item)
+TYPED: Item = items.normalize_item(
     {
         "type": "article-journal",
         "title": "50 % de {l’eau} & l'\\été ~ -- #1_$",
@@ -64,8 +64,8 @@ TYPED: Item = items.tidy(
 
 def there_and_back(name: str, given_items: list[Item]) -> list[Item]:
     form = formats.FORMATS[name]
-    found = form.read(form.write(given_items))
-    assert found.refusals == []
+    found = form.parse(form.serialize(given_items))
+    assert found.rejected == []
     return [{**each, "id": ""} for each in found.items]
 
 
@@ -79,17 +79,17 @@ def test_a_reference_comes_back_as_it_went(name: str, item: Item) -> None:
 
 
 @pytest.mark.parametrize("name", sorted(formats.FORMATS))
-@given(several=some.lists(ITEMS, max_size=5, unique_by=lambda item: items.print_of(item)[0]))
+@given(several=some.lists(ITEMS, max_size=5, unique_by=lambda item: items.get_fingerprint(item)[0]))
 @settings(max_examples=15)
 def test_several_references_come_back_in_their_order(name: str, several: list[Item]) -> None:
-    told = [each for each in several if each.get("title") and not each.get("DOI") and items.print_of(each)[0]]
+    told = [each for each in several if each.get("title") and not each.get("DOI") and items.get_fingerprint(each)[0]]
     assert there_and_back(name, told) == [{**each, "id": ""} for each in told]
 
 
 @given(item=ITEMS)
 @settings(max_examples=50)
 def test_what_is_tidy_stays_as_it_is(item: Item) -> None:
-    assert items.tidy(item) == item
+    assert items.normalize_item(item) == item
 
 
 @pytest.mark.parametrize(
@@ -102,12 +102,12 @@ def test_what_is_tidy_stays_as_it_is(item: Item) -> None:
     ],
 )
 def test_a_name_has_one_shape_whoever_wrote_it(person: Any, kept: tuple[str | None, str, str]) -> None:
-    found = names.tidy(person)
+    found = names.normalize_name(person)
     assert (found.get("non-dropping-particle"), found["family"], found["given"]) == kept
 
 
 def test_a_percent_sign_is_no_comment_and_an_address_is_left_as_it_stands() -> None:
-    read = formats.FORMATS["bibtex"].read(
+    read = formats.FORMATS["bibtex"].parse(
         "@misc{a, title={Moins 50 % d'eau}, url={https://a.example.org/%C3%A9_~b--c}}\n"
     )
     assert [(each["title"], each["URL"]) for each in read.items] == [

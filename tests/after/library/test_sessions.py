@@ -12,11 +12,11 @@ from django.test import Client
 
 from boucle.after.library import jobs
 from boucle.after.library.models import Draft, Sheet
-from boucle.after.library.reports import checking, publishing
+from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.models import Contribution, Link
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, library
@@ -43,12 +43,12 @@ def test_reading_a_report_publishes_nothing() -> None:
 def test_the_same_form_sent_twice_makes_one_draft(place: Territory) -> None:
     keeper, key = accounts.coordinator(place), uuid.uuid4()
     common: dict[str, Any] = {"territory": place, "user": keeper, "words": library.REPORT, "form_key": key}
-    assert checking.read_report(**common).pk == checking.read_report(**common).pk
+    assert drafts.create_draft(**common).pk == drafts.create_draft(**common).pk
     assert Draft.objects.count() == 1
 
 
 def test_a_text_without_a_session_is_explained_and_not_kept() -> None:
-    with pytest.raises(NotPossible, match="SESSION 1"):
+    with pytest.raises(NotAllowedError, match="SESSION 1"):
         library.draft("Bonjour.")
     assert Draft.objects.count() == 0
 
@@ -78,9 +78,9 @@ def test_a_report_becomes_linked_sheets(whole: Sheet) -> None:
 def test_a_report_is_published_once(place: Territory) -> None:
     keeper = accounts.coordinator(place)
     made = library.draft(territory=place, user=keeper)
-    publishing.publish_draft(draft=made, user=keeper)
-    with pytest.raises(NotPossible, match="déjà"):
-        publishing.publish_draft(draft=made, user=keeper)
+    publish.publish_draft(draft=made, user=keeper)
+    with pytest.raises(NotAllowedError, match="déjà"):
+        publish.publish_draft(draft=made, user=keeper)
     assert Sheet.objects.filter(variety="session", session=None).count() == 1
 
 
@@ -91,8 +91,8 @@ def test_a_report_with_a_session_of_no_day_waits_for_it_and_publishes_nothing(pl
     )
     made.found["sessions"][1]["date"] = ""
     made.save()
-    with pytest.raises(NotPossible, match="Qui prévient qui"):
-        publishing.publish_draft(draft=made, user=keeper)
+    with pytest.raises(NotAllowedError, match="Qui prévient qui"):
+        publish.publish_draft(draft=made, user=keeper)
     assert Contribution.objects.count() == 0
 
 
@@ -101,8 +101,8 @@ def test_a_piece_too_long_for_a_sheet_is_named_and_nothing_is_cut(place: Territo
     made = library.draft(territory=place, user=keeper)
     made.found["sessions"][0]["pieces"][0] |= {"title": "Une piste sans fin", "text": "eau " * 2001}
     made.save()
-    with pytest.raises(NotPossible, match="Une piste sans fin"):
-        publishing.publish_draft(draft=made, user=keeper)
+    with pytest.raises(NotAllowedError, match="Une piste sans fin"):
+        publish.publish_draft(draft=made, user=keeper)
     assert Contribution.objects.count() == 0
 
 
@@ -134,13 +134,13 @@ def test_what_is_set_aside_does_not_come(place: Territory) -> None:
     made = library.draft(territory=place, user=keeper)
     made.found["sessions"][0]["pieces"][0]["kept"] = False
     made.save()
-    publishing.publish_draft(draft=made, user=keeper)
+    publish.publish_draft(draft=made, user=keeper)
     assert Sheet.objects.count() == 1 + 2 + 5 + 3
 
 
 def test_a_draft_is_deleted_on_its_date_and_what_was_published_stays(whole: Sheet) -> None:
     Draft.objects.update(keep_until=clock.today() - timedelta(days=1))
-    assert checking.purge_drafts() == 1
+    assert drafts.purge_drafts() == 1
     assert Draft.objects.count() == 0
     assert Contribution.objects.get(pk=whole.pk).state == State.PUBLISHED
 

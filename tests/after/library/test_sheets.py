@@ -10,14 +10,14 @@ from django.db import IntegrityError, transaction
 from django.test import Client
 from django.utils import timezone
 
+from boucle.after.library.articles import actions as articles_actions
 from boucle.after.library.models import Check, Picture, Sheet
-from boucle.after.library.sheets import sending
 from boucle.foundation.core import clock
-from boucle.foundation.guard import forms as guard
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.guard import forms as guard_forms
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.messages import jobs as letters
+from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, library, search
@@ -41,7 +41,7 @@ def typed(**changes: Any) -> dict[str, Any]:
         "phase": "during",
         "hazard": "drought",
         "consent": "on",
-        "stamp": guard.STAMP.sign(earlier),
+        "stamp": guard_forms.TIMESTAMP_SIGNER.sign(earlier),
     }
     return {**sent, **changes}
 
@@ -76,7 +76,7 @@ def test_anybody_proposes_a_sheet_without_an_account(place: Territory) -> None:
         "drought",
     )
     assert row.reference in html
-    letters.send_due()
+    messages_jobs.send_due()
     assert [letter.to for letter in mail.outbox] == [["lea@bron.example"]]
 
 
@@ -142,7 +142,7 @@ def test_a_reuse_says_what_changed_and_stands_beside_the_first(place: Territory)
     again = first.reuses.get()
     assert again.variety == "fieldwork"
     assert "À Oullins" not in read(first)
-    lifecycle.publish(contribution=again.contribution, by=rules.By(user=accounts.coordinator(place)))
+    lifecycle_actions.publish(contribution=again.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     assert "À Oullins, une fontaine par rue" in read(first)
     assert "Refait une fois" in read(first)
     assert "A refait ce que dit « Une fontaine par quartier »" in read(again)
@@ -165,16 +165,16 @@ def test_how_often_a_sheet_was_done_again_is_counted_in_the_list_and_in_the_expo
 def test_nobody_does_again_a_sheet_that_is_not_public(place: Territory) -> None:
     waiting = library.sheet(State.PROPOSED, territory=place)
     assert Client().get(f"/b/{waiting.contribution.reference}/reuse/").status_code == 404
-    with pytest.raises(rules.NotPossible):
-        sending.propose_sheet(territory=place, content={}, by=rules.STRANGER, reuse_of=waiting)
+    with pytest.raises(rules.NotAllowedError):
+        articles_actions.propose_article(territory=place, content={}, by=rules.ANONYMOUS, reuse_of=waiting)
 
 
 def test_a_correction_waits_then_shows_its_difference(place: Territory) -> None:
     html = propose(place, email="")
     key = secret(html)
     sheet = Sheet.objects.get()
-    by = rules.By(user=accounts.coordinator(place))
-    lifecycle.publish(contribution=sheet.contribution, by=by)
+    by = rules.Principal(user=accounts.coordinator(place))
+    lifecycle_actions.publish(contribution=sheet.contribution, by=by)
     page = Client().get(f"/sheet/{key}/revise/").content.decode()
     seen = re.search(r'name="seen" value="(\d+)"', page)
     assert seen is not None
@@ -184,7 +184,7 @@ def test_a_correction_waits_then_shows_its_difference(place: Territory) -> None:
     assert answer.status_code == 302
     assert "Deux personnes" in read(sheet)
     sheet.contribution.refresh_from_db()
-    lifecycle.publish(contribution=sheet.contribution, by=by)
+    lifecycle_actions.publish(contribution=sheet.contribution, by=by)
     versions = read(sheet, "versions/")
     assert re.search(r"<del>.*?Deux.*?</del>", versions)
     assert re.search(r"<ins>.*?Trois.*?</ins>", versions)
@@ -194,7 +194,7 @@ def test_a_correction_waits_then_shows_its_difference(place: Territory) -> None:
 def test_a_stale_correction_is_told_and_keeps_what_was_typed(place: Territory) -> None:
     key = secret(propose(place))
     sheet = Sheet.objects.get()
-    lifecycle.publish(contribution=sheet.contribution, by=rules.By(user=accounts.coordinator(place)))
+    lifecycle_actions.publish(contribution=sheet.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     answer = Client().post(f"/sheet/{key}/revise/", typed(redo="Trop tard.", seen="1"))
     assert answer.status_code == 409
     assert "Trop tard." in answer.content.decode()

@@ -16,7 +16,7 @@ from django.test import Client
 from boucle.after.library import jobs
 from boucle.after.library.engine import formats, items, links
 from boucle.after.library.models import Draft, Sheet
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text
 from boucle.foundation.lifecycle.enums import LinkType
 from boucle.foundation.lifecycle.models import Contribution, Link
 from tests.factories import accounts, library, search
@@ -112,10 +112,10 @@ def check_speakers(brought: Brought) -> None:
 def check_links(brought: Brought) -> None:
     """Every address of the text is in one sheet, as often as it stands there, and a reference leads to its own."""
     said = " ".join(Contribution.objects.order_by("pk").values_list("text", flat=True))
-    expected = sorted(each.address for each in links.found(brought.words))
-    assert sorted(each.address for each in links.found(said)) == expected
+    expected = sorted(each.url for each in links.find_links(brought.words))
+    assert sorted(each.url for each in links.find_links(said)) == expected
     for sheet in Sheet.objects.exclude(link="").select_related("contribution"):
-        assert sheet.link in {each.address for each in links.found(sheet.contribution.text)}
+        assert sheet.link in {each.url for each in links.find_links(sheet.contribution.text)}
 
 
 def check_joined(brought: Brought) -> None:
@@ -132,7 +132,7 @@ def check_pages(brought: Brought) -> None:
     for sheet in Sheet.objects.filter(variety="session").select_related("contribution"):
         page = Client().get(f"/b/{sheet.contribution.reference}/").content.decode()
         assert page.count('href="/b/') >= sheet.parts.count()
-        assert texts.words(sheet.contribution.title)[0] in texts.fold(page)
+        assert text.tokenize(sheet.contribution.title)[0] in text.fold(page)
 
 
 def check_references(brought: Brought) -> None:
@@ -142,8 +142,8 @@ def check_references(brought: Brought) -> None:
     expected = [bare(piece["item"]) for piece in pieces if piece["variety"] == "reference"]
     for name, form in formats.FORMATS.items():
         written = Client().get(f"/t/{brought.place.slug}/library/references/{name}/?type=reference")
-        found = form.read(written.content.decode())
-        assert found.refusals == []
+        found = form.parse(written.content.decode())
+        assert found.rejected == []
         assert sorted(map(bare, found.items), key=str) == sorted(expected, key=str)
 
 

@@ -9,17 +9,18 @@ from django.core.exceptions import PermissionDenied
 
 from boucle.before.dominos.challenges import actions as challenges_actions
 from boucle.before.dominos.enums import Gate
-from boucle.before.dominos.files import exporting, importing, incoming
-from boucle.before.dominos.files.rows import FileContents
+from boucle.before.dominos.files import downloads, imports, parser
+from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.inventory import actions as inventory_actions
-from boucle.before.dominos.inventory import contents, library, measures, schedules
+from boucle.before.dominos.inventory import library, measures, schedules
+from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Challenge, Dependency, Inventory, Provenance, Service
 from boucle.before.dominos.models.challenge import Fate
 from boucle.commons.opendata.exports import columns
 from boucle.commons.opendata.queries import records
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import accounts, dominos
 
@@ -56,17 +57,17 @@ def test_a_stranger_begins_no_inventory(made: Inventory) -> None:
 
 
 def test_an_inventory_needs_a_name(made: Inventory) -> None:
-    with pytest.raises(NotPossible):
-        inventory_actions.change_inventory(inventory=made, user=dominos.keeper(made), name="  ", introduction="")
+    with pytest.raises(NotAllowedError):
+        inventory_actions.update_inventory(inventory=made, user=dominos.keeper(made), name="  ", introduction="")
 
 
 def test_each_write_moves_the_revision_and_what_is_compiled_follows(made: Inventory) -> None:
-    before = contents.read_town(made, is_whole=False)
+    before = inventory_queries.get_town(made, is_whole=False)
     dominos.service(made, "a")
     made.refresh_from_db()
-    after = contents.read_town(made, is_whole=False)
+    after = inventory_queries.get_town(made, is_whole=False)
     assert (len(before.services), len(after.services)) == (0, 1)
-    assert contents.read_town(made, is_whole=False) is after
+    assert inventory_queries.get_town(made, is_whole=False) is after
 
 
 def test_a_figure_that_changes_keeps_its_history(made: Inventory) -> None:
@@ -84,13 +85,13 @@ def test_a_figure_that_stays_writes_no_line(made: Inventory) -> None:
 
 def test_a_service_does_not_depend_on_itself(made: Inventory) -> None:
     service = dominos.service(made, "a")
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         dominos.need(service, service)
 
 
 def test_a_gate_does_not_ask_for_more_suppliers_than_it_has(made: Inventory) -> None:
     service, one, two = (dominos.service(made, code) for code in "abc")
-    with pytest.raises(NotPossible, match="3"):
+    with pytest.raises(NotAllowedError, match="3"):
         dominos.need(service, one, two, gate=Gate.SOME, need=3, group="g")
     dominos.need(service, one, two, gate=Gate.SOME, need=2, group="g")
     assert service.needs.count() == 2
@@ -99,27 +100,27 @@ def test_a_gate_does_not_ask_for_more_suppliers_than_it_has(made: Inventory) -> 
 def test_a_gate_does_not_lose_the_suppliers_that_it_needs(made: Inventory) -> None:
     service, one, two = (dominos.service(made, code) for code in "abc")
     row = dominos.need(service, one, two, gate=Gate.SOME, need=2, group="g")
-    with pytest.raises(NotPossible):
-        inventory_actions.remove_need(dependency=row, user=dominos.keeper(made))
+    with pytest.raises(NotAllowedError):
+        inventory_actions.delete_dependency(dependency=row, user=dominos.keeper(made))
 
 
 def test_a_likely_autonomy_outside_its_bounds_is_refused(made: Inventory) -> None:
     service, other = dominos.service(made, "a"), dominos.service(made, "b")
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         dominos.need(service, other, low=60, likely=30, high=90)
 
 
 def test_two_cuts_of_one_tranche_do_not_overlap(town: Inventory) -> None:
     made = town
     schedule = dominos.schedule(made)
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         schedules.add_cut(schedule=schedule, user=dominos.keeper(made), tranche="4", start=19 * 60, end=21 * 60)
 
 
 def test_a_cut_names_a_tranche_that_is_there(town: Inventory) -> None:
     made = town
     schedule = dominos.schedule(made)
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         schedules.add_cut(schedule=schedule, user=dominos.keeper(made), tranche="8", start=0, end=60)
 
 
@@ -136,16 +137,16 @@ def test_a_measure_behind_a_supply_that_is_not_there_would_change_nothing(town: 
     made = town
     services = {one.code: one for one in made.services.all()}
     piece = measures.MeasureChange(services["mast"], "autonomy", 4, services["pump"])
-    with pytest.raises(NotPossible):
-        measures.write_measure(inventory=made, user=dominos.keeper(made), name="Rien", pieces=[piece])
+    with pytest.raises(NotAllowedError):
+        measures.save_measure(inventory=made, user=dominos.keeper(made), name="Rien", changes=[piece])
 
 
 # Files
 
 
-def read(made: Inventory, services: str = "", needs: str = "") -> FileContents:
+def read(made: Inventory, services: str = "", needs: str = "") -> ParsedFiles:
     given = [io.BytesIO(text.encode()) if text else None for text in (services, needs)]
-    return incoming.read_files(made, given[0], given[1], "fichier.csv")
+    return parser.parse_files(made, given[0], given[1], "fichier.csv")
 
 
 SERVICES = "id,name,kind,people,restart,source,date,confidence\na,Antenne,mast,100,0:40,visite,2026-10-06,measured\n"
@@ -153,8 +154,8 @@ SERVICES = "id,name,kind,people,restart,source,date,confidence\na,Antenne,mast,1
 
 def test_files_are_taken_once_and_the_same_again_change_nothing(made: Inventory) -> None:
     services, needs = SERVICES + "b,Courant,feeder,200,,,,\n", "service,supplier,autonomy\na,b,0:30\n"
-    first = importing.import_files(inventory=made, user=dominos.keeper(made), read=read(made, services, needs))
-    again = importing.import_files(inventory=made, user=dominos.keeper(made), read=read(made, services, needs))
+    first = imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
+    again = imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
     assert (first.new_services, first.new_needs) == (2, 1)
     assert (again.new_services, again.changed_services, again.new_needs, again.changed_needs) == (0, 0, 0, 0)
     source = Provenance.objects.get(service__code="a", figure="people")
@@ -163,7 +164,7 @@ def test_files_are_taken_once_and_the_same_again_change_nothing(made: Inventory)
 
 def test_nobody_is_said_to_have_given_a_figure_that_no_file_holds(made: Inventory) -> None:
     services, needs = SERVICES + "b,Courant,feeder,200,,,,\n", "service,supplier,autonomy\na,b,0:30\n"
-    importing.import_files(inventory=made, user=dominos.keeper(made), read=read(made, services, needs))
+    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
     told = {(one.service_id is None, one.figure): one for one in Provenance.objects.exclude(service__code="a")}
     sure = {key: (one.confidence, one.source == "fichier.csv") for key, one in told.items()}
     assert sure == {
@@ -197,7 +198,7 @@ def test_a_file_without_its_columns_is_refused_in_one_sentence() -> None:
 def test_dependencies_alone_join_services_that_are_there(town: Inventory) -> None:
     made = town
     found = read(made, needs="service,supplier,autonomy\nschool,feeder,1:30\n")
-    importing.import_files(inventory=made, user=dominos.keeper(made), read=found)
+    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=found)
     row = Dependency.objects.get(service__code="school", supplier__code="feeder")
     assert (row.low, row.likely, row.high) == (90, 90, 90)
 
@@ -207,22 +208,22 @@ def test_points_come_from_geojson(made: Inventory) -> None:
         '{"type": "FeatureCollection", "features": [{"type": "Feature", "properties": {"id": "a", "kind": "mast"},'
         ' "geometry": {"type": "Point", "coordinates": [4.91, 45.73]}}]}'
     )
-    importing.import_files(inventory=made, user=dominos.keeper(made), read=read(made, text))
+    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, text))
     service = made.services.get()
     assert (service.code, service.kind, service.lat, service.lon) == ("a", "mast", 45.73, 4.91)
 
 
 def test_what_is_exported_can_be_read_back_whole(town: Inventory) -> None:
     made = town
-    town = contents.read_town(made, is_whole=True)
+    town = inventory_queries.get_town(made, is_whole=True)
     other = dominos.inventory(made.territory, user=dominos.keeper(made))
-    found = read(other, exporting.write_services(town), exporting.write_needs(town))
-    importing.import_files(inventory=other, user=dominos.keeper(made), read=found)
+    found = read(other, downloads.render_services_csv(town), downloads.render_dependencies_csv(town))
+    imports.import_files(inventory=other, user=dominos.keeper(made), parsed=found)
     other.refresh_from_db()
-    copy = contents.read_town(other, is_whole=True)
+    copy = inventory_queries.get_town(other, is_whole=True)
     assert found.problems == []
-    assert exporting.write_services(copy) == exporting.write_services(town)
-    assert exporting.write_needs(copy) == exporting.write_needs(town)
+    assert downloads.render_services_csv(copy) == downloads.render_services_csv(town)
+    assert downloads.render_dependencies_csv(copy) == downloads.render_dependencies_csv(town)
 
 
 # Library
@@ -270,11 +271,11 @@ def test_every_rule_of_the_library_names_its_source_and_likely_lies_between_its_
 
 def contested(made: Inventory) -> Challenge:
     row = Dependency.objects.select_related("service__inventory", "supplier").get(service__code="mast")
-    brought = challenges_actions.bring_challenge(
+    brought = challenges_actions.submit_challenge(
         row=row, figure="autonomy", value="10/15/20", text="Un quart d’heure.", source="J’y étais"
     )
-    by = lifecycle_rules.By(user=dominos.keeper(made))
-    lifecycle.publish(contribution=brought.contribution, by=by)
+    by = lifecycle_rules.Principal(user=dominos.keeper(made))
+    lifecycle_actions.publish(contribution=brought.contribution, by=by)
     return Challenge.objects.select_related("contribution", "service__inventory").get(pk=brought.contribution.pk)
 
 
@@ -294,7 +295,7 @@ def test_a_figure_that_is_changed_takes_its_value_with_who_brought_it_as_source(
 def test_a_contested_figure_leaves_with_what_it_is_about(town: Inventory) -> None:
     row = contested(town)
     Service.objects.filter(pk=row.service_id).update(is_open=True)
-    left = columns.values(records.record(row.contribution))
+    left = columns.serialize_record(records.get_record(row.contribution))
     assert (left["inventory"], left["service"], left["figure"]) == (row.service.inventory.slug, "mast", "autonomy")
 
 
@@ -311,7 +312,7 @@ def test_a_figure_that_is_kept_says_why_and_stays(town: Inventory) -> None:
 def test_an_answer_needs_its_reason_and_the_right_to_give_it(town: Inventory) -> None:
     made = town
     row = contested(made)
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         challenges_actions.answer_challenge(challenge=row, user=dominos.keeper(made), fate=Fate.KEPT, reason=" ")
     with pytest.raises(PermissionDenied):
         challenges_actions.answer_challenge(challenge=row, user=accounts.stranger(), fate=Fate.KEPT, reason="Non.")
@@ -320,5 +321,5 @@ def test_an_answer_needs_its_reason_and_the_right_to_give_it(town: Inventory) ->
 def test_a_closed_figure_is_contested_by_nobody() -> None:
     dominos.town()
     hidden = Service.objects.select_related("inventory__territory").get(code="secret1")
-    with pytest.raises(NotPossible):
-        challenges_actions.bring_challenge(row=hidden, figure="people", text="Ils sont cinq.")
+    with pytest.raises(NotAllowedError):
+        challenges_actions.submit_challenge(row=hidden, figure="people", text="Ils sont cinq.")

@@ -15,12 +15,12 @@ from django.urls import reverse
 from boucle.before.dominos.challenges import actions as challenges_actions
 from boucle.before.dominos.enums import Kind, Vulnerability
 from boucle.before.dominos.models import Inventory, Service
-from boucle.before.dominos.models.nodes import CLOSED_BY_NATURE
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.before.dominos.models.nodes import MUST_BE_PRIVATE
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle import rules as lifecycle_rules
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories import actions as territories_actions
 from tests.before.dominos.test_pages import every_public_page
 from tests.factories import dominos
 
@@ -47,13 +47,13 @@ def test_the_database_and_the_forms_close_the_same_services() -> None:
         )
         for n, (kind, who, people, point) in enumerate(every)
     )  # fmt: skip
-    closed = set(Service.objects.filter(CLOSED_BY_NATURE).values_list("code", flat=True))
-    assert {one.code for one in Service.objects.all() if one.is_closed_by_nature} == closed
-    Service.objects.exclude(CLOSED_BY_NATURE).update(is_open=True)
+    closed = set(Service.objects.filter(MUST_BE_PRIVATE).values_list("code", flat=True))
+    assert {one.code for one in Service.objects.all() if one.must_be_private} == closed
+    Service.objects.exclude(MUST_BE_PRIVATE).update(is_open=True)
     one = Service.objects.get(kind=Kind.DEVICES, vulnerability=Vulnerability.DEVICES, people=1, lat=None)
     with pytest.raises(IntegrityError), transaction.atomic():
         Service.objects.filter(pk=one.pk).update(is_open=True)
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         dominos.service(made, "home", "homes", people=1, lat=45.73, lon=4.91)
 
 
@@ -119,7 +119,7 @@ def test_a_home_written_by_hand_is_closed_or_refused_in_one_sentence(client: Cli
 def test_an_inventory_is_opened_after_a_question_and_closed_again(client: Client) -> None:
     """Closed, its pages are gone, and the figures that people contested are in no search and no file."""
     made = dominos.town(is_open=False)
-    territories.open_territory(territory=made.territory)
+    territories_actions.open_territory(territory=made.territory)
     client.force_login(dominos.keeper(made))
     opening, page = reverse("dominos:open", args=[made.slug]), reverse("dominos:inventory", args=[made.slug])
     asked = client.get(opening).content.decode()
@@ -128,12 +128,12 @@ def test_an_inventory_is_opened_after_a_question_and_closed_again(client: Client
     client.post(opening)
     made.refresh_from_db()
     assert Client().get(page).status_code == 200
-    brought = challenges_actions.bring_challenge(
+    brought = challenges_actions.submit_challenge(
         row=made.services.get(code="mast"), figure="people", value="12", text=f"{SECRET} dit douze.", source="Voisin"
     )
-    by = lifecycle_rules.By(user=dominos.keeper(made))
-    lifecycle.publish(contribution=brought.contribution, by=by)
-    while jobs.work():
+    by = lifecycle_rules.Principal(user=dominos.keeper(made))
+    lifecycle_actions.publish(contribution=brought.contribution, by=by)
+    while jobs.process_outbox():
         pass
     found = (f"/t/{made.territory.slug}/search/?q=douze", f"/contest/{brought.contribution.reference}/")
     assert [SECRET in Client().get(each).content.decode() for each in found] == [True] * 2

@@ -3,10 +3,10 @@
 import pytest
 
 from boucle.before.dominos.actions import demo
-from boucle.before.dominos.inventory import contents
+from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Challenge, Inventory, Part
 from boucle.before.dominos.runs import simulation
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.engine.places import Place
 from tests import scenes
 from tests.factories import accounts
@@ -22,20 +22,20 @@ PLACES = {
 
 @scenes.scene
 def told() -> Inventory:
-    territories.load(
+    territories_actions.load_territories(
         places=[
             Place(code, name, "commune", lat=lat, lon=lon, radius=5000) for code, (name, lat, lon) in PLACES.items()
         ]
     )
-    basin = demo.find_demo_basin()
+    basin = demo.seed_basin()
     user = accounts.coordinator(basin)
-    made = demo.make_demo_dominos(territory=basin, user=user)
-    assert demo.make_demo_dominos(territory=basin, user=user) == made
+    made = demo.seed_dominos(territory=basin, user=user)
+    assert demo.seed_dominos(territory=basin, user=user) == made
     return made
 
 
 def test_it_holds_what_it_says(told: Inventory) -> None:
-    public, whole = (contents.read_town(told, is_whole=is_whole) for is_whole in (False, True))
+    public, whole = (inventory_queries.get_town(told, is_whole=is_whole) for is_whole in (False, True))
     assert (len(public.services), len(whole.services), len(whole.needs)) == (65, 68, 118)
     assert (told.schedules.count(), told.measures.count()) == (9, 6)
     assert told.schedules.filter(name__endswith="tranche 4 de nouveau", cuts__start=1020, cuts__end=1200).count() == 2
@@ -49,7 +49,8 @@ def test_the_evening_of_tranche_4_is_the_one_of_the_reference_page(told: Invento
     found = simulation.run_schedule(schedule, is_whole=False)
     rows = {one.code: row for row, one in enumerate(found.town.services)}
     spans = {
-        code: simulation.list_losses(found, rows[code]) for code in ("p-ness", "r-thier", "m-ry", "a-trooz", "d-trooz")
+        code: simulation.list_loss_spans(found, rows[code])
+        for code in ("p-ness", "r-thier", "m-ry", "a-trooz", "d-trooz")
     }
     assert found.direct == 35_700
     assert spans == {

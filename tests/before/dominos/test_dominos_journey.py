@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from boucle.before.dominos.models import Computed, Inventory
-from boucle.before.dominos.runs import computing
-from boucle.foundation.territories import actions as territories
+from boucle.before.dominos.runs import actions as runs_actions
+from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.factories import dominos
 from tests.site import axe
@@ -17,11 +17,11 @@ pytestmark = pytest.mark.django_db(transaction=True)
 @scenes.scene
 def run() -> str:
     made = dominos.town()
-    territories.open_territory(territory=made.territory)
+    territories_actions.open_territory(territory=made.territory)
     schedule = dominos.schedule(made)
-    computing.ask_missing()
+    runs_actions.queue_missing()
     for pk in Computed.objects.values_list("pk", flat=True):
-        computing.compute_one(pk)
+        runs_actions.run_computation(pk)
     return f"/dominos/{made.slug}/{schedule.slug}/"
 
 

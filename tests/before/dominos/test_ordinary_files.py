@@ -10,8 +10,8 @@ from django.urls import reverse
 
 from boucle.before.dominos.engine import model, reading, reading_plan, run, tally
 from boucle.before.dominos.enums import Kind
-from boucle.before.dominos.files import importing, incoming
-from boucle.before.dominos.files.rows import FileContents
+from boucle.before.dominos.files import imports, parser
+from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.models import Inventory, Schedule, Service
 from boucle.before.dominos.runs import simulation
 from boucle.foundation.files.cells import kinds
@@ -33,17 +33,17 @@ def made() -> Inventory:
     return dominos.inventory()
 
 
-def read(made: Inventory, services: str | bytes, needs: str = "", cuts: str = "") -> FileContents:
+def read(made: Inventory, services: str | bytes, needs: str = "", cuts: str = "") -> ParsedFiles:
     data = services if isinstance(services, bytes) else services.encode()
     others = (io.BytesIO(text.encode()) if text else None for text in (needs, cuts))
-    return incoming.read_files(made, io.BytesIO(data) if data else None, next(others), "liste", next(others))
+    return parser.parse_files(made, io.BytesIO(data) if data else None, next(others), "liste", next(others))
 
 
-def figures(contents: FileContents) -> list[tuple[object, ...]]:
+def figures(contents: ParsedFiles) -> list[tuple[object, ...]]:
     return [(one.kind, one.people, one.vulnerability, one.restart) for one in contents.services]
 
 
-def told(contents: FileContents) -> list[tuple[int, str, bool]]:
+def told(contents: ParsedFiles) -> list[tuple[int, str, bool]]:
     return [(problem.line, str(problem), problem.is_kept) for _file, problem in contents.problems]
 
 
@@ -93,7 +93,7 @@ def test_what_an_export_says_is_read_again_after_a_spreadsheet_saved_it(made: In
         (30, True, 50.60668, 5.6966, True),
         (0, False, None, None, False),
     ]
-    assert [source.dated_on for source in contents.said.values()] == [date(2026, 10, 6)] * 2
+    assert [source.dated_on for source in contents.sources.values()] == [date(2026, 10, 6)] * 2
     (need,) = contents.needs
     assert [need.fields[name] for name in ("low", "likely", "high", "failure", "refill")] == [0, 30, 60, 0.05, 240]
     (schedule,) = contents.schedules
@@ -104,7 +104,7 @@ def test_a_schedule_with_a_header_alone_is_told(made: Inventory) -> None:
     header = "event,day,season,tranche,service,from,to\n"
     contents = read(made, "", cuts=header)
     assert (contents.refusal, told(contents)) == ("", [(1, "This file holds no cut.", True)])
-    services, _lines = reading.services(io.BytesIO(b"id,people\na,1\n"), [])
+    services, _lines = reading.parse_services(io.BytesIO(b"id,people\na,1\n"), [])
     plan = reading_plan.schedule(io.BytesIO(header.encode()), services)
     assert (len(plan.outages), [str(problem) for problem in plan.problems]) == (0, ["This file holds no cut."])
 
@@ -117,13 +117,13 @@ def test_a_storm_during_a_rotation_counts_once_on_the_page_and_by_the_command(ma
     town = model.compile(territory.services, territory.dependencies)
     assert tally.tally(town, run.run(town, plan.outages, 48 * 60)).total == 100 * 6 + 300 * 1.5
     assert plan.problems == []
-    importing.import_files(inventory=made, user=dominos.keeper(made), read=read(made, services, cuts=cuts))
+    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, cuts=cuts))
     assert simulation.run_schedule(Schedule.objects.get(), is_whole=True).tally.total == 1050
 
 
 def test_every_kind_is_known_by_its_french_name() -> None:
     labels = {kind.value: str(kind.label) for kind in Kind}
-    assert {code: kinds.find_kind(label, reading.KINDS) for code, label in labels.items()} == {
+    assert {code: kinds.find_kind(label, reading.KIND_SYNONYMS) for code, label in labels.items()} == {
         code: code for code in labels
     }
 

@@ -17,7 +17,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.guard import forms as guard_forms
 from boucle.foundation.guard import rules as guard_rules
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.factories import accounts, addresses, dominos, plans
 
@@ -32,7 +32,7 @@ def quiet_network() -> None:
 @scenes.scene
 def made() -> Inventory:
     found = dominos.town()
-    territories.open_territory(territory=found.territory)
+    territories_actions.open_territory(territory=found.territory)
     return found
 
 
@@ -183,7 +183,7 @@ def test_a_challenge_sent_twice_is_one(client: Client, made: Inventory) -> None:
 
 
 def test_a_challenge_that_a_robot_fills_in_is_refused_with_a_sentence(client: Client, made: Inventory) -> None:
-    hasty = guard_forms.STAMP.sign(str(int(clock.now().timestamp())))
+    hasty = guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp())))
     assert "C’était très rapide." in contest(client, made, stamp=hasty)[1]
     assert "Un champ que les gens ne voient pas" in contest(client, made, website="http://spam.example")[1]
     assert contest(client, made, stamp="")[0] == 422
@@ -191,21 +191,21 @@ def test_a_challenge_that_a_robot_fills_in_is_refused_with_a_sentence(client: Cl
 
 
 def test_a_network_that_sends_much_shows_that_it_is_no_robot_then_waits(client: Client, made: Inventory) -> None:
-    sent = guard_rules.throttle_key(guard_rules.network_hash("127.0.0.1"))
-    cache.set(sent, guard_rules.WARM)
+    sent = guard_rules.build_throttle_key(guard_rules.hash_network("127.0.0.1"))
+    cache.set(sent, guard_rules.PROOF_THRESHOLD)
     page = client.get(url("contest", made.slug, "mast") + "?figure=people").content.decode()
     assert ("data-challenge" in page, "guard/guard" in page) == (True, True)
     assert contest(client, made)[0] == 422
-    cache.set(sent, guard_rules.HOT)
+    cache.set(sent, guard_rules.BLOCK_THRESHOLD)
     assert contest(client, made)[0] == 429
     assert Challenge.objects.count() == 0
 
 
 def test_each_challenge_counts_for_its_network(client: Client, made: Inventory) -> None:
-    network = guard_rules.network_hash("127.0.0.1")
-    before = cache.get(guard_rules.throttle_key(network)) or 0
+    network = guard_rules.hash_network("127.0.0.1")
+    before = cache.get(guard_rules.build_throttle_key(network)) or 0
     contest(client, made)
-    assert cache.get(guard_rules.throttle_key(network)) == before + 1
+    assert cache.get(guard_rules.build_throttle_key(network)) == before + 1
 
 
 def test_a_figure_that_is_none_is_not_contested(client: Client, made: Inventory) -> None:

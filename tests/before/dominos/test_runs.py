@@ -5,12 +5,13 @@ import io
 import pytest
 
 from boucle.before.dominos.engine import model, reading, reading_plan, run, tally
-from boucle.before.dominos.files import exporting
-from boucle.before.dominos.inventory import contents
+from boucle.before.dominos.files import downloads
+from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Computed, Inventory
 from boucle.before.dominos.models.computed import Stage
-from boucle.before.dominos.queries import words
-from boucle.before.dominos.runs import causes, computing, fairness, losses, moment, results, simulation
+from boucle.before.dominos.queries import formatting
+from boucle.before.dominos.runs import actions as runs_actions
+from boucle.before.dominos.runs import causes, fairness, losses, results, simulation, snapshot
 from boucle.before.dominos.runs.simulation import Run
 from tests import scenes
 from tests.factories import dominos
@@ -32,7 +33,7 @@ def evening(made: Inventory | None = None, *, is_whole: bool = False) -> Run:
 
 
 def spans(found: Run) -> dict[str, tuple[list[simulation.Span], list[simulation.Span]]]:
-    return {one.service.code: (one.reserve, one.lost) for one in losses.list_moved(found)}
+    return {one.service.code: (one.reserve, one.lost) for one in losses.list_affected(found)}
 
 
 def test_the_story_of_the_reference_page_to_the_minute() -> None:
@@ -52,26 +53,26 @@ def test_ricochet_is_told_apart_from_the_cut_itself() -> None:
 
 def test_sentences_are_made_from_the_figures() -> None:
     found = evening()
-    assert losses.title_run(found.schedule) == "Si la tranche 4 est coupée de 17\xa0h à 20\xa0h"
-    assert losses.summarise_run(found, losses.list_moved(found)) == (
+    assert losses.format_run_title(found.schedule) == "Si la tranche 4 est coupée de 17\xa0h à 20\xa0h"
+    assert losses.summarise_run(found, losses.list_affected(found)) == (
         "Par ricochet, 7\xa0400 personnes perdent le téléphone et 5\xa0200 l’eau. La première fonction vitale cède à"
         " 17\xa0h\xa030\xa0: Relais du Ry."
-    ).replace("7\xa0400", words.say_number(7400)).replace("5\xa0200", words.say_number(5200))
+    ).replace("7\xa0400", formatting.format_number(7400)).replace("5\xa0200", formatting.format_number(5200))
 
 
 def test_a_moment_says_what_is_stopped_what_holds_and_what_breaks_next() -> None:
     found = evening()
-    at = moment.describe_moment(found, 17 * 60 + 40)
+    at = snapshot.build_snapshot(found, 17 * 60 + 40)
     names = [found.town.services[row].code for row in at.lost]
     assert sorted(names) == ["feeder", "mast", "pump"]
-    assert [found.town.services[row].code for row in at.standing] == ["water"]
+    assert [found.town.services[row].code for row in at.on_reserve] == ["water"]
     assert at.groups[1].names == "Eau du Thier (encore 30\xa0min)"
     assert (at.next_clock, at.next_names) == ("18\xa0h\xa010", "Eau du Thier")
 
 
 def test_why_goes_back_to_the_cut_and_names_the_source_of_each_delay() -> None:
     found = evening()
-    why = causes.explain_loss(found, losses.list_moved(found), "water")
+    why = causes.explain_loss(found, losses.list_affected(found), "water")
     assert why is not None
     assert [row[0] for row in why.figure.table.rows] == ["Courant de Bron", "Pompage", "Courant de Bron"]
     assert why.figure.table.rows[1] == (
@@ -86,7 +87,7 @@ def test_a_service_that_holds_has_no_why(made: Inventory) -> None:
     schedule = dominos.schedule(made, tranche="5")
     schedule.inventory.refresh_from_db()
     found = simulation.run_schedule(schedule, is_whole=False)
-    why = causes.explain_loss(found, losses.list_moved(found), "mast")
+    why = causes.explain_loss(found, losses.list_affected(found), "mast")
     assert why is not None
     assert why.code == "school"
 
@@ -106,9 +107,9 @@ def test_the_public_files_give_the_figures_of_the_public_page() -> None:
     services, needs, cuts = (
         io.BytesIO(text.encode())
         for text in (
-            exporting.write_services(found.town),
-            exporting.write_needs(found.town),
-            exporting.write_cuts(found.town, found.schedule),
+            downloads.render_services_csv(found.town),
+            downloads.render_dependencies_csv(found.town),
+            downloads.render_schedule_csv(found.town, found.schedule),
         )
     )
     read = reading.territory(services, needs)
@@ -123,11 +124,11 @@ def test_closed_services_are_counted_together_and_only_from_five_people(made: In
     schedule = dominos.schedule(made)
     made.refresh_from_db()
     schedule.inventory = made
-    [group] = fairness.count_closed_groups(schedule)
+    [group] = fairness.summarize_private_groups(schedule)
     assert (group.people, group.lost, group.person_hours) == (5, 5, 5)
     dominos.service(made, "secret2", "devices", people=0, is_open=False, vulnerability="devices")
     made.refresh_from_db()
-    assert fairness.count_closed_groups(schedule) == []
+    assert fairness.summarize_private_groups(schedule) == []
 
 
 def test_a_gate_of_which_a_closed_supplier_is_left_out_asks_for_no_more_than_it_has() -> None:
@@ -136,8 +137,8 @@ def test_a_gate_of_which_a_closed_supplier_is_left_out_asks_for_no_more_than_it_
     hidden = dominos.service(made, "c", is_open=False)
     dominos.need(service, shown, hidden, gate="some", need=2, group="g")
     made.refresh_from_db()
-    assert contents.read_town(made, is_whole=False).model.slack.tolist() == [0]
-    assert contents.read_town(made, is_whole=True).model.slack.tolist() == [0]
+    assert inventory_queries.get_town(made, is_whole=False).model.slack.tolist() == [0]
+    assert inventory_queries.get_town(made, is_whole=True).model.slack.tolist() == [0]
 
 
 # The worker
@@ -145,19 +146,19 @@ def test_a_gate_of_which_a_closed_supplier_is_left_out_asks_for_no_more_than_it_
 
 def asked(made: Inventory) -> Computed:
     schedule = dominos.schedule(made)
-    computing.ask_missing()
+    runs_actions.queue_missing()
     return Computed.objects.get(schedule=schedule)
 
 
 def test_the_worker_asks_for_what_is_missing_once() -> None:
     row = asked(dominos.town())
-    computing.ask_missing()
+    runs_actions.queue_missing()
     assert list(Computed.objects.values_list("pk", "stage")) == [(row.pk, Stage.WAITING)]
 
 
 def test_what_is_computed_holds_bands_measures_and_rankings(made: Inventory) -> None:
     row = asked(made)
-    computing.compute_one(row.pk)
+    runs_actions.run_computation(row.pk)
     row.refresh_from_db()
     assert row.stage == Stage.DONE
     assert row.steps_done == len(results.STEPS)
@@ -176,14 +177,14 @@ def test_the_same_seed_gives_the_same_bands(made: Inventory) -> None:
 
 def test_what_was_computed_from_another_revision_is_not_shown(made: Inventory) -> None:
     row = asked(made)
-    computing.compute_one(row.pk)
+    runs_actions.run_computation(row.pk)
     schedule = row.schedule
     dominos.service(made, "new")
     schedule.inventory.refresh_from_db()
     assert results.find_results(schedule, is_whole=False).row is None
-    computing.ask_missing()
+    runs_actions.queue_missing()
     [new] = Computed.objects.filter(stage=Stage.WAITING)
-    computing.compute_one(new.pk)
+    runs_actions.run_computation(new.pk)
     assert Computed.objects.count() == 1
 
 
@@ -194,10 +195,10 @@ def test_a_computation_that_fails_says_so(monkeypatch: pytest.MonkeyPatch) -> No
         raise MemoryError
 
     monkeypatch.setattr(results, "compute_results", fail)
-    computing.compute_one(row.pk)
+    runs_actions.run_computation(row.pk)
     row.refresh_from_db()
     assert row.stage == Stage.FAILED
-    again = computing.ask_computation(
+    again = runs_actions.queue_computation(
         schedule=row.schedule, user=dominos.keeper(row.schedule.inventory), draws=row.draws, seed=row.seed
     )
     assert (again.pk, again.stage) == (row.pk, Stage.WAITING)

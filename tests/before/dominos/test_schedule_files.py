@@ -8,9 +8,9 @@ from django.test import Client
 from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.before.dominos.files import exporting, importing, incoming
-from boucle.before.dominos.files.rows import FileContents
-from boucle.before.dominos.inventory import contents
+from boucle.before.dominos.files import downloads, imports, parser
+from boucle.before.dominos.files.parsed_rows import ParsedFiles
+from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Cut, Inventory, Schedule
 from tests import scenes
 from tests.factories import accounts, dominos
@@ -29,12 +29,12 @@ def made() -> Inventory:
     return dominos.town()
 
 
-def read(made: Inventory, text: str) -> FileContents:
-    return incoming.read_files(made, None, None, "hiver.csv", io.BytesIO(text.encode()))
+def read(made: Inventory, text: str) -> ParsedFiles:
+    return parser.parse_files(made, None, None, "hiver.csv", io.BytesIO(text.encode()))
 
 
 def take(made: Inventory, text: str) -> int:
-    return importing.import_files(inventory=made, user=dominos.keeper(made), read=read(made, text)).new_cuts
+    return imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, text)).new_cuts
 
 
 def cuts(made: Inventory) -> list[tuple[object, ...]]:
@@ -59,7 +59,7 @@ def test_what_was_read_before_another_took_the_same_file_writes_no_double(made: 
     take(made, WINTER.replace("Mardi", "Lundi"))
     early = read(made, WINTER + "Lundi soir,2026-12-07,,4,,21:00,22:00\n")
     take(made, WINTER + "Lundi soir,2026-12-07,,4,,21:00,22:00\n")
-    importing.import_files(inventory=made, user=dominos.keeper(made), read=early)
+    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=early)
     assert Schedule.objects.filter(inventory=made, name="Lundi soir", day="2026-12-07").count() == 1
     assert Cut.objects.filter(tranche="4", start=1260).count() == 1
 
@@ -104,8 +104,8 @@ def test_cuts_may_name_services_of_the_same_import(made: Inventory) -> None:
     rows = io.BytesIO(
         b"event,day,tranche,service,from,to\nN,2026-12-01,9,,17:00,18:00\nN,2026-12-01,,nouveau,18:00,19:00\n"
     )
-    found = incoming.read_files(made, services, None, "deux.csv", rows)
-    taken = importing.import_files(inventory=made, user=dominos.keeper(made), read=found)
+    found = parser.parse_files(made, services, None, "deux.csv", rows)
+    taken = imports.import_files(inventory=made, user=dominos.keeper(made), parsed=found)
     assert (taken.new_services, taken.new_cuts, found.problems) == (1, 2, [])
 
 
@@ -114,9 +114,9 @@ def test_a_file_without_hours_is_refused_in_one_sentence() -> None:
 
 
 def test_the_file_of_a_schedule_is_read_back_with_nothing_new(made: Inventory) -> None:
-    row = contents.find_schedule(made, dominos.schedule(made).slug)
+    row = inventory_queries.find_schedule(made, dominos.schedule(made).slug)
     assert row is not None
-    found = read(made, exporting.write_cuts(contents.read_town(made, is_whole=True), row))
+    found = read(made, downloads.render_schedule_csv(inventory_queries.get_town(made, is_whole=True), row))
     assert (found.problems, found.schedules, found.unchanged_cuts) == ([], [], 1)
 
 

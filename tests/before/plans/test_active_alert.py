@@ -11,17 +11,16 @@ from django.urls import reverse
 from boucle.before.plans.activation import open_items
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan
-from boucle.before.plans.paper import documents, packs
-from boucle.before.plans.paper import whole_plan as paper_whole_plan
+from boucle.before.plans.printing import content, documents, packs
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.messages import jobs
 from boucle.foundation.situations.enums import Nature
-from boucle.foundation.tasks import actions as task_actions
+from boucle.foundation.tasks import actions as tasks_actions
 from tests.factories import accounts, plan_entries, plans
-from tests.factories import plan_active as made
+from tests.factories import plan_active as plan_active_factories
 
 pytestmark = pytest.mark.django_db
 
@@ -43,11 +42,11 @@ def listed() -> Plan:
 def test_an_activation_is_told_to_everybody_of_the_plan_at_once(mailoutbox: list[Any], client: Client) -> None:
     plan = listed()
     member = accounts.referent(plan.territory, rights=frozenset({Right.SEE}))
-    scenario = made.scenario(plan)
+    scenario = plan_active_factories.scenario(plan)
     client.force_login(plans.keeper(plan))
     asked = client.get(reverse("plans:activate", args=[plan.slug, scenario.pk])).content.decode()
     assert "3 lettres partent aussitôt" in asked
-    row = made.activation(scenario, nature=Nature.REAL, name="Coupure du 19 janvier")
+    row = plan_active_factories.activation(scenario, nature=Nature.REAL, name="Coupure du 19 janvier")
     jobs.send_due()
     letters = {mail.to[0]: mail for mail in mailoutbox}
     assert set(letters) == {member.email, "travaux@example.org", "garde@example.org"}
@@ -62,7 +61,7 @@ def test_an_activation_is_told_to_everybody_of_the_plan_at_once(mailoutbox: list
 
 
 def test_the_letters_of_an_exercise_say_so_first_and_last(mailoutbox: list[Any]) -> None:
-    made.activation(made.scenario(listed()))
+    plan_active_factories.activation(plan_active_factories.scenario(listed()))
     jobs.send_due()
     assert mailoutbox and all(mail.subject.startswith("[Exercice]") for mail in mailoutbox)
     assert all(mail.body.count("CECI EST UN EXERCICE") == 2 for mail in mailoutbox)
@@ -77,16 +76,16 @@ def test_a_pack_holds_whom_its_cards_name_and_what_the_role_works_with() -> None
     )
     directory = plan.sections.get(content=Content.DIRECTORY)
     plan_entries.entry(directory, function="Fontainier d’astreinte", organisation="Régie des eaux de Bron")
-    whole = paper_whole_plan.read_whole_plan(plan, is_staff=True)
-    packed = [made for role in ("Maire", "Logistique") if (made := packs.make_pack(whole, role))]
+    whole = content.load_plan_content(plan, is_staff=True)
+    packed = [made for role in ("Maire", "Logistique") if (made := packs.build_pack(whole, role))]
     mayor, logistics = packed
     assert [str(row.entry) for row in mayor.people] == ["Officier de garde", "Fontainier d’astreinte"]
     assert [str(link.row.entry) for link in mayor.chain] == ["Officier de garde", "Logistique"]
     assert {contact.email for contact in mayor.contacts} == {"garde@example.org", "travaux@example.org"}
-    lists = [placed.listed for placed in logistics.lists if placed.listed]
+    lists = [placed.entry_list for placed in logistics.lists if placed.entry_list]
     assert [str(row.entry) for found in lists for row in found.rows] == ["Groupe n° 2"]
     printed = [
-        {part.title: repr(part.blocks) for part in documents.make_pack_document(whole, each).parts} for each in packed
+        {part.title: repr(part.blocks) for part in documents.build_pack_document(whole, each).parts} for each in packed
     ]
     assert "Officier de garde" in printed[0]["Qui appeler"] and "garde@example.org" in printed[0]["Qui appeler"]
     assert "Groupe n° 2" in printed[1]["Avec quoi travailler"]
@@ -115,7 +114,7 @@ def test_with_mail_down_the_board_lists_whom_to_call_until_they_are_reached(clie
     mayor, directory = accounts.referent(plan.territory), plan_entries.section(Content.DIRECTORY, of=plan)
     plan_entries.entry(directory, ContactDetails(email=mayor.email, phone="06 39 98 00 01"), function="Mairie", rank=1)
     plan_entries.entry(directory, function="Logistique", public_phone="04 65 71 00 02")
-    activation = made.activation(made.scenario(plan), nature=Nature.REAL)
+    activation = plan_active_factories.activation(plan_active_factories.scenario(plan), nature=Nature.REAL)
     assert list_open_titles() == ["Logistique"]  # no email address
     jobs.send_due()
     assert list_open_titles() == ["Mairie", "Logistique"]
@@ -133,11 +132,11 @@ def test_with_mail_down_the_board_lists_whom_to_call_until_they_are_reached(clie
 
 
 def test_a_task_whose_owner_was_not_notified_gives_their_number(client: Client, mail_down: None) -> None:
-    activation = made.activation(made.scenario(plans.plan()))
-    owner, task = accounts.referent(activation.situation.territory), made.tasks(activation)[0]
+    activation = plan_active_factories.activation(plan_active_factories.scenario(plans.plan()))
+    owner, task = accounts.referent(activation.situation.territory), plan_active_factories.tasks(activation)[0]
     client.force_login(owner)
     client.post("/account/name/", {"name": "Voirie", "phone": "06 39 98 00 03"})
-    task_actions.give(task=task, by=activation.started_by, to=owner)
+    tasks_actions.assign_task(task=task, by=activation.started_by, to=owner)
     jobs.send_due()
     client.force_login(activation.started_by)
     for url in (f"/tasks/{task.uid}/", f"/activations/{activation.pk}/board/"):
@@ -145,7 +144,7 @@ def test_a_task_whose_owner_was_not_notified_gives_their_number(client: Client, 
 
 
 def test_ending_a_real_activation_keeps_its_tasks_and_its_situation_open(client: Client) -> None:
-    activation = made.activation(made.scenario(listed()), nature=Nature.REAL)
+    activation = plan_active_factories.activation(plan_active_factories.scenario(listed()), nature=Nature.REAL)
     client.force_login(activation.started_by)
     assert " checked" not in client.get(f"/activations/{activation.pk}/end/").text
     client.post(f"/activations/{activation.pk}/end/", {"reason": ""})
@@ -155,7 +154,7 @@ def test_ending_a_real_activation_keeps_its_tasks_and_its_situation_open(client:
 
 
 def test_the_migration_finds_the_recipients_of_a_running_activation() -> None:
-    recipients = made.activation(made.scenario(listed())).recipients
+    recipients = plan_active_factories.activation(plan_active_factories.scenario(listed())).recipients
     fields = ("function", "contact", "email", "roles")
     expected = list(recipients.exclude(email=None).values(*fields))
     recipients.all().delete()

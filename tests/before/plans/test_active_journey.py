@@ -9,16 +9,15 @@ from django.test import Client
 from playwright.sync_api import Browser, Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.before.plans.activation import actions as activation_actions
-from boucle.before.plans.activation import playing
+from boucle.before.plans.activation.actions import activations, injects
 from boucle.before.plans.models import Activation, Scenario
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.tasks import actions as tasks
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.territories import actions as territories_actions
 from tests.conftest import opened
 from tests.factories import accounts, contributions, plans
-from tests.factories import plan_active as made
+from tests.factories import plan_active as plan_active_factories
 from tests.site import axe
 
 PHONE = {"width": 375, "height": 760}
@@ -27,9 +26,9 @@ INJECT = "La maison de repos appelle : plus de chauffage depuis midi"
 
 @pytest.fixture
 def scenario(transactional_db: None) -> Scenario:
-    place = territories.open_territory(territory=contributions.commune("Bron"))
-    row = made.scenario(plans.plan(place), name="Coupure un soir d’hiver")
-    made.inject(row, minutes=0, title=INJECT, expected="La citerne part avant 17 h.")
+    place = territories_actions.open_territory(territory=contributions.commune("Bron"))
+    row = plan_active_factories.scenario(plans.plan(place), name="Coupure un soir d’hiver")
+    plan_active_factories.inject(row, minutes=0, title=INJECT, expected="La citerne part avant 17 h.")
     return row
 
 
@@ -124,14 +123,14 @@ def tick_two(page: Page) -> None:
 def test_a_tick_keeps_the_focus_on_its_task_and_others_appear_by_themselves(
     page: Page, live_server: LiveServer, scenario: Scenario
 ) -> None:
-    row = made.activation(scenario)
-    first, second, *_ = made.tasks(row)
+    row = plan_active_factories.activation(scenario)
+    first, second, *_ = plan_active_factories.tasks(row)
     keeper = plans.keeper(scenario.plan)
     sign_in(page, live_server, keeper)
     page.goto(f"/activations/{row.pk}/board/")
     page.locator(f"#fait-{first.pk}").click()
     expect(page.locator(f"#tache-{first.pk}")).to_be_focused()
-    tasks.finish(task=second, by=keeper)
+    tasks_actions.finish_task(task=second, by=keeper)
     page.evaluate("livePage.refresh()")
     expect(page.get_by_text("Fait : 2 sur 4", exact=False).first).to_be_visible()
     expect(page.get_by_role("button", name=f"Décocher : {second.title}")).to_be_visible()
@@ -140,11 +139,11 @@ def test_a_tick_keeps_the_focus_on_its_task_and_others_appear_by_themselves(
 @pytest.mark.look
 def test_pages_are_accessible(page: Page, live_server: LiveServer, scenario: Scenario) -> None:
     keeper = plans.keeper(scenario.plan)
-    row = made.activation(scenario)
-    first, second, *_ = made.tasks(row)
-    tasks.finish(task=first, by=keeper)
-    tasks.begin(task=second, by=keeper)
-    playing.play_inject(activation=row, inject=scenario.injects.get(), user=keeper)
+    row = plan_active_factories.activation(scenario)
+    first, second, *_ = plan_active_factories.tasks(row)
+    tasks_actions.finish_task(task=first, by=keeper)
+    tasks_actions.start_task(task=second, by=keeper)
+    injects.play_inject(activation=row, inject=scenario.injects.get(), user=keeper)
     sign_in(page, live_server, keeper)
     here = f"/plans/{scenario.plan.slug}/scenarios/"
     for address in (
@@ -159,8 +158,8 @@ def test_pages_are_accessible(page: Page, live_server: LiveServer, scenario: Sce
     ):
         page.goto(address)
         axe.assert_accessible(page)
-    ended = made.ended(row)
-    activation_actions.write_debrief(
+    ended = plan_active_factories.ended(row)
+    activations.save_debrief(
         activation=ended, user=keeper, held_on=clock.today(), expected="Une heure.", happened="Deux.", next="Un essai."
     )
     assert ended.ended_at is not None
@@ -171,7 +170,7 @@ def test_pages_are_accessible(page: Page, live_server: LiveServer, scenario: Sce
 
 
 def test_enter_does_not_end_an_activation(page: Page, live_server: LiveServer, scenario: Scenario) -> None:
-    row = made.activation(scenario)
+    row = plan_active_factories.activation(scenario)
     sign_in(page, live_server, row.started_by)
     page.goto(f"/activations/{row.pk}/end/")
     page.evaluate("window.sent = 0; addEventListener('submit', event => { event.preventDefault(); window.sent += 1 })")

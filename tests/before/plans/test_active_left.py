@@ -5,23 +5,23 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.after.lessons.enums import Stage
-from boucle.before.plans.activation import actions as activation_actions
+from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.models import Activation, Scenario
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.core import clock
 from tests.factories import lessons, plans
-from tests.factories import plan_active as made
+from tests.factories import plan_active as plan_active_factories
 
 pytestmark = pytest.mark.django_db
 
 
 def used() -> tuple[Scenario, Activation]:
     """Once, with a debrief that said what to do next; used again today."""
-    row = made.scenario()
-    before = made.ended(made.activation(row))
+    row = plan_active_factories.scenario()
+    before = plan_active_factories.ended(plan_active_factories.activation(row))
     told = {"expected": "Une heure", "happened": "Trois heures", "next": "Essayer la veille.", "held_on": clock.today()}
-    activation_actions.write_debrief(activation=before, user=plans.keeper(row.plan), **told)
-    return row, made.activation(row)
+    activations.save_debrief(activation=before, user=plans.keeper(row.plan), **told)
+    return row, plan_active_factories.activation(row)
 
 
 def test_the_same_lessons_are_on_the_scenario_on_its_activation_and_on_its_board(client: Client) -> None:

@@ -9,19 +9,18 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from boucle.before.plans.activation import actions as activation_actions
-from boucle.before.plans.activation import playing
+from boucle.before.plans.activation.actions import activations, injects
 from boucle.before.plans.models import Activation, Debrief, Inject, Plan, Scenario
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.tasks import actions as tasks
-from boucle.foundation.tasks.enums import Standing
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.enums import TaskStatus
 from tests import scenes
 from tests.factories import accounts, contributions, plans
-from tests.factories import plan_active as made
+from tests.factories import plan_active as plan_active_factories
 
 pytestmark = pytest.mark.django_db
 LANE = re.compile(r'id="voie-\d+" class="as-h3">([^<]+) <')
@@ -30,12 +29,12 @@ WEIGHT = 50_000  # bytes, before they are compressed
 
 @scenes.scene
 def row() -> Scenario:
-    return made.scenario()
+    return plan_active_factories.scenario()
 
 
 @scenes.scene
 def activation() -> Activation:
-    return made.activation()
+    return plan_active_factories.activation()
 
 
 def reading(user: User | None = None) -> Client:
@@ -68,7 +67,7 @@ def text(page: Any) -> str:
 
 def test_a_scenario_is_written_by_page_with_the_measures_that_were_ticked() -> None:
     plan = plans.plan()
-    measures = made.measured(plan)
+    measures = plan_active_factories.measured(plan)
     client = keeping(plan)
     page = client.get(at("scenario_new", plan.slug))
     assert all(measure.title in text(page) for measure in measures)
@@ -84,7 +83,7 @@ def test_a_scenario_is_written_by_page_with_the_measures_that_were_ticked() -> N
 
 def test_a_scenario_without_a_name_keeps_what_was_ticked() -> None:
     plan = plans.plan()
-    measure = made.measured(plan)[1]
+    measure = plan_active_factories.measured(plan)[1]
     page = keeping(plan).post(at("scenario_new", plan.slug), {"name": "", "measures": [measure.pk]})
     assert (page.status_code, "Give the scenario a name" in text(page)) == (422, True)
     assert re.search(rf'value="{measure.pk}" checked', text(page))
@@ -133,7 +132,7 @@ def test_each_page_opens_for_its_people_and_for_nobody_else(activation: Activati
 def test_what_is_not_there_is_not_found(activation: Activation) -> None:
     row = activation
     client = keeping(row)
-    other = made.scenario(plans.plan(user=plans.keeper(row.scenario.plan)))
+    other = plan_active_factories.scenario(plans.plan(user=plans.keeper(row.scenario.plan)))
     addresses = [
         at("scenarios", "nowhere"),
         at("scenario", row.scenario.plan.slug, other.pk),
@@ -141,7 +140,7 @@ def test_what_is_not_there_is_not_found(activation: Activation) -> None:
         of_scenario("inject", row.scenario, 99),
     ]
     assert [client.get(address).status_code for address in addresses] == [404] * 4
-    assert client.post(at("play", row.pk, made.inject(other).pk)).status_code == 404
+    assert client.post(at("play", row.pk, plan_active_factories.inject(other).pk)).status_code == 404
 
 
 def activate(client: Client, row: Scenario, **typed: Any) -> Any:
@@ -181,9 +180,9 @@ def test_what_is_wrong_in_the_form_is_named_and_opens_nothing(row: Scenario, typ
 
 
 def test_the_next_activation_shows_what_the_last_one_taught(row: Scenario) -> None:
-    first = made.ended(made.activation(row))
+    first = plan_active_factories.ended(plan_active_factories.activation(row))
     user = plans.keeper(row.plan)
-    activation_actions.write_debrief(
+    activations.save_debrief(
         activation=first,
         user=user,
         held_on=clock.today(),
@@ -217,7 +216,7 @@ def test_the_board_says_who_ticked_when_and_counts_it(activation: Activation) ->
     row = activation
     user = staff(row.scenario.plan)
     client = reading(user)
-    first = made.tasks(row)[0]
+    first = plan_active_factories.tasks(row)[0]
     page = client.post(
         reverse("tasks:move", args=[first.uid]), {"do": "finish", "next": at("board", row.pk)}, follow=True
     )
@@ -234,8 +233,8 @@ def test_to_a_script_the_board_gives_the_part_that_moves(activation: Activation)
 def test_the_owner_of_a_task_follows_the_board_and_ticks_only_theirs(activation: Activation) -> None:
     row = activation
     owner = accounts.stranger()
-    task = made.tasks(row)[0]
-    tasks.give(task=task, by=plans.keeper(row.scenario.plan), to=owner)
+    task = plan_active_factories.tasks(row)[0]
+    tasks_actions.assign_task(task=task, by=plans.keeper(row.scenario.plan), to=owner)
     page = text(reading(owner).get(at("board", row.pk)))
     assert (page.count('value="finish"'), "What the last times left" in page) == (1, False)
 
@@ -243,18 +242,21 @@ def test_the_owner_of_a_task_follows_the_board_and_ticks_only_theirs(activation:
 def test_the_staff_of_a_place_that_shares_the_plan_ticks_too() -> None:
     neighbour = contributions.commune("Oullins")
     plan = plans.plan(shared_with=[neighbour])
-    row = made.activation(made.scenario(plan))
+    row = plan_active_factories.activation(plan_active_factories.scenario(plan))
     client = reading(accounts.referent(neighbour))
     assert client.get(at("board", row.pk)).status_code == 200
-    task = made.tasks(row)[0]
+    task = plan_active_factories.tasks(row)[0]
     client.post(reverse("tasks:move", args=[task.uid]), {"do": "finish"})
     task.refresh_from_db()
-    assert task.standing == Standing.DONE
+    assert task.standing == TaskStatus.DONE
 
 
 def test_an_exercise_wears_its_watermark_and_a_real_use_does_not(row: Scenario) -> None:
     scenario = row
-    exercise, real = made.activation(scenario), made.activation(scenario, nature=Nature.REAL)
+    exercise, real = (
+        plan_active_factories.activation(scenario),
+        plan_active_factories.activation(scenario, nature=Nature.REAL),
+    )
     client = keeping(scenario)
     for name in ("board", "end", "debrief", "debrief_empty"):
         assert ["watermark" in text(client.get(at(name, one.pk))) for one in (exercise, real)] == [True, False]
@@ -270,10 +272,10 @@ def test_forty_tasks_are_read_in_as_many_queries_as_four() -> None:
         return len(captured)
 
     plan = plans.plan()
-    few = made.activation(made.scenario(plan))
-    measures = [one for _ in range(10) for one in made.measured(plan)]
-    many = made.activation(made.scenario(plan, measures=measures))
-    assert len(made.tasks(many)) == 40
+    few = plan_active_factories.activation(plan_active_factories.scenario(plan))
+    measures = [one for _ in range(10) for one in plan_active_factories.measured(plan)]
+    many = plan_active_factories.activation(plan_active_factories.scenario(plan, measures=measures))
+    assert len(plan_active_factories.tasks(many)) == 40
     assert asked(many) == asked(few) <= 33  # 11 of them look for a real crisis beside the exercise
 
 
@@ -299,8 +301,10 @@ def test_an_inject_is_written_changed_and_removed_by_page(row: Scenario) -> None
 def test_no_player_reads_an_inject_before_it_is_played(row: Scenario) -> None:
     scenario = row
     title = "La sirène ne marche plus"
-    secret = made.inject(scenario, title=title, text="Elle est rouillée.", expected="Passer dans les rues.")
-    row = made.activation(scenario)
+    secret = plan_active_factories.inject(
+        scenario, title=title, text="Elle est rouillée.", expected="Passer dans les rues."
+    )
+    row = plan_active_factories.activation(scenario)
     player = reading(staff(scenario.plan))
     before = [
         at("board", row.pk),
@@ -319,8 +323,11 @@ def test_no_player_reads_an_inject_before_it_is_played(row: Scenario) -> None:
 
 def test_whoever_runs_the_exercise_sees_what_is_due_and_keeps_what_was_seen(row: Scenario) -> None:
     scenario = row
-    now, later = made.inject(scenario, minutes=0, expected="Appeler."), made.inject(scenario, minutes=300)
-    row = made.activation(scenario)
+    now, later = (
+        plan_active_factories.inject(scenario, minutes=0, expected="Appeler."),
+        plan_active_factories.inject(scenario, minutes=300),
+    )
+    row = plan_active_factories.activation(scenario)
     client = keeping(row)
     cues = client.get(at("conduct", row.pk)).context["cues"]
     assert [(cue.inject, cue.is_due) for cue in cues] == [(now, True), (later, False)]
@@ -333,32 +340,32 @@ def test_whoever_runs_the_exercise_sees_what_is_due_and_keeps_what_was_seen(row:
 
 def test_a_real_use_plays_no_inject_and_says_why(row: Scenario) -> None:
     scenario = row
-    one = made.inject(scenario)
-    row = made.activation(scenario, nature=Nature.REAL)
+    one = plan_active_factories.inject(scenario)
+    row = plan_active_factories.activation(scenario, nature=Nature.REAL)
     page = keeping(row).post(at("play", row.pk, one.pk), follow=True)
     assert ("played in an exercise only" in text(page), row.played.count()) == (True, 0)
 
 
 def test_the_end_lets_one_choose_task_by_task() -> None:
-    row = made.activation(nature=Nature.REAL)
+    row = plan_active_factories.activation(nature=Nature.REAL)
     client = keeping(row)
-    first, *others = made.tasks(row)
+    first, *others = plan_active_factories.tasks(row)
     assert " checked" not in text(client.get(at("end", row.pk)))
     refused = client.post(at("end", row.pk), {"dropped": [first.pk], "reason": ""})
     assert (refused.status_code, list(refused.context["form"].errors)) == (422, ["reason"])
     page = client.post(at("end", row.pk), {"dropped": [first.pk], "reason": "La route est coupée."})
     assert page.url == at("debrief_write", row.pk)  # type: ignore[attr-defined]  # a redirection
-    assert [task.standing for task in made.tasks(row)] == ["dropped", *["to_do" for _ in others]]
+    assert [task.standing for task in plan_active_factories.tasks(row)] == ["dropped", *["to_do" for _ in others]]
     assert client.get(at("end", row.pk)).status_code == 302
 
 
 def test_a_task_that_somebody_ticked_meanwhile_does_not_stop_the_end(activation: Activation) -> None:
     row = activation
-    first = made.tasks(row)[0]
-    tasks.finish(task=first, by=plans.keeper(row.scenario.plan))
-    everything = [task.pk for task in made.tasks(row)]
+    first = plan_active_factories.tasks(row)[0]
+    tasks_actions.finish_task(task=first, by=plans.keeper(row.scenario.plan))
+    everything = [task.pk for task in plan_active_factories.tasks(row)]
     assert keeping(row).post(at("end", row.pk), {"dropped": everything, "reason": "Fini."}).status_code == 302
-    assert [task.standing for task in made.tasks(row)] == ["done", "dropped", "dropped", "dropped"]
+    assert [task.standing for task in plan_active_factories.tasks(row)] == ["done", "dropped", "dropped", "dropped"]
 
 
 SAID = {"format": "debrief", "people": 12, "expected": "Une heure.", "happened": "Deux heures.", "why": "", "next": ""}
@@ -375,7 +382,7 @@ def test_a_debrief_is_asked_after_the_end_only(activation: Activation) -> None:
 
 
 def test_a_debrief_is_for_the_staff_until_it_is_opened() -> None:
-    row = made.ended()
+    row = plan_active_factories.ended()
     client = keeping(row)
     assert written(client, row).url == at("debrief", row.pk)
     assert [reading(user).get(at("debrief", row.pk)).status_code for user in (None, accounts.stranger())] == [403, 403]
@@ -388,10 +395,10 @@ def test_a_debrief_is_for_the_staff_until_it_is_opened() -> None:
 def test_the_public_debrief_names_nobody_and_tells_no_inject(activation: Activation) -> None:
     row = activation
     keeper = plans.keeper(row.scenario.plan)
-    one = made.inject(row.scenario, title="La sirène ne marche plus")
-    playing.play_inject(activation=row, inject=one, user=keeper, seen="Personne n’a bougé.")
-    tasks.finish(task=made.tasks(row)[0], by=keeper, evidence="Vu par Léa.")
-    made.ended(row)
+    one = plan_active_factories.inject(row.scenario, title="La sirène ne marche plus")
+    injects.play_inject(activation=row, inject=one, user=keeper, seen="Personne n’a bougé.")
+    tasks_actions.finish_task(task=plan_active_factories.tasks(row)[0], by=keeper, evidence="Vu par Léa.")
+    plan_active_factories.ended(row)
     written(keeping(row), row, is_open="on")
     html = text(reading().get(at("debrief", row.pk)))
     said = (str(keeper), "Vu par Léa.", "La sirène", "Personne n’a bougé.")
@@ -403,13 +410,13 @@ def test_the_public_debrief_names_nobody_and_tells_no_inject(activation: Activat
     [({"happened": ""}, "happened"), ({"people": -1}, "people"), ({"held_on": "2019-01-01"}, "__all__")],
 )
 def test_a_debrief_that_cannot_be_keeps_what_was_typed(changes: dict[str, Any], field: str) -> None:
-    row = made.ended()
+    row = plan_active_factories.ended()
     page = written(keeping(row), row, **changes)
     assert (page.status_code, list(page.context["form"].errors), "Une heure." in text(page)) == (422, [field], True)
 
 
 def test_two_who_write_the_debrief_are_told_and_lose_nothing() -> None:
-    row = made.ended()
+    row = plan_active_factories.ended()
     client = keeping(row)
     assert [written(client, row).status_code for _ in range(2)] == [302, 302]
     page = written(client, row, happened="Trois heures.")
@@ -422,7 +429,7 @@ def test_two_who_write_the_debrief_are_told_and_lose_nothing() -> None:
 
 
 def test_after_the_end_the_close_of_the_situation_is_offered() -> None:
-    row = made.ended()
+    row = plan_active_factories.ended()
     place = row.situation.territory
     address = reverse("moderation:situation_close", args=[place.slug, row.situation.slug])
     assert address in text(keeping(row).get(at("debrief", row.pk)))
@@ -432,7 +439,7 @@ def test_the_measures_of_a_section_leave_out_those_that_were_retired() -> None:
     from django.template.loader import render_to_string
 
     plan = plans.plan()
-    first, *others = made.measured(plan)
+    first, *others = plan_active_factories.measured(plan)
     first.is_retired = True
     first.save()
     html = render_to_string("plans/active/measures.html", {"section": first.section})

@@ -7,50 +7,55 @@ from pathlib import Path
 import pytest
 from django.test import Client
 
-from boucle.before.plans.activation import chronologies, engine, playing
+from boucle.before.plans.activation import engine
+from boucle.before.plans.activation.actions import injects
+from boucle.before.plans.activation.views import chronologies
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import Message
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from tests.factories import accounts, plans
-from tests.factories import plan_active as made
+from tests.factories import plan_active as plan_active_factories
 
 CHRONOLOGIES = Path(__file__).resolve().parents[4] / "shared" / "data" / "chronologies"
 pytestmark = pytest.mark.django_db
 
 
 def test_each_inject_arrives_once_at_its_minute_in_the_crisis_room() -> None:
-    scenario = made.scenario()
-    early, _late = made.inject(scenario, minutes=5, text="Trois étages sans eau."), made.inject(scenario, minutes=40)
-    activation = made.activation(scenario, plays_alone=True)
-    assert playing.play_due_injects() == 0
-    with clock.at(activation.started_at + timedelta(minutes=6)):
-        assert [playing.play_due_injects(), playing.play_due_injects()] == [1, 0]
+    scenario = plan_active_factories.scenario()
+    early, _late = (
+        plan_active_factories.inject(scenario, minutes=5, text="Trois étages sans eau."),
+        plan_active_factories.inject(scenario, minutes=40),
+    )
+    activation = plan_active_factories.activation(scenario, plays_alone=True)
+    assert injects.play_due_injects() == 0
+    with clock.freeze(activation.started_at + timedelta(minutes=6)):
+        assert [injects.play_due_injects(), injects.play_due_injects()] == [1, 0]
     message = Message.objects.get()
     assert (message.origin, message.room.situation) == (Origin.INJECT, activation.situation)
     assert message.text == f"{early.title}\n\nTrois étages sans eau."
-    with clock.at(activation.started_at + timedelta(hours=1)):
-        made.ended(activation)
-        assert playing.play_due_injects() == 0
+    with clock.freeze(activation.started_at + timedelta(hours=1)):
+        plan_active_factories.ended(activation)
+        assert injects.play_due_injects() == 0
 
 
 def test_nothing_invented_arrives_while_something_real_goes_on() -> None:
-    scenario = made.scenario()
-    made.inject(scenario, minutes=0)
-    assert not made.activation(scenario, nature=Nature.REAL, plays_alone=True).plays_alone
-    assert playing.play_due_injects() == 0
+    scenario = plan_active_factories.scenario()
+    plan_active_factories.inject(scenario, minutes=0)
+    assert not plan_active_factories.activation(scenario, nature=Nature.REAL, plays_alone=True).plays_alone
+    assert injects.play_due_injects() == 0
 
 
 def test_whoever_runs_the_exercise_lets_it_play_or_takes_it_back(client: Client) -> None:
-    scenario = made.scenario()
-    made.inject(scenario, minutes=0)
-    activation = made.activation(scenario)
+    scenario = plan_active_factories.scenario()
+    plan_active_factories.inject(scenario, minutes=0)
+    activation = plan_active_factories.activation(scenario)
     client.force_login(plans.keeper(scenario.plan))
     address = f"/activations/{activation.pk}/injects/"
     assert "Laisser chacun arriver à sa minute" in client.get(address).content.decode()
     page = client.post(f"{address}alone/", {"alone": "1"}, follow=True).content.decode()
-    assert "Les jouer moi-même" in page and playing.play_due_injects() == 1
+    assert "Les jouer moi-même" in page and injects.play_due_injects() == 1
     client.force_login(accounts.stranger())
     assert client.post(f"{address}alone/", {"alone": "0"}).status_code in {403, 404}
 
@@ -68,17 +73,17 @@ def test_whoever_runs_the_exercise_lets_it_play_or_takes_it_back(client: Client)
     ],
 )
 def test_hours_are_read_as_people_write_them(written: str, hour: time | None) -> None:
-    assert engine.read_hour(written) == hour
+    assert engine.parse_time(written) == hour
 
 
 def test_a_line_without_an_hour_follows_the_one_before_it() -> None:
     day = date(2021, 7, 14)
     lines = [(2, day, "10:00", "Plan déclenché", ""), (3, day, "", "Trains arrêtés", ""), (4, None, "", "Bilan", "")]
-    assert [event.at for event in engine.place_events(lines)] == [datetime.combine(day, time(10))] * 2 + [None]
+    assert [event.at for event in engine.build_events(lines)] == [datetime.combine(day, time(10))] * 2 + [None]
 
 
 def test_a_chronology_becomes_injects_once(client: Client) -> None:
-    scenario = made.scenario()
+    scenario = plan_active_factories.scenario()
     client.force_login(plans.keeper(scenario.plan))
     address = f"/plans/{scenario.plan.slug}/scenarios/{scenario.pk}/injects/file/"
     assert client.get(address).status_code == 200
@@ -104,13 +109,13 @@ def test_a_chronology_becomes_injects_once(client: Client) -> None:
 @pytest.mark.skipif(not CHRONOLOGIES.exists(), reason="the public chronologies are not here")
 def test_the_flood_of_the_vesdre_is_played_in_two_hours() -> None:
     with (CHRONOLOGIES / "vesdre-2021.csv").open("rb") as file:
-        events = chronologies.read_events(file, file.name)
-    start, end = engine.choose_part(events)
+        events = chronologies.parse_events(file, file.name)
+    start, end = engine.find_busiest_window(events)
     assert (start.date(), end.date()) == (date(2021, 7, 13), date(2021, 7, 15))
-    timed = engine.shorten_times(events, start, end, 120)
+    timed = engine.rescale_times(events, start, end, 120)
     assert len(timed) > 25 and [timed[0][0], timed[-1][0]] == [0, 120]
-    scenario = made.scenario()
+    scenario = plan_active_factories.scenario()
     user = plans.keeper(scenario.plan)
-    assert chronologies.add_events(scenario=scenario, user=user, timed=timed) == len(timed)
-    with pytest.raises(NotPossible):
-        chronologies.add_events(scenario=scenario, user=user, timed=[])
+    assert chronologies.create_injects(scenario=scenario, user=user, timed=timed) == len(timed)
+    with pytest.raises(NotAllowedError):
+        chronologies.create_injects(scenario=scenario, user=user, timed=[])

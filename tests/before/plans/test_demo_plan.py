@@ -12,43 +12,43 @@ from boucle.before.dominos.models import Attachment, Computed
 from boucle.before.dominos.models.computed import Stage
 from boucle.before.dominos.sections import panel as sections_panel
 from boucle.before.plans import demo
-from boucle.before.plans.activation import scenarios
+from boucle.before.plans.activation.actions import scenarios
 from boucle.before.plans.enums import Content, Mark, NoteFate
-from boucle.before.plans.law import clocks, coverage
+from boucle.before.plans.law import coverage, deadlines
 from boucle.before.plans.law.engine import Verdict
-from boucle.before.plans.models import OPEN_MODELS, Activation, Note, Plan, Section, StaffText
+from boucle.before.plans.models import PUBLIC_MODELS, Activation, Note, Plan, Section, StaffText
 from boucle.before.plans.sections import tree
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import LinkType, Purpose, State
 from boucle.foundation.lifecycle.models import Contact, Contribution, Link
 from boucle.foundation.situations.enums import Nature
-from boucle.foundation.tasks.enums import Standing
+from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
-from boucle.site.actions import winter
-from tests.factories import demo as story
-from tests.factories import plan_pages as pages
+from boucle.site.actions import demo_plan
+from tests.factories import demo as demo_factories
+from tests.factories import plan_pages as plan_pages_factories
 
 pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture
 def plan(demo: None, db: None) -> Plan:
-    return story.winter_plan()
+    return demo_factories.winter_plan()
 
 
 def coordinator() -> User:
-    return User.objects.get(email=winter.MEMBERS[0].email)
+    return User.objects.get(email=demo_plan.MEMBERS[0].email)
 
 
 def section(plan: Plan, title: str) -> Section:
-    return winter.section(plan, title)
+    return demo_plan.get_section(plan, title)
 
 
 def test_it_is_told_once(plan: Plan) -> None:
     before = (Contribution.objects.count(), Task.objects.count(), User.objects.count())
-    assert winter.tell_winter() == plan
-    assert demo.tell_story(territory=plan.territory, basin=plan.territory, users=(coordinator(), coordinator())) == plan
+    assert demo_plan.seed_plan() == plan
+    assert demo.seed_demo(territory=plan.territory, basin=plan.territory, users=(coordinator(), coordinator())) == plan
     assert (Contribution.objects.count(), Task.objects.count(), User.objects.count()) == before
 
 
@@ -62,14 +62,14 @@ def test_nineteen_sections_stand_as_on_the_reference_page(plan: Plan) -> None:
 
 
 def test_the_law_and_the_ways_are_at_a_real_state_of_progress(plan: Plan) -> None:
-    assert [each.counts for each in coverage.find_coverage(plan)] == [
+    assert [each.counts for each in coverage.list_coverage(plan)] == [
         {Verdict.COVERED: 29, Verdict.PARTIAL: 4, Verdict.LATE: 1, Verdict.MISSING: 2}
     ]
-    due = next(one.due_on for one in clocks.list_clocks(plan) if one.code == "contacts")
+    due = next(one.due_on for one in deadlines.list_legal_deadlines(plan) if one.code == "contacts")
     assert due is not None
     assert clock.today() < due <= clock.today() + timedelta(days=14)
     assert plan.model == "strategic"
-    assert set(Counter(plan.placements.values_list("model", flat=True)).values()) == {demo.ways.PEOPLE}
+    assert set(Counter(plan.placements.values_list("model", flat=True)).values()) == {demo.approaches.PEOPLE}
 
 
 def test_notes_show_every_fate(plan: Plan) -> None:
@@ -83,12 +83,12 @@ def test_notes_show_every_fate(plan: Plan) -> None:
             (State.PUBLISHED, NoteFate.DECLINED),
         ]
     )
-    assert Note.objects.get(fate=NoteFate.TAKEN).taken_into == section(plan, winter.WATER)
+    assert Note.objects.get(fate=NoteFate.TAKEN).taken_into == section(plan, demo_plan.WATER_SECTION)
 
 
 def test_a_run_with_computed_measures_and_a_consultation_are_joined_to_sections(plan: Plan) -> None:
-    assert Computed.objects.get(is_whole=False, stage=Stage.DONE).schedule.slug == winter.EVENING
-    panel = sections_panel.make_panel(section(plan, winter.WATER))
+    assert Computed.objects.get(is_whole=False, stage=Stage.DONE).schedule.slug == demo_plan.SCHEDULE_SLUG
+    panel = sections_panel.build_panel(section(plan, demo_plan.WATER_SECTION))
     assert panel is not None
     (run,) = panel.context["runs"]
     assert run.risks
@@ -98,11 +98,11 @@ def test_a_run_with_computed_measures_and_a_consultation_are_joined_to_sections(
 
 
 def check_consultation(plan: Plan) -> None:
-    row = Contribution.objects.get(title=winter.QUESTION)
+    row = Contribution.objects.get(title=demo_plan.QUESTION)
     link = Link.objects.get(source=row)
     assert (row.state, link.target, link.type) == (
         State.PUBLISHED,
-        section(plan, winter.REFUGES).contribution,
+        section(plan, demo_plan.SHELTERS_SECTION).contribution,
         LinkType.CHANGES,
     )
 
@@ -113,13 +113,13 @@ def test_one_exercise_has_its_debrief_and_one_is_open(plan: Plan) -> None:
     assert (today.ended_at, past.situation.is_closed, past.debrief.is_open) == (None, True, True)
     assert (today.played.count(), past.played.count()) == (1, 4)
     standings = Counter(Task.objects.filter(situation=past.situation).values_list("standing", flat=True))
-    assert standings == {Standing.DONE: 9, Standing.DROPPED: 2}
-    done = Task.objects.filter(situation=past.situation, standing=Standing.DONE)
+    assert standings == {TaskStatus.DONE: 9, TaskStatus.DROPPED: 2}
+    done = Task.objects.filter(situation=past.situation, standing=TaskStatus.DONE)
     assert list(done.filter(ended_at__gt=F("due_at")).values_list("title", flat=True)) == [
         "Changer le texte des trois panneaux lumineux"
     ]
-    changed = [str(one.section) for one in scenarios.list_moved_sections(plan, past, today)]
-    assert sorted(changed) == [winter.WATER, winter.REFUGES, "Moyens propres"]
+    changed = [str(one.section) for one in scenarios.list_changed_sections(plan, past, today)]
+    assert sorted(changed) == [demo_plan.WATER_SECTION, demo_plan.SHELTERS_SECTION, "Moyens propres"]
 
 
 def test_the_next_exercise_is_foreseen_with_its_scenario(plan: Plan) -> None:
@@ -149,23 +149,23 @@ def addresses(plan: Plan) -> list[str]:
 def closed_words(plan: Plan) -> list[str]:
     """What the public never reads: people, their numbers, what is closed, drafts, staff texts."""
     people = Contact.objects.filter(purpose=Purpose.DIRECTORY).values_list("name", "phone")
-    lines = [str(row) for model in OPEN_MODELS for row in model._default_manager.filter(is_open=False)]
+    lines = [str(row) for model in PUBLIC_MODELS for row in model._default_manager.filter(is_open=False)]
     drafts = plan.sections.filter(contribution__state=State.PROPOSED).values_list("contribution__title", flat=True)
     staff = StaffText.objects.values_list("text", flat=True)
     return [*(word for pair in people for word in pair), *lines, *drafts, *(text[:30] for text in staff)]
 
 
 def test_a_visitor_reads_every_page_and_nothing_that_is_closed(plan: Plan) -> None:
-    client = pages.signed()
+    client = plan_pages_factories.signed()
     closed = closed_words(plan)
     assert len(closed) > 40
     for address in addresses(plan):
-        html = unescape(pages.page(client, address))
+        html = unescape(plan_pages_factories.page(client, address))
         assert [word for word in closed if word in html] == [], address
 
 
 def test_its_coordinator_reads_every_page(plan: Plan) -> None:
-    client = pages.signed(coordinator())
+    client = plan_pages_factories.signed(coordinator())
     today = Activation.objects.get(ended_at=None, plays_alone=False)
     drafts = plan.sections.filter(contribution__state=State.PROPOSED)
     work = [
@@ -175,19 +175,19 @@ def test_its_coordinator_reads_every_page(plan: Plan) -> None:
         *(reverse(f"plans:{name}", args=[today.pk]) for name in ("board", "conduct")),
     ]
     for address in (*addresses(plan), *work):
-        pages.page(client, address)
+        plan_pages_factories.page(client, address)
 
 
 def test_the_keeper_ticks_a_task_of_the_open_board(plan: Plan) -> None:
-    keeper = User.objects.get(email=winter.MEMBERS[1].email)
+    keeper = User.objects.get(email=demo_plan.MEMBERS[1].email)
     activation = Activation.objects.get(ended_at=None, plays_alone=False)
-    html = pages.page(pages.signed(keeper), reverse("plans:board", args=[activation.pk]))
+    html = plan_pages_factories.page(plan_pages_factories.signed(keeper), reverse("plans:board", args=[activation.pk]))
     rows = Task.objects.filter(situation=activation.situation)
     assert [row.title for row in rows if row.title not in unescape(html)] == []
     standings = Counter(rows.values_list("standing", flat=True))
-    assert standings == {Standing.TO_DO: 7, Standing.UNDER_WAY: 2, Standing.DONE: 2}
+    assert standings == {TaskStatus.TO_DO: 7, TaskStatus.UNDER_WAY: 2, TaskStatus.DONE: 2}
 
 
 def test_the_board_is_not_a_visitors(plan: Plan) -> None:
     address = reverse("plans:board", args=[Activation.objects.get(ended_at=None, plays_alone=False).pk])
-    assert pages.signed().get(address).status_code in (302, 403)
+    assert plan_pages_factories.signed().get(address).status_code in (302, 403)

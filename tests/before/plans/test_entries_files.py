@@ -8,12 +8,12 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.plans.entries import lists as entries_lists
+from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan, entries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.factories import accounts, contributions, plan_entries, plans
 
@@ -22,7 +22,7 @@ STAFF = ("staff_stakes_geojson", "staff_means_geojson", "directory_csv", "means_
 
 @scenes.scene
 def plan() -> Plan:
-    return plans.plan(territories.open_territory(territory=contributions.commune("Bron")))
+    return plans.plan(territories_actions.open_territory(territory=contributions.commune("Bron")))
 
 
 def get(route: str, plan: Plan, somebody: User | None = None, query: str = "") -> Any:
@@ -59,7 +59,7 @@ def test_a_draft_and_a_closed_plan_give_nothing_to_the_public(plan: Plan) -> Non
     plan_entries.entry(plan_entries.section(Content.MEANS, of=closed), is_open=True)
     assert get("means_geojson", closed).status_code == 404
     assert get("neighbours", closed).status_code == 404
-    assert list(entries_lists.list_open_entries(entries.Means, closed)) == []
+    assert list(entries_queries.list_public_entries(entries.Means, closed)) == []
 
 
 @pytest.mark.parametrize("route", STAFF)
@@ -108,12 +108,12 @@ def lend(plan: Plan, name: str, **fields: Any) -> None:
 def lent(plan: Plan, *, is_staff: bool) -> list[tuple[str, list[str]]]:
     return [
         (lender.plan.territory.name, [means.name for means in lender.means])
-        for lender in entries_lists.list_lenders(plan, is_staff=is_staff)
+        for lender in entries_queries.list_lenders(plan, is_staff=is_staff)
     ]
 
 
 def test_neighbours_who_share_the_plan_show_together_what_they_pool(plan: Plan) -> None:
-    oullins = territories.open_territory(territory=contributions.commune("Oullins"))
+    oullins = territories_actions.open_territory(territory=contributions.commune("Oullins"))
     beside = plans.plan(oullins, shared_with=[plan.territory])
     lend(beside, "Citerne", minutes=90, is_open=True)
     lend(beside, "Groupe fermé", minutes=20)
@@ -129,11 +129,11 @@ def test_neighbours_who_share_the_plan_show_together_what_they_pool(plan: Plan) 
 
 
 def test_plans_of_one_basin_are_neighbours_and_others_are_not(plan: Plan) -> None:
-    oullins = territories.open_territory(territory=contributions.commune("Oullins"))
+    oullins = territories_actions.open_territory(territory=contributions.commune("Oullins"))
     beside = plans.plan(oullins)
     lend(beside, "Citerne", is_open=True)
     assert lent(plan, is_staff=True) == []
-    territories.make_basin(name="Bassin inventé", communes=[plan.territory, oullins])
+    territories_actions.save_basin(name="Bassin inventé", communes=[plan.territory, oullins])
     assert lent(plan, is_staff=False) == [("Oullins", ["Citerne"])]
 
 

@@ -12,7 +12,7 @@ from boucle.before.plans.entries.importer import ImportReport
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import EntryChange, Means, Person, Refuge, Section, Stake
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from tests.factories import accounts, addresses, plan_entries, plans
 from tests.foundation.files.sheets import write_xlsx
 
@@ -121,13 +121,13 @@ def test_a_column_may_be_chosen(db: None) -> None:
 
 def test_a_list_that_cannot_be_read_says_so(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
-    with pytest.raises(NotPossible, match="Dites quelle colonne contient"):
+    with pytest.raises(NotAllowedError, match="Dites quelle colonne contient"):
         bring(section, "Qui,Où\nPompiers,Liège\n")
-    with pytest.raises(NotPossible, match="rien en dessous"):
+    with pytest.raises(NotAllowedError, match="rien en dessous"):
         bring(section, "Fonction,Service\n")
-    with pytest.raises(NotPossible, match="2000"):
+    with pytest.raises(NotAllowedError, match="2000"):
         bring(section, "Fonction,Service\n" + "Pompiers,Liège\n" * 2001)
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         importer.import_entries(
             section=section, user=accounts.stranger(), file=io.BytesIO(DIRECTORY.encode()), is_trial=True
         )

@@ -9,7 +9,7 @@ from pytest_django.live_server_helper import LiveServer
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Person, Plan
 from boucle.foundation.accounts.models import User
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from tests.factories import contributions, plan_entries, plans
 from tests.site import axe
 
@@ -18,7 +18,7 @@ LINES = (("Bourgmestre", "1", ""), ("Zone de secours", "2", ""), ("Échevine de 
 
 @pytest.fixture
 def plan(transactional_db: None) -> Plan:
-    return plans.plan(territories.open_territory(territory=contributions.commune("Bron")))
+    return plans.plan(territories_actions.open_territory(territory=contributions.commune("Bron")))
 
 
 def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:

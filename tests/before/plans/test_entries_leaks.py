@@ -9,19 +9,19 @@ from django.test import Client
 
 from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import types
-from boucle.before.plans.enums import Content, Ownership, StakeVariety
+from boucle.before.plans.enums import Content, Ownership, StakeType
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.factories import contributions, plan_entries, plans
 
 SECRET, SHOWN = "zzsecret", "zzouvert"
 ASKED = "zzcle"  # stands beside both: a search echoes it, and must find the open words alone
 CLOSED: tuple[tuple[Content, dict[str, Any]], ...] = (
-    (Content.STAKES, {"variety": StakeVariety.PRIORITY}),
-    (Content.STAKES, {"variety": StakeVariety.VULNERABLE}),
+    (Content.STAKES, {"variety": StakeType.PRIORITY}),
+    (Content.STAKES, {"variety": StakeType.VULNERABLE}),
     (Content.MEANS, {"ownership": Ownership.PRIVATE}),
     (Content.MEANS, {"ownership": Ownership.POOLED}),
     *((content, {}) for content in Content if content != Content.TEXT),
@@ -52,11 +52,11 @@ def everything(plan: Plan) -> list[Section]:
         plan_entries.entry(
             sections[content], contact=contact, **{**marked(content, SECRET), **fields, "is_open": False}
         )
-        if not type_.is_never_open:
+        if not type_.is_never_public:
             opened = {**marked(content, SHOWN), "is_open": True}
             plan_entries.entry(sections[content], contact=contact, **opened)
     keeper = plans.keeper(plan)
-    sections_actions.write_staff_text(section=sections[Content.RISKS], user=keeper, text=f"{SECRET} du personnel")
+    sections_actions.save_staff_text(section=sections[Content.RISKS], user=keeper, text=f"{SECRET} du personnel")
     gone = plan_entries.entry(sections[Content.RETURN], title=f"{SECRET} retiré")
     entries_actions.remove_entry(entry=gone, user=keeper)
     draft = plans.draft(plan, title="Brouillon", content="refuges")
@@ -66,7 +66,7 @@ def everything(plan: Plan) -> list[Section]:
 
 @scenes.scene
 def plan() -> Plan:
-    place = territories.open_territory(territory=contributions.commune("Bron"))
+    place = territories_actions.open_territory(territory=contributions.commune("Bron"))
     return plans.plan(place)
 
 

@@ -158,7 +158,7 @@ def test_two_people_cannot_stand_in_for_each_other(db: None) -> None:
 def test_whoever_was_overtaken_sees_both_then_may_save(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     entry, client = plan_entries.entry(section), keeper(section)
-    entries_actions.change_entry(
+    entries_actions.update_entry(
         entry=entry, user=plans.keeper(section.plan), fields={"service": "Voirie, depuis hier"}
     )
     sent = {"title": "Analyser l’eau du robinet", "service": "Laboratoire", "seen": "1"}
@@ -207,7 +207,7 @@ def test_a_draft_is_nobodys_but_the_staffs(db: None) -> None:
     assert Client().get(at(section)).status_code == 404
     assert signed_in(accounts.stranger()).get(at(section)).status_code == 404
     assert "Salle des fêtes" in said(keeper(section).get(at(section)))
-    assert access.read_entries(section=section, reader=accounts.stranger()) is not None
+    assert access.get_visible_entries(section=section, reader=accounts.stranger()) is not None
 
 
 def test_refuges_add_up_and_means_are_counted_by_kind(db: None) -> None:
@@ -220,7 +220,7 @@ def test_refuges_add_up_and_means_are_counted_by_kind(db: None) -> None:
     plan_entries.entry(means)
     plan_entries.entry(means, name="Groupe de 3 kVA", quantity=1)
     plan_entries.entry(means, name="Tonne à eau", variety="water", ownership="private", quantity=1)
-    listed = access.read_entries(section=means, reader=plans.keeper(means.plan))
+    listed = access.get_visible_entries(section=means, reader=plans.keeper(means.plan))
     assert listed is not None
     assert [[count for _kind, count in group.totals] for group in listed.groups] == [[3], [1]]
 
@@ -232,7 +232,7 @@ def test_the_order_of_alert_is_a_chain_with_who_stands_in(db: None) -> None:
     plan_entries.entry(section, function="Directeur", stands_in_for=deputy)
     plan_entries.entry(section, function="Pompiers", rank=2)
     plan_entries.entry(section, function="Archives")
-    listed = access.read_entries(section=section, reader=plans.keeper(section.plan))
+    listed = access.get_visible_entries(section=section, reader=plans.keeper(section.plan))
     assert listed is not None
     chain = [(str(link.row.entry), [str(row.entry) for row in link.deputies]) for link in listed.chain]
     assert chain == [("Bourgmestre", ["Échevine", "Directeur"]), ("Pompiers", [])]

@@ -12,10 +12,10 @@ from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact, ContactReading
-from boucle.foundation.lifecycle.rules import NotAllowed
+from boucle.foundation.lifecycle.rules import ForbiddenError
 from tests.factories import accounts, plan_entries, plans
 
 WITH_PEOPLE = [each.content for each in types.TYPES if each.has_contact]
@@ -46,10 +46,10 @@ def test_whom_to_reach_is_a_contact_apart_from_the_section(content: Content, db:
 @pytest.mark.parametrize("content", WITH_PEOPLE)
 def test_the_purge_forgets_people_who_were_not_checked(content: Content, db: None) -> None:
     entry = plan_entries.entry(plan_entries.section(content), contact=plan_entries.SOMEBODY)
-    with clock.at(clock.now() + timedelta(days=400)):
-        assert lifecycle.purge_contacts() == 0
-    with clock.at(clock.now() + timedelta(days=401)):
-        assert lifecycle.purge_contacts() == 1
+    with clock.freeze(clock.now() + timedelta(days=400)):
+        assert lifecycle_actions.purge_contacts() == 0
+    with clock.freeze(clock.now() + timedelta(days=401)):
+        assert lifecycle_actions.purge_contacts() == 1
     entry.refresh_from_db()
     assert getattr(entry, "contact_id") is None  # noqa: B009  # five models, one name
     assert str(entry) == str(type(entry)._default_manager.get())
@@ -59,10 +59,10 @@ def test_a_changed_contact_takes_the_place_of_the_one_before(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
     keeper = plans.keeper(section.plan)
-    other = lifecycle.ContactDetails(name="Bob Inventé", phone="06 00 00 00 02")
-    entry = entries_actions.change_entry(entry=entry, user=keeper, fields={}, contact=other)
+    other = lifecycle_actions.ContactDetails(name="Bob Inventé", phone="06 00 00 00 02")
+    entry = entries_actions.update_entry(entry=entry, user=keeper, fields={}, contact=other)
     assert list(Contact.objects.values_list("name", "email")) == [("Bob Inventé", "")]
-    entries_actions.change_entry(entry=entry, user=keeper, fields={}, contact=lifecycle.ContactDetails())
+    entries_actions.update_entry(entry=entry, user=keeper, fields={}, contact=lifecycle_actions.ContactDetails())
     assert Contact.objects.count() == 0
 
 
@@ -76,7 +76,7 @@ def test_a_removed_line_forgets_its_person(db: None) -> None:
 def test_each_page_that_shows_people_is_a_reading_of_each(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
-    plan_entries.entry(section, contact=lifecycle.ContactDetails(name="Bob Inventé"), function="Presse")
+    plan_entries.entry(section, contact=lifecycle_actions.ContactDetails(name="Bob Inventé"), function="Presse")
     staff = accounts.referent(section.plan.territory)
     page = signed_in(staff).get(listing(section))
     assert "Anne Inventée" in page.content.decode()
@@ -109,8 +109,8 @@ def test_the_page_of_the_staff_is_kept_by_no_cache(db: None) -> None:
 def test_taking_people_out_asks_for_the_right_to_export_and_leaves_a_trace(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     plan_entries.entry(section, contact=plan_entries.SOMEBODY)
-    with pytest.raises(NotAllowed):
-        access.take_people(plan=section.plan, reader=accounts.referent(section.plan.territory))
+    with pytest.raises(ForbiddenError):
+        access.export_people(plan=section.plan, reader=accounts.referent(section.plan.territory))
     keeper = plans.keeper(section.plan)
-    assert len(access.take_people(plan=section.plan, reader=keeper)) == 1
+    assert len(access.export_people(plan=section.plan, reader=keeper)) == 1
     assert [reading.reader for reading in ContactReading.objects.all()] == [keeper]

@@ -10,12 +10,12 @@ from django.core.management import CommandError, call_command
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.plans.entries import risks
+from boucle.before.plans.entries import risk_import
 from boucle.before.plans.enums import Content, Hazard
 from boucle.before.plans.models import EntryChange, Plan, Risk, Section
 from boucle.commons.opendata.enums import Outcome
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -41,15 +41,15 @@ AIN = (
 @scenes.scene
 def section() -> Section:
     """Of a plan that holds in one commune of the Ain, not in the other."""
-    territories.load(places=AIN)
-    plan = plans.plan(territories.open_territory(territory=Territory.objects.get(code="01001")))
+    territories_actions.load_territories(places=AIN)
+    plan = plans.plan(territories_actions.open_territory(territory=Territory.objects.get(code="01001")))
     return plan_entries.section(Content.RISKS, of=plan)
 
 
 def bring(
     section: Section, text: str = FILE, *, is_trial: bool = False, encoding: str = "utf-8"
 ) -> list[tuple[int, str]]:
-    report = risks.import_risks(
+    report = risk_import.import_risks(
         section=section, user=plans.keeper(section.plan), file=io.BytesIO(text.encode(encoding)), is_trial=is_trial
     )
     return [(row.line, row.outcome.value) for row in report.rows]
@@ -69,8 +69,8 @@ def test_each_row_is_taken_already_there_or_set_aside(section: Section) -> None:
 
 
 def test_each_row_set_aside_says_why(section: Section) -> None:
-    report = risks.import_risks(section=section, user=None, file=io.BytesIO(FILE.encode()), is_trial=True)
-    assert [row.sentence.replace("\xa0", " ") for row in report.rows if row.outcome == Outcome.ASIDE] == [
+    report = risk_import.import_risks(section=section, user=None, file=io.BytesIO(FILE.encode()), is_trial=True)
+    assert [row.sentence.replace("\xa0", " ") for row in report.rows if row.outcome == Outcome.SKIPPED] == [
         "Cette commune est hors des territoires du plan.",
         "« 999 » n’est pas un code de la liste des risques.",
         "« 99999 » n’est pas une commune que Boucle connaît.",
@@ -110,11 +110,13 @@ def test_codes_that_a_spreadsheet_shortened_are_found_again(section: Section) ->
     ],
 )
 def test_a_code_means_a_hazard_by_its_number_then_by_its_words(code: str, label: str, meant: tuple[str, str]) -> None:
-    assert risks.explain_risk_code(code, label) == meant
+    assert risk_import.resolve_risk_code(code, label) == meant
 
 
 def test_every_hazard_of_the_list_is_one_of_ours() -> None:
-    hazards = {each["hazard"] for each in risks.DATA["codes"].values()} | set(risks.DATA["words"])
+    hazards = {each["hazard"] for each in risk_import.GASPAR_CODES["codes"].values()} | set(
+        risk_import.GASPAR_CODES["words"]
+    )
     assert hazards - set(Hazard.values) == set()
 
 
@@ -123,35 +125,37 @@ def test_every_code_of_the_published_extract_is_in_the_list() -> None:
     """The extract that is beside the project: fifteen types, 149 rows of 29 communes."""
     with (SHARED / "gaspar-types-de-risque-extrait.csv").open("rb") as file:
         types = {line.split(b",")[0].decode() for line in file.read().splitlines()[1:]}
-    assert types == set(risks.DATA["codes"])
+    assert types == set(risk_import.GASPAR_CODES["codes"])
     with (SHARED / "gaspar-risques-ain-extrait.csv").open("rb") as file:
-        rows = list(risks.France().rows(file))
+        rows = list(risk_import.FrenchRiskParser().rows(file))
     assert (len(rows), {row.problem for row in rows}) == (149, {""})
 
 
 def test_a_file_that_is_no_list_says_so(section: Section) -> None:
-    with pytest.raises(NotPossible, match="cod_commune et num_risque"):
+    with pytest.raises(NotAllowedError, match="cod_commune et num_risque"):
         bring(section, "nom,age\nAnne,40\n")
-    with pytest.raises(NotPossible, match="vide"):
+    with pytest.raises(NotAllowedError, match="vide"):
         bring(section, "")
 
 
 def test_belgium_says_plainly_that_it_has_none(section: Section) -> None:
     Territory.objects.filter(pk=section.plan.territory_id).update(country="BE")
     section.plan.territory.refresh_from_db()
-    with pytest.raises(NotPossible, match="La Belgique ne publie pas de liste nationale"):
+    with pytest.raises(NotAllowedError, match="La Belgique ne publie pas de liste nationale"):
         bring(section)
-    with pytest.raises(risks.NoNationalFile):
-        risks.Belgium().rows(io.BytesIO(b""))
+    with pytest.raises(risk_import.NoNationalFileError):
+        risk_import.BelgianRiskParser().rows(io.BytesIO(b""))
     Territory.objects.filter(pk=section.plan.territory_id).update(country="CH")
     section.plan.territory.refresh_from_db()
-    with pytest.raises(NotPossible, match="ne connaît pas de liste nationale"):
+    with pytest.raises(NotAllowedError, match="ne connaît pas de liste nationale"):
         bring(section)
 
 
 def test_a_stranger_brings_nothing_in(section: Section) -> None:
-    with pytest.raises(NotAllowed):
-        risks.import_risks(section=section, user=accounts.stranger(), file=io.BytesIO(FILE.encode()), is_trial=False)
+    with pytest.raises(ForbiddenError):
+        risk_import.import_risks(
+            section=section, user=accounts.stranger(), file=io.BytesIO(FILE.encode()), is_trial=False
+        )
 
 
 def run(path: Path, plan: Plan, *options: str) -> str:

@@ -9,12 +9,12 @@ from django.db import DatabaseError, transaction
 
 from boucle.before.plans.entries import access, types
 from boucle.before.plans.entries import actions as entries_actions
-from boucle.before.plans.entries import lists as entries_lists
-from boucle.before.plans.enums import Content, EntryVerb, MilestoneType, Ownership, StakeVariety
+from boucle.before.plans.entries import queries as entries_queries
+from boucle.before.plans.enums import Content, EntryVerb, MilestoneType, Ownership, StakeType
 from boucle.before.plans.models import Entry, EntryChange, Person, Section, Stake
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact, ContactReading
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from tests.factories import accounts, plan_entries, plans
 
 LISTS = [content for content in Content if content != Content.TEXT]
@@ -44,7 +44,7 @@ def test_a_line_of_each_type_is_added_changed_and_removed(content: Content, db: 
     first = types.BY_CONTENT[content].key[-1 if content == Content.RISKS else 0]
     entry = plan_entries.entry(section)
     assert (entry.position, entry.version, entry.checked_on) == (1, 1, None)
-    changed = entries_actions.change_entry(entry=entry, user=keeper, fields={first: "Autre chose"}, seen=1)
+    changed = entries_actions.update_entry(entry=entry, user=keeper, fields={first: "Autre chose"}, seen=1)
     assert (str(changed), changed.version) == ("Autre chose", 2)
     entries_actions.remove_entry(entry=changed, user=keeper, seen=2)
     assert not type(entry)._default_manager.exists()
@@ -61,18 +61,18 @@ def test_a_stranger_writes_nothing(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     entry = plan_entries.entry(section)
     stranger = accounts.stranger()
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         entries_actions.add_entry(
             section=section, user=stranger, model=type(entry), fields=plan_entries.SAMPLES[Content.MEANS]
         )
-    with pytest.raises(NotAllowed):
-        entries_actions.change_entry(entry=entry, user=stranger, fields={"name": "Rien"})
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
+        entries_actions.update_entry(entry=entry, user=stranger, fields={"name": "Rien"})
+    with pytest.raises(ForbiddenError):
         entries_actions.move_entry(entry=entry, user=stranger, is_up=True)
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         entries_actions.remove_entry(entry=entry, user=stranger)
-    with pytest.raises(NotAllowed):
-        entries_actions.check_entries(section=section, user=stranger)
+    with pytest.raises(ForbiddenError):
+        entries_actions.verify_entries(section=section, user=stranger)
     assert history(section) == [("added", "Groupe de 15 kVA")]
 
 
@@ -101,7 +101,7 @@ def test_the_same_form_makes_one_line(db: None) -> None:
 
 def test_a_section_refuses_what_it_does_not_list(db: None) -> None:
     section = plan_entries.section(Content.RISKS)
-    with pytest.raises(NotPossible, match="Cette section contient"):
+    with pytest.raises(NotAllowedError, match="Cette section contient"):
         entries_actions.add_entry(
             section=section, user=plans.keeper(section.plan), model=Stake, fields={"name": "École"}
         )
@@ -110,10 +110,10 @@ def test_a_section_refuses_what_it_does_not_list(db: None) -> None:
 def test_a_form_that_somebody_overtook_is_told_so(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     entry, keeper = plan_entries.entry(section), plans.keeper(section.plan)
-    entries_actions.change_entry(entry=entry, user=keeper, fields={"service": "Travaux"}, seen=1)
-    with pytest.raises(access.Outdated, match="depuis que vous l’avez ouverte"):
-        entries_actions.change_entry(entry=entry, user=keeper, fields={"service": "Voirie"}, seen=1)
-    with pytest.raises(access.Outdated):
+    entries_actions.update_entry(entry=entry, user=keeper, fields={"service": "Travaux"}, seen=1)
+    with pytest.raises(access.StaleEntryError, match="depuis que vous l’avez ouverte"):
+        entries_actions.update_entry(entry=entry, user=keeper, fields={"service": "Voirie"}, seen=1)
+    with pytest.raises(access.StaleEntryError):
         entries_actions.remove_entry(entry=entry, user=keeper, seen=1)
     entry.refresh_from_db()
     assert types.BY_CONTENT["return"].model.objects.values_list("service", flat=True)[0] == "Travaux"
@@ -122,7 +122,7 @@ def test_a_form_that_somebody_overtook_is_told_so(db: None) -> None:
 def test_an_unchanged_line_writes_nothing(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
-    same = entries_actions.change_entry(
+    same = entries_actions.update_entry(
         entry=entry,
         user=plans.keeper(section.plan),
         fields=plan_entries.SAMPLES[Content.DIRECTORY],
@@ -134,7 +134,7 @@ def test_an_unchanged_line_writes_nothing(db: None) -> None:
 def test_the_history_says_what_changed_and_keeps_the_last_words_of_what_was_removed(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     entry, keeper = plan_entries.entry(section), plans.keeper(section.plan)
-    entry = entries_actions.change_entry(entry=entry, user=keeper, fields={"quantity": 3, "ownership": "pooled"})
+    entry = entries_actions.update_entry(entry=entry, user=keeper, fields={"quantity": 3, "ownership": "pooled"})
     entries_actions.remove_entry(entry=entry, user=keeper)
     removed, changed, added = section.entry_changes.all()
     assert (added.by, added.changed) == (keeper, {})
@@ -157,8 +157,8 @@ def test_a_line_removed_meanwhile_cannot_be_changed(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     entry, keeper = plan_entries.entry(section), plans.keeper(section.plan)
     entries_actions.remove_entry(entry=type(entry)._default_manager.get(), user=keeper)
-    with pytest.raises(NotPossible, match="retiré cette ligne"):
-        entries_actions.change_entry(entry=entry, user=keeper, fields={"title": "Encore"})
+    with pytest.raises(NotAllowedError, match="retiré cette ligne"):
+        entries_actions.update_entry(entry=entry, user=keeper, fields={"title": "Encore"})
 
 
 def test_the_history_cannot_be_rewritten_nor_deleted(db: None) -> None:
@@ -175,11 +175,11 @@ def test_the_history_never_holds_what_concerns_people(db: None) -> None:
     section = plan_entries.section(Content.STAKES)
     keeper = plans.keeper(section.plan)
     entry = plan_entries.entry(
-        section, contact=plan_entries.SOMEBODY, name="Monsieur SECRET", variety=StakeVariety.VULNERABLE, is_open=False
+        section, contact=plan_entries.SOMEBODY, name="Monsieur SECRET", variety=StakeType.VULNERABLE, is_open=False
     )
-    entry = entries_actions.change_entry(entry=entry, user=keeper, fields={"address": "12 rue SECRÈTE"})
+    entry = entries_actions.update_entry(entry=entry, user=keeper, fields={"address": "12 rue SECRÈTE"})
     other = plan_entries.SOMEBODY.__class__(name="Bob SECRET")
-    entry = entries_actions.change_entry(entry=entry, user=keeper, fields={}, contact=other)
+    entry = entries_actions.update_entry(entry=entry, user=keeper, fields={}, contact=other)
     entries_actions.remove_entry(entry=entry, user=keeper)
     kept = str(list(section.entry_changes.values_list("name", "changed")))
     assert "SECR" not in kept.upper()
@@ -197,7 +197,7 @@ def test_whoever_is_given_a_rank_takes_the_place_and_the_others_follow(db: None)
     keeper = plans.keeper(section.plan)
     entries_actions.remove_entry(entry=Person.objects.get(function="Bourgmestre"), user=keeper)
     assert ranks(section) == [("Planification", 1), ("Échevine", 2), ("Presse", None)]
-    entries_actions.change_entry(entry=Person.objects.get(function="Presse"), user=keeper, fields={"rank": 9})
+    entries_actions.update_entry(entry=Person.objects.get(function="Presse"), user=keeper, fields={"rank": 9})
     assert ranks(section)[-1] == ("Presse", 3)
 
 
@@ -220,9 +220,9 @@ def test_a_check_is_written_once_a_day_and_keeps_people_longer(db: None) -> None
     keeper = plans.keeper(section.plan)
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
     first, today = Contact.objects.get().keep_until, clock.today()
-    with clock.at(clock.now() + timedelta(days=100)):
-        entries_actions.check_entry(entry=entry, user=keeper)
-        entries_actions.check_entry(entry=entry, user=keeper)
+    with clock.freeze(clock.now() + timedelta(days=100)):
+        entries_actions.verify_entry(entry=entry, user=keeper)
+        entries_actions.verify_entry(entry=entry, user=keeper)
         entry.refresh_from_db()
         assert entry.checked_on == clock.today()
         assert Contact.objects.get().keep_until == first + (clock.today() - today)
@@ -233,26 +233,26 @@ def test_a_directory_checked_as_a_whole_may_be_written_as_verified(db: None) -> 
     section = plan_entries.section(Content.DIRECTORY)
     plan, keeper = section.plan, plans.keeper(section.plan)
     entry, _other = person(section, "Bourgmestre", rank=1), person(section, "Presse")
-    entries_actions.check_entry(entry=entry, user=keeper)
-    assert entries_lists.find_verification_to_write(plan) is None
-    with pytest.raises(NotPossible, match="pas encore été vérifiées"):
-        entries_actions.verify_contacts(plan=plan, user=keeper)
-    assert entries_actions.check_entries(section=section, user=keeper) == 1
-    assert entries_lists.find_verification_to_write(plan) == clock.today()
-    made = entries_actions.verify_contacts(plan=plan, user=keeper)
+    entries_actions.verify_entry(entry=entry, user=keeper)
+    assert entries_queries.find_unrecorded_verification(plan) is None
+    with pytest.raises(NotAllowedError, match="pas encore été vérifiées"):
+        entries_actions.record_contacts_verified(plan=plan, user=keeper)
+    assert entries_actions.verify_entries(section=section, user=keeper) == 1
+    assert entries_queries.find_unrecorded_verification(plan) == clock.today()
+    made = entries_actions.record_contacts_verified(plan=plan, user=keeper)
     assert (made.type, made.on) == (MilestoneType.CONTACTS, clock.today())
-    assert entries_lists.find_verification_to_write(plan) is None
-    with clock.at(clock.now() + timedelta(days=60)):
-        assert entries_lists.find_verification_day(plan) is None
+    assert entries_queries.find_unrecorded_verification(plan) is None
+    with clock.freeze(clock.now() + timedelta(days=60)):
+        assert entries_queries.find_verification_date(plan) is None
 
 
 def test_only_whoever_keeps_the_plan_says_that_its_contacts_are_verified(db: None) -> None:
     somebody = accounts.user()
     section = plan_entries.section(Content.DIRECTORY, keeper=somebody)
     plan_entries.entry(section)
-    entries_actions.check_entries(section=section, user=somebody)
-    with pytest.raises(NotAllowed):
-        entries_actions.verify_contacts(plan=section.plan, user=somebody)
+    entries_actions.verify_entries(section=section, user=somebody)
+    with pytest.raises(ForbiddenError):
+        entries_actions.record_contacts_verified(plan=section.plan, user=somebody)
 
 
 def test_no_page_is_made_of_readings_when_nobody_is_named(db: None) -> None:

@@ -10,18 +10,18 @@ from django.test import Client
 from django.urls import reverse
 from icalendar import Calendar
 
-from boucle.before.plans.activation import exercises
+from boucle.before.plans.activation.actions import exercises
 from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.law import clocks, reminders
+from boucle.before.plans.law import deadlines, reminders
 from boucle.before.plans.models import Exercise, Plan, Reminder
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.models import Letter
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import accounts, plan_active
-from tests.factories import plan_law as law
-from tests.factories import plans as made
+from tests.factories import plan_law as plan_law_factories
+from tests.factories import plans as plans_factories
 
 pytestmark = pytest.mark.django_db
 NOON = datetime(2027, 1, 21, 11, tzinfo=UTC)
@@ -31,23 +31,23 @@ SPRING = date(2027, 3, 18)
 
 @scenes.scene
 def plan() -> Plan:
-    return law.answering()
+    return plan_law_factories.answering()
 
 
 @scenes.scene
 def bare_plan() -> Plan:
-    return made.plan()
+    return plans_factories.plan()
 
 
 @pytest.fixture(autouse=True)
 def today() -> Any:
-    with clock.at(NOON):
+    with clock.freeze(NOON):
         yield
 
 
 def planned(plan: Plan, on: date = SPRING, *, is_open: bool = True, **fields: Any) -> Exercise:
     fields.setdefault("title", "Un soir de froid")
-    return exercises.plan_exercise(plan=plan, user=made.keeper(plan), on=on, is_open=is_open, **fields)
+    return exercises.schedule_exercise(plan=plan, user=plans_factories.keeper(plan), on=on, is_open=is_open, **fields)
 
 
 def page(route: str, plan: Plan, client: Client | None = None) -> str:
@@ -58,7 +58,7 @@ def page(route: str, plan: Plan, client: Client | None = None) -> str:
 
 def keeper(plan: Plan) -> Client:
     client = Client()
-    client.force_login(made.keeper(plan))
+    client.force_login(plans_factories.keeper(plan))
     return client
 
 
@@ -92,13 +92,13 @@ def test_what_is_wrong_is_said_and_what_was_typed_stays(plan: Plan) -> None:
 @pytest.mark.parametrize(("title", "days"), [("", 30), ("Hier", -1), ("Trop loin", 4000)])
 def test_an_exercise_has_a_title_and_a_day_to_come(bare_plan: Plan, title: str, days: int) -> None:
     plan = bare_plan
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         planned(plan, TODAY + timedelta(days=days), title=title)
 
 
 def test_a_scenario_of_another_plan_is_refused() -> None:
-    with pytest.raises(NotPossible):
-        planned(made.plan(), scenario=plan_active.scenario())
+    with pytest.raises(NotAllowedError):
+        planned(plans_factories.plan(), scenario=plan_active.scenario())
 
 
 def test_a_stranger_plans_nothing_and_calls_nothing_off(plan: Plan) -> None:
@@ -108,7 +108,7 @@ def test_a_stranger_plans_nothing_and_calls_nothing_off(plan: Plan) -> None:
     assert client.get(reverse("plans:exercise_new", args=[plan.slug])).status_code == 403
     assert client.post(reverse("plans:exercise_call_off", args=[plan.slug, row.pk])).status_code == 403
     with pytest.raises(PermissionDenied):
-        exercises.plan_exercise(plan=plan, user=accounts.stranger(), title="Non", on=SPRING)
+        exercises.schedule_exercise(plan=plan, user=accounts.stranger(), title="Non", on=SPRING)
     assert Exercise.objects.count() == 1
 
 
@@ -121,30 +121,30 @@ def test_the_same_exercise_is_planned_once(bare_plan: Plan) -> None:
 
 def test_an_exercise_without_a_title_is_refused_by_the_database() -> None:
     with pytest.raises(IntegrityError), transaction.atomic():
-        Exercise.objects.create(plan=made.plan(), title="", on=SPRING, written_at=NOON)
+        Exercise.objects.create(plan=plans_factories.plan(), title="", on=SPRING, written_at=NOON)
 
 
 def test_a_clock_that_asks_for_exercises_shows_the_next_one(plan: Plan) -> None:
-    law.fact(plan, MilestoneType.EXERCISED, date(2026, 3, 1))
+    plan_law_factories.fact(plan, MilestoneType.EXERCISED, date(2026, 3, 1))
     planned(plan, date(2027, 2, 15))
     planned(plan, date(2027, 6, 1))
-    found = {each.code: each.planned_on for each in clocks.list_clocks(plan)}
+    found = {each.code: each.planned_on for each in deadlines.list_legal_deadlines(plan)}
     assert found["exercise"] == date(2027, 2, 15)
     assert {code for code, day in found.items() if day} == {"exercise"}
     assert "exercice prévu le" in page("law", plan)
 
 
 def test_an_exercise_after_the_deadline_is_told_so(plan: Plan) -> None:
-    law.fact(plan, MilestoneType.EXERCISED, date(2026, 3, 1))
+    plan_law_factories.fact(plan, MilestoneType.EXERCISED, date(2026, 3, 1))
     planned(plan, date(2027, 3, 2))
     assert "C’est après l’échéance." in page("law", plan)
 
 
 def test_a_surprise_is_known_to_the_staff_alone(plan: Plan) -> None:
-    made.section(plan)
+    plans_factories.section(plan)
     planned(plan, is_open=False, title="Surprise")
     assert titles(plan) == []
-    assert titles(plan, keeper(plan)) == [hold_signs("EXERCICE : Surprise")]
+    assert titles(plan, keeper(plan)) == [insert_no_break_spaces("EXERCICE : Surprise")]
     assert [word in page("law", plan) for word in ("Surprise", "exercice prévu")] == [False, False]
     assert [word in page("law", plan, keeper(plan)) for word in ("Surprise", "exercice prévu")] == [True, True]
     assert "exercice prévu" not in page("plan", plan)
@@ -154,25 +154,25 @@ def test_a_surprise_is_known_to_the_staff_alone(plan: Plan) -> None:
 
 def test_an_exercise_is_an_event_of_its_day_until_it_is_over(plan: Plan) -> None:
     planned(plan)
-    assert titles(plan) == [hold_signs("EXERCICE : Un soir de froid")]
-    with clock.at(NOON + timedelta(days=90)):
+    assert titles(plan) == [insert_no_break_spaces("EXERCICE : Un soir de froid")]
+    with clock.freeze(NOON + timedelta(days=90)):
         assert titles(plan) == []
 
 
 def test_coordinators_are_reminded_two_months_and_two_weeks_before_and_told_once(bare_plan: Plan) -> None:
     plan = bare_plan
     planned(plan)
-    with clock.at(datetime(2027, 1, 16, tzinfo=UTC)):
+    with clock.freeze(datetime(2027, 1, 16, tzinfo=UTC)):
         assert reminders.send_reminders() == 0
     assert [reminders.send_reminders(), reminders.send_reminders()] == [1, 0]
-    with clock.at(datetime(2027, 3, 5, 11, tzinfo=UTC)):
+    with clock.freeze(datetime(2027, 3, 5, 11, tzinfo=UTC)):
         assert [reminders.send_reminders(), reminders.send_reminders()] == [1, 0]
-    with clock.at(datetime(2027, 3, 19, 11, tzinfo=UTC)):
+    with clock.freeze(datetime(2027, 3, 19, 11, tzinfo=UTC)):
         assert reminders.send_reminders() == 0
     assert list(Reminder.objects.order_by("id").values_list("stage", flat=True)) == ["ahead", "close"]
     [line] = Letter.objects.order_by("id")[0].context["fiches"]
     assert (line["title"], line["path"]) == (
-        hold_signs("Exercice : Un soir de froid"),
+        insert_no_break_spaces("Exercice : Un soir de froid"),
         reverse("plans:scenarios", args=[plan.slug]),
     )
 
@@ -198,8 +198,8 @@ def test_an_exercise_that_is_called_off_leaves_every_page_and_letter(plan: Plan)
 
 def test_one_whose_day_is_over_waits_for_its_date_then_leaves(plan: Plan) -> None:
     row = planned(plan)
-    with clock.at(datetime(2027, 3, 20, 11, tzinfo=UTC)):
+    with clock.freeze(datetime(2027, 3, 20, 11, tzinfo=UTC)):
         assert exercises.list_overdue_exercises(plan) == [row]
         assert "son jour est passé" in page("scenarios", plan, keeper(plan))
-        law.fact(plan, MilestoneType.EXERCISED, SPRING)
+        plan_law_factories.fact(plan, MilestoneType.EXERCISED, SPRING)
         assert exercises.list_overdue_exercises(plan) == []

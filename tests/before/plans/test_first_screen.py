@@ -5,11 +5,11 @@ from playwright.sync_api import Browser, Locator, Page
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.foundation.situations.enums import Nature
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from tests.before.plans.test_active_journey import sign_in
 from tests.conftest import opened
 from tests.factories import contributions, plans
-from tests.factories import plan_active as made
+from tests.factories import plan_active as plan_active_factories
 
 pytestmark = pytest.mark.django_db(transaction=True)
 PHONE = {"width": 375, "height": 667}
@@ -22,11 +22,11 @@ def is_on_first_screen(page: Page, found: Locator) -> bool:
 
 
 def test_a_resident_annotates_and_a_role_ticks_without_scrolling(browser: Browser, live_server: LiveServer) -> None:
-    place = territories.open_territory(territory=contributions.commune("Bron"))
-    row = made.scenario(plans.plan(place, introduction="Pour les soirs d’hiver."))
-    made.inject(row, minutes=0)
+    place = territories_actions.open_territory(territory=contributions.commune("Bron"))
+    row = plan_active_factories.scenario(plans.plan(place, introduction="Pour les soirs d’hiver."))
+    plan_active_factories.inject(row, minutes=0)
     section = plans.section(row.plan, title="Eau potable", text="Le réservoir tient une heure. " * 200)
-    activation = made.activation(row, nature=Nature.REAL)  # said above every page
+    activation = plan_active_factories.activation(row, nature=Nature.REAL)  # said above every page
     with opened(browser, live_server, viewport=PHONE) as page:
         page.goto(f"/s/{section.contribution.reference}/")
         assert is_on_first_screen(page, page.get_by_role("link", name="Annoter cette section"))

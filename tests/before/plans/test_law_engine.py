@@ -8,22 +8,31 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from boucle.before.plans.law import engine
-from boucle.before.plans.law.engine import Answer, Fact, Squares, SquaresRow, Status, Verdict
-from boucle.before.plans.law.regimes import Chapter, Checklist, Clock, LegalList, Point, Text, Version, Words
+from boucle.before.plans.law.engine import Answer, DatedMilestone, Status, Verdict, WaffleChart, WaffleRow
+from boucle.before.plans.law.regimes import (
+    BilingualText,
+    Chapter,
+    Checklist,
+    Clock,
+    LegalRegime,
+    LegalText,
+    Point,
+    Version,
+)
 from boucle.foundation.figures.engine import figure
 
 TODAY = date(2027, 1, 21)
 SINCE = date(2019, 7, 7)
 A_DAY = timedelta(days=1)
 FRESH, PAST = TODAY, TODAY - A_DAY
-SAID = Words("dit", "said")
+SAID = BilingualText("dit", "said")
 SHORT = settings(max_examples=80)
 
 
 def checklist(*codes: str) -> Checklist:
-    version = Version(SINCE, [Text(SAID, SINCE, "")])
+    version = Version(SINCE, [LegalText(SAID, SINCE, "")])
     chapters = [Chapter("one", SAID, [Point(code, SAID, "1", SINCE) for code in codes])]
-    return Checklist(LegalList("small", "BE", SAID, [version], chapters, []), version, chapters, [])
+    return Checklist(LegalRegime("small", "BE", SAID, [version], chapters, []), version, chapters, [])
 
 
 def whole(review_on: date | None = FRESH) -> Answer:
@@ -50,12 +59,12 @@ def part(review_on: date | None = FRESH) -> Answer:
     ],
 )
 def test_a_point_has_the_verdict_of_its_best_answer(answers: list[Answer], verdict: Verdict) -> None:
-    assert engine.find_verdict(answers, TODAY) == verdict
+    assert engine.compute_verdict(answers, TODAY) == verdict
 
 
 def test_points_are_counted_by_verdict() -> None:
     answers = [whole(), Answer("b", "s", False), Answer("c", "s", True, PAST), Answer("elsewhere", "s", True)]
-    found = engine.cover_checklist(checklist("a", "b", "c", "d", "e"), answers, TODAY)
+    found = engine.evaluate_checklist(checklist("a", "b", "c", "d", "e"), answers, TODAY)
     assert found.counts == {Verdict.COVERED: 1, Verdict.PARTIAL: 1, Verdict.LATE: 1, Verdict.MISSING: 2}
     assert [found.chapters[0].count(verdict) for verdict in Verdict] == [1, 1, 1, 2]
     assert [len(line.answers) for line in found.lines] == [1, 1, 1, 0, 0]
@@ -80,7 +89,10 @@ def test_each_point_has_one_verdict_and_one_more_answer_never_uncovers_it(
     some: list[Answer], more: list[Answer]
 ) -> None:
     points = checklist("a", "b", "c")
-    before, after = engine.cover_checklist(points, some, TODAY), engine.cover_checklist(points, some + more, TODAY)
+    before, after = (
+        engine.evaluate_checklist(points, some, TODAY),
+        engine.evaluate_checklist(points, some + more, TODAY),
+    )
     assert sum(before.counts.values()) == 3
     for old, new in zip(before.lines, after.lines, strict=True):
         assert RANK[new.verdict] >= RANK[old.verdict]
@@ -90,9 +102,9 @@ def test_each_point_has_one_verdict_and_one_more_answer_never_uncovers_it(
 @given(ANSWERS)
 def test_the_order_of_answers_does_not_matter(answers: list[Answer]) -> None:
     points = checklist("a", "b", "c")
-    turned = engine.cover_checklist(points, answers[::-1], TODAY)
+    turned = engine.evaluate_checklist(points, answers[::-1], TODAY)
     assert [line.verdict for line in turned.lines] == [
-        line.verdict for line in engine.cover_checklist(points, answers, TODAY).lines
+        line.verdict for line in engine.evaluate_checklist(points, answers, TODAY).lines
     ]
 
 
@@ -116,70 +128,72 @@ def test_what_a_day_proves_is_covered_while_that_day_counts(
     made = checklist()
     point = Point("a", SAID, "1", SINCE, proved_by=["contacts"])
     asked = Checklist(made.regime, made.version, [Chapter("one", SAID, [point])], [clock()])
-    (line,) = engine.cover_checklist(asked, [whole()], TODAY, [Fact("contacts", day) for day in verified]).lines
-    assert (line.verdict, list(line.lacks)) == (verdict, lacks)
+    (line,) = engine.evaluate_checklist(
+        asked, [whole()], TODAY, [DatedMilestone("contacts", day) for day in verified]
+    ).lines
+    assert (line.verdict, list(line.missing_milestones)) == (verdict, lacks)
 
 
 def test_an_empty_section_answers_nothing() -> None:
-    assert engine.find_verdict([Answer("a", "section", True, FRESH, is_empty=True)], TODAY) == Verdict.MISSING
+    assert engine.compute_verdict([Answer("a", "section", True, FRESH, is_empty=True)], TODAY) == Verdict.MISSING
 
 
-def adopted(on: date) -> Fact:
-    return Fact("adopted", on)
+def adopted(on: date) -> DatedMilestone:
+    return DatedMilestone("adopted", on)
 
 
-def contacts(on: date) -> Fact:
-    return Fact("contacts", on)
+def contacts(on: date) -> DatedMilestone:
+    return DatedMilestone("contacts", on)
 
 
 def test_without_a_fact_a_clock_waits() -> None:
-    assert engine.read_clock(clock(), [], TODAY).status == Status.IDLE
-    assert engine.read_clock(clock(), [Fact("posted", TODAY)], TODAY).status == Status.IDLE
+    assert engine.evaluate_clock(clock(), [], TODAY).status == Status.IDLE
+    assert engine.evaluate_clock(clock(), [DatedMilestone("posted", TODAY)], TODAY).status == Status.IDLE
 
 
 def test_again_counts_from_the_last_time_that_it_was_done() -> None:
     facts = [adopted(date(2020, 1, 1)), contacts(date(2026, 7, 30)), contacts(date(2025, 1, 1))]
-    found = engine.read_clock(clock(), facts, TODAY)
+    found = engine.evaluate_clock(clock(), facts, TODAY)
     assert (found.status, found.due_on, found.days) == (Status.SOON, date(2027, 1, 30), 9)
     assert found.done_on == date(2026, 7, 30)
 
 
 def test_again_is_done_while_the_next_deadline_is_far() -> None:
-    found = engine.read_clock(clock(), [contacts(date(2027, 1, 14))], TODAY)
+    found = engine.evaluate_clock(clock(), [contacts(date(2027, 1, 14))], TODAY)
     assert (found.status, found.done_on, found.due_on) == (Status.DONE, date(2027, 1, 14), date(2027, 7, 14))
 
 
 def test_again_counts_from_the_first_adoption_when_it_was_never_done() -> None:
-    found = engine.read_clock(clock(months=60), [adopted(date(2026, 1, 1)), adopted(date(2021, 12, 28))], TODAY)
+    found = engine.evaluate_clock(clock(months=60), [adopted(date(2026, 1, 1)), adopted(date(2021, 12, 28))], TODAY)
     assert (found.status, found.due_on, found.days) == (Status.LATE, date(2026, 12, 28), -24)
 
 
 def test_once_is_done_for_good() -> None:
-    found = engine.read_clock(clock("once", 24), [adopted(date(2020, 1, 1)), contacts(date(2024, 1, 1))], TODAY)
+    found = engine.evaluate_clock(clock("once", 24), [adopted(date(2020, 1, 1)), contacts(date(2024, 1, 1))], TODAY)
     assert (found.status, found.done_on, found.due_on) == (Status.DONE, date(2024, 1, 1), None)
-    ahead = engine.read_clock(clock("once", 24), [adopted(date(2026, 1, 1))], TODAY)
+    ahead = engine.evaluate_clock(clock("once", 24), [adopted(date(2026, 1, 1))], TODAY)
     assert (ahead.status, ahead.due_on) == (Status.AHEAD, date(2028, 1, 1))
 
 
 def test_after_asks_again_after_each_fact() -> None:
     facts = [adopted(date(2026, 1, 10)), contacts(date(2026, 2, 1))]
-    assert engine.read_clock(clock("after", 3), facts, TODAY).status == Status.DONE
-    again = engine.read_clock(clock("after", 3), [*facts, adopted(date(2026, 9, 1))], TODAY)
+    assert engine.evaluate_clock(clock("after", 3), facts, TODAY).status == Status.DONE
+    again = engine.evaluate_clock(clock("after", 3), [*facts, adopted(date(2026, 9, 1))], TODAY)
     assert (again.status, again.due_on, again.days) == (Status.LATE, date(2026, 12, 1), -51)
 
 
 def test_a_fixed_day_needs_no_fact() -> None:
     due = clock("fixed", 0, date(2026, 11, 26))
-    found = engine.read_clock(due, [], TODAY)
+    found = engine.evaluate_clock(due, [], TODAY)
     assert (found.status, found.days) == (Status.LATE, -56)
-    assert engine.read_clock(due, [contacts(date(2026, 3, 1))], TODAY).status == Status.DONE
+    assert engine.evaluate_clock(due, [contacts(date(2026, 3, 1))], TODAY).status == Status.DONE
 
 
 def test_what_stays_runs_until_its_day_and_is_never_late() -> None:
     stay = clock("stay", 2)
-    running = engine.read_clock(stay, [adopted(date(2027, 1, 1))], TODAY)
+    running = engine.evaluate_clock(stay, [adopted(date(2027, 1, 1))], TODAY)
     assert (running.status, running.due_on) == (Status.AHEAD, date(2027, 3, 1))
-    over = engine.read_clock(stay, [adopted(date(2026, 11, 21))], TODAY)
+    over = engine.evaluate_clock(stay, [adopted(date(2026, 11, 21))], TODAY)
     assert (over.status, over.done_on) == (Status.DONE, TODAY)
 
 
@@ -189,14 +203,16 @@ def test_months_end_on_the_last_day_of_a_shorter_month() -> None:
 
 
 DAYS = st.dates(date(1990, 1, 1), date(2060, 12, 31))
-FACTS = st.lists(st.builds(Fact, st.sampled_from(["adopted", "contacts", "posted"]), DAYS), max_size=8)
+FACTS = st.lists(st.builds(DatedMilestone, st.sampled_from(["adopted", "contacts", "posted"]), DAYS), max_size=8)
 CLOCKS = st.builds(clock, st.sampled_from(["once", "again", "after", "stay"]), st.integers(1, 120))
 
 
 @SHORT
 @given(CLOCKS, FACTS, DAYS)
-def test_a_clock_is_late_if_and_only_if_its_deadline_is_past(each: Clock, facts: list[Fact], today: date) -> None:
-    found = engine.read_clock(each, facts, today)
+def test_a_clock_is_late_if_and_only_if_its_deadline_is_past(
+    each: Clock, facts: list[DatedMilestone], today: date
+) -> None:
+    found = engine.evaluate_clock(each, facts, today)
     assert (found.status == Status.LATE) == (found.due_on is not None and found.due_on < today)
     assert found.due_on is None or found.days == (found.due_on - today).days
     assert found.due_on is None or (found.from_on is not None and found.due_on > found.from_on)
@@ -204,15 +220,15 @@ def test_a_clock_is_late_if_and_only_if_its_deadline_is_past(each: Clock, facts:
 
 @SHORT
 @given(CLOCKS, FACTS, DAYS)
-def test_the_order_of_facts_does_not_matter(each: Clock, facts: list[Fact], today: date) -> None:
-    assert engine.read_clock(each, facts, today) == engine.read_clock(each, facts[::-1], today)
+def test_the_order_of_facts_does_not_matter(each: Clock, facts: list[DatedMilestone], today: date) -> None:
+    assert engine.evaluate_clock(each, facts, today) == engine.evaluate_clock(each, facts[::-1], today)
 
 
 @SHORT
 @given(FACTS, DAYS, DAYS)
-def test_doing_it_again_never_brings_the_deadline_nearer(facts: list[Fact], today: date, done: date) -> None:
-    before = engine.read_clock(clock(), [*facts, contacts(date(1990, 1, 1))], today)
-    after = engine.read_clock(clock(), [*facts, contacts(date(1990, 1, 1)), contacts(done)], today)
+def test_doing_it_again_never_brings_the_deadline_nearer(facts: list[DatedMilestone], today: date, done: date) -> None:
+    before = engine.evaluate_clock(clock(), [*facts, contacts(date(1990, 1, 1))], today)
+    after = engine.evaluate_clock(clock(), [*facts, contacts(date(1990, 1, 1)), contacts(done)], today)
     assert before.due_on is not None and after.due_on is not None and after.due_on >= before.due_on
 
 
@@ -226,15 +242,15 @@ def test_months_keep_the_day_or_take_the_last_one(day: date, months: int) -> Non
 
 def test_each_point_has_its_square_and_eleven_need_a_second_line() -> None:
     verdicts = [Verdict.COVERED] * 8 + [Verdict.PARTIAL, Verdict.LATE, Verdict.MISSING]
-    picture = Squares(
-        [SquaresRow("Contacts", "8 of 11", verdicts), SquaresRow("Risks", "0 of 0", [])], dict.fromkeys(Verdict, "w")
+    picture = WaffleChart(
+        [WaffleRow("Contacts", "8 of 11", verdicts), WaffleRow("Risks", "0 of 0", [])], dict.fromkeys(Verdict, "w")
     )
-    drawn = ElementTree.fromstring(figure.svg("k", picture, "title", "description"))
+    drawn = ElementTree.fromstring(figure.render_svg("k", picture, "title", "description"))
     assert [len(drawn.findall(f"./{tag}")) for tag in ("rect", "line", "svg", "text")] == [8 + 2 + 1 + 1, 1, 1, 4]
     assert max(float(rect.get("y", 0)) + 12 for rect in drawn.findall("./rect")) <= picture.height
     assert len(picture.legend) == 4
 
 
 def test_the_picture_is_as_high_as_the_reference() -> None:
-    six = Squares([SquaresRow("Chapter", "1 of 1", [Verdict.COVERED])] * 6, {})
+    six = WaffleChart([WaffleRow("Chapter", "1 of 1", [Verdict.COVERED])] * 6, {})
     assert six.height == 268

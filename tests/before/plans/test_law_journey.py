@@ -13,17 +13,17 @@ from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Plan
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions
-from tests.factories import plan_law as law
-from tests.factories import plans as made
+from tests.factories import plan_law as plan_law_factories
+from tests.factories import plans as plans_factories
 from tests.site import axe
 
 
 @pytest.fixture
 def bron(transactional_db: None) -> Territory:
-    return territories.open_territory(territory=contributions.commune("Bron"))
+    return territories_actions.open_territory(territory=contributions.commune("Bron"))
 
 
 def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
@@ -73,8 +73,8 @@ def narrow(page: Page, plan: Plan) -> None:
 
 def whole(page: Page, live_server: LiveServer, place: Territory) -> None:
     user = accounts.coordinator(place)
-    plan = made.plan(place, user=user)
-    made.section(plan, title="Annuaire inventé", content="directory")
+    plan = plans_factories.plan(place, user=user)
+    plans_factories.section(plan, title="Annuaire inventé", content="directory")
     sign_in(page, live_server, user)
     choose_a_list(page, plan)
     tag_a_section(page)
@@ -91,11 +91,13 @@ def test_without_javascript(page_without_scripts: Page, live_server: LiveServer,
 
 
 def pages(plan: Plan) -> Iterator[str]:
-    section = law.tagged(made.section(plan, content="cards"), "command-post", part=("means-own",), code="pcs")
+    section = plan_law_factories.tagged(
+        plans_factories.section(plan, content="cards"), "command-post", part=("means-own",), code="pcs"
+    )
     yield f"/plans/{plan.slug}/law/"
     yield f"/plans/{plan.slug}/law/?show=missing"
     yield f"/plans/{plan.slug}/law/lists/"
-    yield f"/plans/{plan.slug}/law/lists/pcs/{law.PCS[2]}/"
+    yield f"/plans/{plan.slug}/law/lists/pcs/{plan_law_factories.PCS[2]}/"
     yield f"/plans/{plan.slug}/law/dates/"
     yield f"/s/{section.contribution.reference}/points/"
 
@@ -104,10 +106,10 @@ def pages(plan: Plan) -> Iterator[str]:
 def test_every_page_of_the_law_is_accessible_and_fits_a_telephone(
     page: Page, live_server: LiveServer, bron: Territory
 ) -> None:
-    plan = law.answering(made.plan(bron), "pcs", law.PCS[1])
-    law.stored(plan, "psc", date(2020, 1, 1))
-    law.fact(plan, MilestoneType.ADOPTED, date(2020, 1, 1), "arrêté inventé")
-    sign_in(page, live_server, made.keeper(plan))
+    plan = plan_law_factories.answering(plans_factories.plan(bron), "pcs", plan_law_factories.PCS[1])
+    plan_law_factories.stored(plan, "psc", date(2020, 1, 1))
+    plan_law_factories.fact(plan, MilestoneType.ADOPTED, date(2020, 1, 1), "arrêté inventé")
+    sign_in(page, live_server, plans_factories.keeper(plan))
     for url in pages(plan):
         page.goto(url)
         axe.assert_accessible(page, dark=url.endswith("law/"))

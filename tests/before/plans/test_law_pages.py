@@ -10,33 +10,33 @@ from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.law import clocks, coverage
+from boucle.before.plans.law import coverage, deadlines
 from boucle.before.plans.models import Plan, Point, Regime
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.lifecycle.models import Contribution
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import accounts, plan_entries
-from tests.factories import plan_law as law
-from tests.factories import plans as made
+from tests.factories import plan_law as plan_law_factories
+from tests.factories import plans as plans_factories
 
 pytestmark = pytest.mark.django_db
-NEWEST = law.PCS[-1]
+NEWEST = plan_law_factories.PCS[-1]
 
 
 @scenes.scene
 def plan() -> Plan:
-    return law.answering()
+    return plan_law_factories.answering()
 
 
 @scenes.scene
 def bare_plan() -> Plan:
-    return made.plan()
+    return plans_factories.plan()
 
 
 def signed(user: User) -> Client:
@@ -66,8 +66,10 @@ def late(section: Any) -> Any:
 
 
 def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
-    law.tagged(made.section(plan, title="Annuaire inventé"), "contacts-operational", part=("alert-procedure",))
-    late(law.tagged(made.section(plan, title="Risques inventés"), "risks-overview"))
+    plan_law_factories.tagged(
+        plans_factories.section(plan, title="Annuaire inventé"), "contacts-operational", part=("alert-procedure",)
+    )
+    late(plan_law_factories.tagged(plans_factories.section(plan, title="Risques inventés"), "risks-overview"))
     page = read(plan)
     assert "1 point sur 36 est couvert, 33 manquent, 1 est à revoir" in page
     assert "Annuaire inventé" in page and "Contacts des services de terrain" in page
@@ -78,14 +80,14 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
 
 
 def test_a_plan_without_a_list_says_so() -> None:
-    page = read(made.plan())
+    page = read(plans_factories.plan())
     assert "Ce plan n’a pas encore dit à quelle liste légale il répond." in page
     assert "csrfmiddlewaretoken" not in page
 
 
 def test_points_are_narrowed_to_those_that_are_missing_or_late(plan: Plan) -> None:
-    law.tagged(made.section(plan), "contacts-operational")
-    late(law.tagged(made.section(plan, title="Risques inventés"), "risks-overview"))
+    plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
+    late(plan_law_factories.tagged(plans_factories.section(plan, title="Risques inventés"), "risks-overview"))
     missing, due = read(plan, query="?show=missing"), read(plan, query="?show=late")
     assert "Contacts des services de terrain" not in missing and "Aperçu des risques" not in missing
     assert "Contacts des autorités concernées" in missing
@@ -95,72 +97,74 @@ def test_points_are_narrowed_to_those_that_are_missing_or_late(plan: Plan) -> No
 
 
 def test_a_plan_that_is_closed_to_the_public_does_not_exist_for_a_stranger() -> None:
-    plan = law.answering(made.plan(is_open=False))
+    plan = plan_law_factories.answering(plans_factories.plan(is_open=False))
     assert Client().get(address(plan)).status_code == 404
     assert signed(accounts.stranger()).get(address(plan)).status_code == 404
     assert Client().get(address(plan, "calendar")).status_code == 404
-    assert signed(made.keeper(plan)).get(address(plan)).status_code == 200
+    assert signed(plans_factories.keeper(plan)).get(address(plan)).status_code == 200
     assert Client().get("/plans/unknown/law/").status_code == 404
 
 
 def test_the_public_learns_that_a_draft_exists_and_not_its_title(plan: Plan) -> None:
-    law.tagged(made.draft(plan, title="Secret de brouillon"), "contacts-operational")
+    plan_law_factories.tagged(plans_factories.draft(plan, title="Secret de brouillon"), "contacts-operational")
     page = read(plan)
     assert "Secret de brouillon" not in page and "une section en préparation" in page
     assert "0 point sur 36 est couvert, 35 manquent" in page
-    assert "Secret de brouillon" in read(plan, signed(made.keeper(plan)))
+    assert "Secret de brouillon" in read(plan, signed(plans_factories.keeper(plan)))
 
 
 def test_an_archived_section_answers_nothing(plan: Plan) -> None:
-    section = law.tagged(made.section(plan), "contacts-operational")
-    by = lifecycle_rules.By(user=made.keeper(plan))
-    lifecycle.archive(contribution=section.contribution, by=by, reason=Reason.OUTDATED)
+    section = plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
+    by = lifecycle_rules.Principal(user=plans_factories.keeper(plan))
+    lifecycle_actions.archive(contribution=section.contribution, by=by, reason=Reason.OUTDATED)
     assert "0 point sur 36 est couvert, 36 manquent" in read(plan)
 
 
 def test_an_open_page_is_the_same_for_everybody_and_the_staff_has_its_own(plan: Plan) -> None:
     public = Client().get(address(plan))
     assert public.headers["Cache-Control"] == "public, max-age=0, must-revalidate" and public.headers["ETag"]
-    assert "no-store" in signed(made.keeper(plan)).get(address(plan)).headers["Cache-Control"]
+    assert "no-store" in signed(plans_factories.keeper(plan)).get(address(plan)).headers["Cache-Control"]
     assert len(public.content) < 50_000
 
 
 def test_a_list_that_is_not_known_here_is_said_and_the_others_are_shown(plan: Plan) -> None:
-    law.stored(plan, "psc", NEWEST)
-    law.stored(plan, "pcs", date(2020, 1, 1))
+    plan_law_factories.stored(plan, "psc", NEWEST)
+    plan_law_factories.stored(plan, "pcs", date(2020, 1, 1))
     page = read(plan)
-    assert hold_signs("Aucune liste légale ne s’appelle ici « psc »") in page
+    assert insert_no_break_spaces("Aucune liste légale ne s’appelle ici « psc »") in page
     assert "La liste PCS n’a pas de version du 1 janvier 2020." in page
     assert "0 point sur 36 est couvert" in page
     assert "Vérifier les contacts" in page
 
 
 def test_a_plan_keeps_its_version_and_says_that_another_is_in_force() -> None:
-    plan = law.answering(code="pcs", version=law.PCS[1])
+    plan = plan_law_factories.answering(code="pcs", version=plan_law_factories.PCS[1])
     page = read(plan)
     assert "Le plan répond à la version du 22 juin 2022. Une autre est en vigueur depuis le 10 décembre 2022." in page
     assert "2 points s’ajoutent" in page and "1 point est dit autrement" in page
     assert "sont couverts" not in page and "0 point sur 32 est couvert" in page
     assert address(plan, "law_version", "pcs", NEWEST) not in page
-    assert address(plan, "law_version", "pcs", NEWEST) in read(plan, signed(made.keeper(plan)))
-    assert "Une autre est en vigueur" not in read(law.answering(code="pcs", version=NEWEST))
+    assert address(plan, "law_version", "pcs", NEWEST) in read(plan, signed(plans_factories.keeper(plan)))
+    assert "Une autre est en vigueur" not in read(plan_law_factories.answering(code="pcs", version=NEWEST))
 
 
 def test_the_page_costs_the_same_whatever_it_lists(
     plan: Plan, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
-    law.tagged(made.section(plan), "contacts-operational")
+    plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
     few = queries_of(plan)
     for _ in range(4):
-        law.tagged(made.section(plan), "contacts-operational", "risks-overview", "alert-procedure")
-    law.answering(plan, "pcs", NEWEST)
-    law.fact(plan, MilestoneType.ADOPTED, date(2024, 1, 1))
+        plan_law_factories.tagged(
+            plans_factories.section(plan), "contacts-operational", "risks-overview", "alert-procedure"
+        )
+    plan_law_factories.answering(plan, "pcs", NEWEST)
+    plan_law_factories.fact(plan, MilestoneType.ADOPTED, date(2024, 1, 1))
     assert queries_of(plan) == few
     row = Plan.objects.get()
     with django_assert_num_queries(3):
-        coverage.find_coverage(row)
+        coverage.list_coverage(row)
     with django_assert_num_queries(3):
-        clocks.list_clocks(row)
+        deadlines.list_legal_deadlines(row)
 
 
 def queries_of(plan: Plan) -> int:
@@ -177,10 +181,14 @@ def queries_of(plan: Plan) -> int:
 
 def test_clocks_say_how_long_is_left_and_what_is_late(plan: Plan) -> None:
     today = clock.today()
-    law.fact(plan, MilestoneType.CONTACTS, today - timedelta(days=175))
-    law.fact(plan, MilestoneType.EXERCISED, today - timedelta(days=120), "exercice inventé")
-    found = {each.code: each for each in clocks.list_clocks(Plan.objects.get())}
-    assert [each.code for each in clocks.list_clocks(Plan.objects.get())] == ["debrief", "contacts", "exercise"]
+    plan_law_factories.fact(plan, MilestoneType.CONTACTS, today - timedelta(days=175))
+    plan_law_factories.fact(plan, MilestoneType.EXERCISED, today - timedelta(days=120), "exercice inventé")
+    found = {each.code: each for each in deadlines.list_legal_deadlines(Plan.objects.get())}
+    assert [each.code for each in deadlines.list_legal_deadlines(Plan.objects.get())] == [
+        "debrief",
+        "contacts",
+        "exercise",
+    ]
     page = read(plan)
     assert f"depuis {found['debrief'].late_days} jours" in page
     assert f"dans {found['contacts'].reading.days} jours" in page
@@ -188,7 +196,7 @@ def test_clocks_say_how_long_is_left_and_what_is_late(plan: Plan) -> None:
 
 
 def test_a_clock_without_its_date_says_which_one_it_needs() -> None:
-    page = read(law.answering(code="pcs", version=NEWEST))
+    page = read(plan_law_factories.answering(code="pcs", version=NEWEST))
     assert "Elle part d’une date qui n’est pas encore notée" in page
 
 
@@ -206,11 +214,11 @@ def test_a_belgian_plan_is_exercised_each_year_by_obligation_while_the_day_of_it
 
 def test_a_keeper_chooses_a_list(bare_plan: Plan) -> None:
     plan = bare_plan
-    client = signed(made.keeper(plan))
+    client = signed(plans_factories.keeper(plan))
     assert "PCS, 10 décembre 2022" in client.get(address(plan, "law_lists")).content.decode()
     answer = client.post(address(plan, "law_lists"), {"chosen": "pgui:2019-07-07"}, follow=True)
     assert "Le plan répond à la liste PGUI." in answer.content.decode()
-    assert Regime.objects.values_list("code", "version").get() == ("pgui", law.PGUI)
+    assert Regime.objects.values_list("code", "version").get() == ("pgui", plan_law_factories.PGUI)
 
 
 @pytest.mark.parametrize(
@@ -224,43 +232,46 @@ def test_a_keeper_chooses_a_list(bare_plan: Plan) -> None:
 )
 def test_a_list_or_a_day_that_is_not_known_is_named(bare_plan: Plan, chosen: str, sentence: str) -> None:
     plan = bare_plan
-    answer = signed(made.keeper(plan)).post(address(plan, "law_lists"), {"chosen": chosen})
-    assert answer.status_code == 422 and hold_signs(sentence) in answer.content.decode()
+    answer = signed(plans_factories.keeper(plan)).post(address(plan, "law_lists"), {"chosen": chosen})
+    assert answer.status_code == 422 and insert_no_break_spaces(sentence) in answer.content.decode()
     assert not Regime.objects.exists()
 
 
 def test_another_version_is_compared_before_it_is_taken() -> None:
-    plan = law.answering(code="pcs", version=law.PCS[1])
-    client = signed(made.keeper(plan))
+    plan = plan_law_factories.answering(code="pcs", version=plan_law_factories.PCS[1])
+    client = signed(plans_factories.keeper(plan))
     there = address(plan, "law_version", "pcs", NEWEST)
     assert client.post(address(plan, "law_lists"), {"chosen": f"pcs:{NEWEST}"}).headers["Location"] == there
     page = client.get(there).content.decode()
     assert "2 points s’ajoutent" in page and "La population prend part aux exercices" in page
-    assert Regime.objects.get().version == law.PCS[1]
+    assert Regime.objects.get().version == plan_law_factories.PCS[1]
     client.post(there)
     assert Regime.objects.get().version == NEWEST
 
 
 def test_a_version_that_is_not_known_is_refused_with_a_sentence() -> None:
-    plan = law.answering(code="pcs", version=NEWEST)
-    client = signed(made.keeper(plan))
+    plan = plan_law_factories.answering(code="pcs", version=NEWEST)
+    client = signed(plans_factories.keeper(plan))
     for day, sentence in (
         ("2020-01-01", "La liste PCS n’a pas de version du 1 janvier 2020."),
         ("hier", "Ce n’est pas un jour : hier."),
     ):
         answer = client.post(address(plan, "law_version", "pcs", day), follow=True)
-        assert hold_signs(sentence) in answer.content.decode()
-    unchosen = client.get(address(plan, "law_version", "pgui", law.PGUI), follow=True)
-    assert hold_signs("Ce plan ne répond pas à cette liste : choisissez-la d’abord.") in unchosen.content.decode()
+        assert insert_no_break_spaces(sentence) in answer.content.decode()
+    unchosen = client.get(address(plan, "law_version", "pgui", plan_law_factories.PGUI), follow=True)
+    assert (
+        insert_no_break_spaces("Ce plan ne répond pas à cette liste : choisissez-la d’abord.")
+        in unchosen.content.decode()
+    )
     assert Regime.objects.get().version == NEWEST
 
 
 def test_a_version_that_this_installation_lost_can_be_left(bare_plan: Plan) -> None:
     plan = bare_plan
-    law.stored(plan, "pcs", date(2020, 1, 1))
-    client = signed(made.keeper(plan))
+    plan_law_factories.stored(plan, "pcs", date(2020, 1, 1))
+    client = signed(plans_factories.keeper(plan))
     page = client.get(address(plan, "law_version", "pcs", NEWEST)).content.decode()
-    assert hold_signs("La version du plan n’est plus connue ici : il n’y a rien à comparer.") in page
+    assert insert_no_break_spaces("La version du plan n’est plus connue ici : il n’y a rien à comparer.") in page
     assert (
         "La liste PCS n’a pas de version du 1 janvier 2020." in client.get(address(plan, "law_lists")).content.decode()
     )
@@ -269,11 +280,11 @@ def test_a_version_that_this_installation_lost_can_be_left(bare_plan: Plan) -> N
 
 
 def test_a_list_is_dropped_and_found_again_with_its_answers(plan: Plan) -> None:
-    law.tagged(made.section(plan), "contacts-operational")
-    signed(made.keeper(plan)).post(address(plan, "law_drop", "pgui"))
+    plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
+    signed(plans_factories.keeper(plan)).post(address(plan, "law_drop", "pgui"))
     assert not Regime.objects.exists() and Point.objects.count() == 1
-    assert coverage.find_coverage(Plan.objects.get()) == []
-    law.answering(Plan.objects.get())
+    assert coverage.list_coverage(Plan.objects.get()) == []
+    plan_law_factories.answering(Plan.objects.get())
     assert "1 point sur 36 est couvert" in read(plan)
 
 
@@ -281,8 +292,8 @@ def test_a_list_is_dropped_and_found_again_with_its_answers(plan: Plan) -> None:
 
 
 def test_a_keeper_writes_a_date_and_takes_it_back() -> None:
-    plan = law.answering(code="pcs", version=NEWEST)
-    client = signed(made.keeper(plan))
+    plan = plan_law_factories.answering(code="pcs", version=NEWEST)
+    client = signed(plans_factories.keeper(plan))
     sent = {"type": "adopted", "on": "2024-03-01", "note": "arrêté inventé"}
     answer = client.post(address(plan, "law_dates"), sent, follow=True)
     page = answer.content.decode()
@@ -295,7 +306,7 @@ def test_a_keeper_writes_a_date_and_takes_it_back() -> None:
 
 def test_a_date_that_is_wrong_is_named_and_stays(bare_plan: Plan) -> None:
     plan = bare_plan
-    client = signed(made.keeper(plan))
+    client = signed(plans_factories.keeper(plan))
     tomorrow = clock.today() + timedelta(days=1)
     for sent, field in (
         ({"type": "adopted", "on": tomorrow.isoformat(), "note": "trop tôt"}, "__all__"),
@@ -317,8 +328,8 @@ def points_of(section: Any) -> str:
 
 
 def test_a_section_is_tagged_and_the_count_moves(plan: Plan) -> None:
-    section = made.section(plan, content="directory")
-    client = signed(made.keeper(plan))
+    section = plans_factories.section(plan, content="directory")
+    client = signed(plans_factories.keeper(plan))
     form = client.get(points_of(section))
     assert form.content.decode().count("<details open>") == 2  # chapters that a directory usually answers
     client.post(points_of(section), {"pgui-contacts-operational": "whole", "pgui-risks-overview": "part"})
@@ -334,27 +345,29 @@ def test_a_section_is_tagged_and_the_count_moves(plan: Plan) -> None:
 
 
 def test_what_is_empty_or_was_never_dated_is_not_covered_whatever_was_ticked() -> None:
-    plan = law.answering()
-    empty = law.tagged(made.section(plan, text=""), "discipline-d3")
-    law.tagged(made.section(plan), "living-exercise", "discipline-d4")
+    plan = plan_law_factories.answering()
+    empty = plan_law_factories.tagged(plans_factories.section(plan, text=""), "discipline-d3")
+    plan_law_factories.tagged(plans_factories.section(plan), "living-exercise", "discipline-d4")
     assert "1 point sur 36 est couvert, 34 manquent" in read(plan)
-    law.fact(plan, MilestoneType.EXERCISED, clock.today())
+    plan_law_factories.fact(plan, MilestoneType.EXERCISED, clock.today())
     assert "2 points sur 36 sont couverts, 34 manquent" in read(plan)
-    sections_actions.add_measure(section=empty, user=made.keeper(plan), title="Tenir le carrefour", role="Police")
+    sections_actions.add_measure(
+        section=empty, user=plans_factories.keeper(plan), title="Tenir le carrefour", role="Police"
+    )
     assert "3 points sur 36 sont couverts, 33 manquent" in read(plan)
 
 
 def test_points_of_another_version_are_not_lost() -> None:
-    plan = law.answering(code="pcs", version=law.PCS[0])
-    section = law.tagged(made.section(plan), "stakes-diagnosis", "means-own", code="pcs")
-    law.answering(plan, "pcs", NEWEST)
-    signed(made.keeper(plan)).post(points_of(section), {"pcs-means-private": "whole"})
+    plan = plan_law_factories.answering(code="pcs", version=plan_law_factories.PCS[0])
+    section = plan_law_factories.tagged(plans_factories.section(plan), "stakes-diagnosis", "means-own", code="pcs")
+    plan_law_factories.answering(plan, "pcs", NEWEST)
+    signed(plans_factories.keeper(plan)).post(points_of(section), {"pcs-means-private": "whole"})
     assert list(section.points.values_list("code", flat=True)) == ["means-private", "stakes-diagnosis"]
 
 
 def test_a_point_that_does_not_exist_is_not_taken(plan: Plan) -> None:
-    section = made.section(plan)
-    client = signed(made.keeper(plan))
+    section = plans_factories.section(plan)
+    client = signed(plans_factories.keeper(plan))
     answer = client.post(points_of(section), {"pgui-contacts-operational": "perhaps"})
     assert answer.status_code == 422 and "pgui-contacts-operational" in answer.context["form"].errors
     client.post(points_of(section), {"pgui-invented": "whole", "pcs-means-own": "whole"})
@@ -362,18 +375,18 @@ def test_a_point_that_does_not_exist_is_not_taken(plan: Plan) -> None:
 
 
 def test_a_section_of_a_plan_without_a_list_says_what_to_do() -> None:
-    section = made.section()
-    page = signed(made.keeper(section.plan)).get(points_of(section)).content.decode()
+    section = plans_factories.section()
+    page = signed(plans_factories.keeper(section.plan)).get(points_of(section)).content.decode()
     assert "Choisir une liste" in page and "<select" not in page
 
 
 def test_the_keeper_of_a_section_tags_it_and_nothing_else(plan: Plan) -> None:
     keeper = accounts.user(name="Tient la section")
-    section = made.section(plan, keeper=keeper)
+    section = plans_factories.section(plan, keeper=keeper)
     client = signed(keeper)
     assert client.post(points_of(section), {"pgui-risks-overview": "whole"}).status_code == 302
     assert section.points.count() == 1
-    assert client.get(points_of(made.section(plan))).status_code == 403
+    assert client.get(points_of(plans_factories.section(plan))).status_code == 403
     assert client.get(address(plan, "law_lists")).status_code == 403
 
 
@@ -382,18 +395,18 @@ def test_the_keeper_of_a_section_tags_it_and_nothing_else(plan: Plan) -> None:
 
 @pytest.mark.parametrize("route", ["law_lists", "law_dates"])
 def test_only_whoever_keeps_the_plan_sets_it(plan: Plan, route: str) -> None:
-    assert signed(made.keeper(plan)).get(address(plan, route)).status_code == 200
+    assert signed(plans_factories.keeper(plan)).get(address(plan, route)).status_code == 200
     assert signed(accounts.stranger()).get(address(plan, route)).status_code == 403
     assert signed(accounts.stranger()).post(address(plan, route), {"chosen": "pcs:2022-12-10"}).status_code == 403
     assert Client().get(address(plan, route)).status_code == 302
 
 
 def test_a_stranger_changes_nothing(plan: Plan) -> None:
-    section = made.section(plan)
-    fact = law.fact(plan, MilestoneType.ADOPTED, date(2024, 1, 1))
+    section = plans_factories.section(plan)
+    fact = plan_law_factories.fact(plan, MilestoneType.ADOPTED, date(2024, 1, 1))
     client = signed(accounts.stranger())
     there = [
-        address(plan, "law_version", "pgui", law.PGUI),
+        address(plan, "law_version", "pgui", plan_law_factories.PGUI),
         address(plan, "law_drop", "pgui"),
         address(plan, "law_date_remove", fact.pk),
         points_of(section),
@@ -401,13 +414,13 @@ def test_a_stranger_changes_nothing(plan: Plan) -> None:
     assert [client.post(url).status_code for url in there] == [403] * 4
     assert client.get(points_of(section)).status_code == 403
     assert plan.regimes.count() == plan.milestones.count() == 1
-    assert signed(made.keeper(plan)).get("/s/UNKNOWN/points/").status_code == 404
+    assert signed(plans_factories.keeper(plan)).get("/s/UNKNOWN/points/").status_code == 404
 
 
 def test_what_a_section_answers_is_listed_in_two_queries(
     plan: Plan, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
-    section = law.tagged(made.section(plan), "risks-overview", part=("alert-procedure",))
+    section = plan_law_factories.tagged(plans_factories.section(plan), "risks-overview", part=("alert-procedure",))
     with django_assert_num_queries(2):
         found = coverage.list_section_points(section)
     assert [(each.title, each.is_partial) for each in found] == [
@@ -423,7 +436,7 @@ def test_the_pages_of_a_plan_and_of_a_section_may_include_what_is_covered(
     plan: Plan,
     django_assert_num_queries: DjangoAssertNumQueries,
 ) -> None:
-    section = law.tagged(made.section(plan), "risks-overview", part=("alert-procedure",))
+    section = plan_law_factories.tagged(plans_factories.section(plan), "risks-overview", part=("alert-procedure",))
     with django_assert_num_queries(3):
         of_plan = render_to_string("plans/law/covered.html", {"plan": plan})
     assert "1 point sur 36 est couvert, 34 manquent" in of_plan and "Ce qu’elle couvre dans la loi" not in of_plan
@@ -432,14 +445,14 @@ def test_the_pages_of_a_plan_and_of_a_section_may_include_what_is_covered(
     assert "Qui alerte qui, dans quel ordre (en partie)" in of_section and points_of(section) not in of_section
     written = render_to_string("plans/law/covered.html", {"plan": plan, "section": section, "may_write": True})
     assert points_of(section) in written
-    assert render_to_string("plans/law/covered.html", {"plan": made.plan()}).strip() == ""
+    assert render_to_string("plans/law/covered.html", {"plan": plans_factories.plan()}).strip() == ""
 
 
 def test_the_pages_of_a_plan_may_include_its_clocks(
     plan: Plan, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
-    law.fact(plan, MilestoneType.CONTACTS, clock.today())
+    plan_law_factories.fact(plan, MilestoneType.CONTACTS, clock.today())
     with django_assert_num_queries(3):
         shown = render_to_string("plans/law/clocks.html", {"plan": plan})
     assert shown.count("<li>") == 3 and "fait le" in shown and "Abonner mon agenda" in shown
-    assert render_to_string("plans/law/clocks.html", {"plan": made.plan()}).strip() == ""
+    assert render_to_string("plans/law/clocks.html", {"plan": plans_factories.plan()}).strip() == ""

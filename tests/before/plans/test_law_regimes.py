@@ -7,10 +7,9 @@ from typing import Any
 import orjson
 import pytest
 
-from boucle.before.plans.law import lists as law_lists
-from boucle.before.plans.law import regimes as law_regimes
-from boucle.before.plans.law.regimes import WrongRegime
-from config.translations import hold_signs
+from boucle.before.plans.law import checklists, regimes
+from boucle.before.plans.law.regimes import InvalidRegimeError
+from config.translations import insert_no_break_spaces
 
 FIRST, SECOND = "2005-09-16", "2022-06-22"
 SMALL: dict[str, Any] = {
@@ -48,18 +47,18 @@ def small(**changes: Any) -> dict[str, Any]:
     return {**copy.deepcopy(SMALL), **changes}
 
 
-def read(data: dict[str, Any]) -> law_regimes.LegalList:
-    return law_regimes.read_regime(data, law_lists.KNOWN)
+def read(data: dict[str, Any]) -> regimes.LegalRegime:
+    return regimes.load_regime(data, checklists.VOCABULARY)
 
 
 def test_every_file_of_a_regime_is_read() -> None:
-    assert list(law_lists.read_regimes()) == ["dicrim", "pcs", "pics", "pgui", "ppui"]
-    assert {path.stem for path in law_lists.FOLDER.glob("*.json")} == set(law_lists.read_regimes())
+    assert list(checklists.load_regimes()) == ["dicrim", "pcs", "pics", "pgui", "ppui"]
+    assert {path.stem for path in checklists.REGIMES_DIR.glob("*.json")} == set(checklists.load_regimes())
 
 
 @pytest.mark.parametrize("code", ["dicrim", "pcs", "pics", "pgui", "ppui"])
 def test_each_version_asks_something_and_has_a_clock(code: str) -> None:
-    regime = law_lists.read_regimes()[code]
+    regime = checklists.load_regimes()[code]
     for version in regime.versions:
         checklist = regime.at(version)
         codes = [point.code for point in checklist.points]
@@ -69,7 +68,7 @@ def test_each_version_asks_something_and_has_a_clock(code: str) -> None:
 
 @pytest.mark.parametrize("code", ["dicrim", "pcs", "pics", "pgui", "ppui"])
 def test_texts_and_notes_are_said_in_both_languages(code: str) -> None:
-    regime = law_lists.read_regimes()[code]
+    regime = checklists.load_regimes()[code]
     said = [regime.name, *(chapter.title for chapter in regime.chapters)]
     said += [point.title for chapter in regime.chapters for point in chapter.points]
     said += [clock.title for clock in regime.clocks] + [clock.note for clock in regime.clocks if clock.note]
@@ -77,18 +76,18 @@ def test_texts_and_notes_are_said_in_both_languages(code: str) -> None:
     assert [words for words in said if not (words.fr.strip() and words.en.strip() and words.fr != words.en)] == []
 
 
-@pytest.mark.parametrize("path", sorted(law_lists.FOLDER.glob("*.json")), ids=lambda path: str(path.stem))
+@pytest.mark.parametrize("path", sorted(checklists.REGIMES_DIR.glob("*.json")), ids=lambda path: str(path.stem))
 def test_french_uses_its_own_signs(path: Any) -> None:
     assert "'" not in path.read_text(encoding="utf-8")
 
 
 def test_the_safeguard_plan_has_its_wording_of_2005_and_those_of_2022() -> None:
-    versions = law_lists.read_regimes()["pcs"].versions
+    versions = checklists.load_regimes()["pcs"].versions
     assert [version.since for version in versions] == [date(2005, 9, 16), date(2022, 6, 22), date(2022, 12, 10)]
 
 
 def test_the_intermunicipal_plan_is_due_five_years_after_the_law() -> None:
-    (clock,) = [clock for clock in law_lists.read_regimes()["pics"].clocks if clock.code == "adopted"]
+    (clock,) = [clock for clock in checklists.load_regimes()["pics"].clocks if clock.code == "adopted"]
     assert (clock.kind, clock.due_on, clock.basis) == ("fixed", date(2026, 11, 26), "law")
 
 
@@ -103,16 +102,16 @@ def test_a_version_holds_the_wordings_of_its_day() -> None:
 def test_what_changes_between_versions_is_added_removed_or_reworded() -> None:
     regime = read(small())
     old, new = (regime.at(version) for version in regime.versions)
-    found = law_regimes.compare_checklists(old, new)
+    found = regimes.compare_checklists(old, new)
     assert [point.code for point in found.added] == ["new"]
     assert [point.code for point in found.removed] == ["gone"]
     assert [(each.before.title.fr, each.now.title.fr) for each in found.reworded] == [("B", "B bis")]
-    assert law_regimes.compare_checklists(new, new) == law_regimes.Difference()
+    assert regimes.compare_checklists(new, new) == regimes.ChecklistDiff()
 
 
 def test_the_version_in_force_is_the_newest_that_has_begun() -> None:
     regime = read(small())
-    assert [regime.in_force(day) for day in (date(2005, 9, 15), date(2005, 9, 16), date(2022, 6, 22))] == [
+    assert [regime.find_version_in_force(day) for day in (date(2005, 9, 15), date(2005, 9, 16), date(2022, 6, 22))] == [
         None,
         *regime.versions,
     ]
@@ -158,22 +157,22 @@ CLOCK = ["clocks", 0]
     ],
 )
 def test_a_file_that_does_not_hold_together_is_refused(path: list[Any], value: Any, sentence: str) -> None:
-    with pytest.raises(WrongRegime, match=sentence):
+    with pytest.raises(InvalidRegimeError, match=sentence):
         read(broken(path, value))
 
 
 def test_a_regime_or_a_version_that_is_not_known_is_said() -> None:
-    assert law_lists.explain_missing_list("pcs", date(2022, 12, 10)) == ""
-    assert law_lists.explain_missing_list("psc", date(2022, 12, 10)).startswith(
-        hold_signs("Aucune liste légale ne s’appelle ici « psc »")
+    assert checklists.get_checklist_error("pcs", date(2022, 12, 10)) == ""
+    assert checklists.get_checklist_error("psc", date(2022, 12, 10)).startswith(
+        insert_no_break_spaces("Aucune liste légale ne s’appelle ici « psc »")
     )
-    assert "16 septembre 2005, 22 juin 2022, 10 décembre 2022" in law_lists.explain_missing_list(
+    assert "16 septembre 2005, 22 juin 2022, 10 décembre 2022" in checklists.get_checklist_error(
         "pcs", date(2020, 1, 1)
     )
-    assert law_lists.find_checklist("psc", date(2022, 12, 10)) is None
-    assert law_lists.find_checklist("pcs", date(2020, 1, 1)) is None
+    assert checklists.find_checklist("psc", date(2022, 12, 10)) is None
+    assert checklists.find_checklist("pcs", date(2020, 1, 1)) is None
 
 
 def test_files_are_read_once() -> None:
-    assert law_lists.read_regimes() is law_lists.read_regimes()
-    assert orjson.loads((law_lists.FOLDER / "pcs.json").read_bytes())["code"] == "pcs"
+    assert checklists.load_regimes() is checklists.load_regimes()
+    assert orjson.loads((checklists.REGIMES_DIR / "pcs.json").read_bytes())["code"] == "pcs"

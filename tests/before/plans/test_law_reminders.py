@@ -18,10 +18,10 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import Letter
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests.factories import accounts, contributions
-from tests.factories import plan_law as law
-from tests.factories import plans as made
+from tests.factories import plan_law as plan_law_factories
+from tests.factories import plans as plans_factories
 from tests.foundation.messages.conftest import Post, post
 
 __all__ = ["post"]  # a fixture: the mail server of the letters' own tests
@@ -32,18 +32,18 @@ DUE = date(2027, 3, 1)
 
 
 def on(day: date) -> Any:
-    return clock.at(datetime(day.year, day.month, day.day, 11, tzinfo=UTC))
+    return clock.freeze(datetime(day.year, day.month, day.day, 11, tzinfo=UTC))
 
 
 def plan_due(**fields: Any) -> Plan:
-    plan = law.answering(**fields)
-    law.fact(plan, MilestoneType.CONTACTS, VERIFIED)
+    plan = plan_law_factories.answering(**fields)
+    plan_law_factories.fact(plan, MilestoneType.CONTACTS, VERIFIED)
     return plan
 
 
 @pytest.fixture
 def moment() -> Any:
-    with clock.at(NOON):
+    with clock.freeze(NOON):
         yield NOON
 
 
@@ -77,7 +77,7 @@ def test_the_next_deadline_is_told_again(moment: datetime) -> None:
     plan = plan_due()
     with on(date(2027, 3, 2)):
         assert reminders.send_reminders() == 1
-        law.fact(plan, MilestoneType.CONTACTS, date(2027, 3, 2))
+        plan_law_factories.fact(plan, MilestoneType.CONTACTS, date(2027, 3, 2))
         assert reminders.send_reminders() == 0
     with on(date(2027, 8, 1)):
         assert reminders.send_reminders() == 1
@@ -86,22 +86,25 @@ def test_the_next_deadline_is_told_again(moment: datetime) -> None:
 @pytest.mark.django_db
 def test_coordinators_read_one_letter_for_everything_in_french(moment: datetime, post: Post) -> None:
     plan = plan_due()
-    law.fact(plan, MilestoneType.EXERCISED, date(2026, 9, 1))
-    other = made.plan(plan.territory, user=made.keeper(plan))
-    law.answering(other)
-    law.fact(other, MilestoneType.CONTACTS, date(2026, 7, 30))
+    plan_law_factories.fact(plan, MilestoneType.EXERCISED, date(2026, 9, 1))
+    other = plans_factories.plan(plan.territory, user=plans_factories.keeper(plan))
+    plan_law_factories.answering(other)
+    plan_law_factories.fact(other, MilestoneType.CONTACTS, date(2026, 7, 30))
     colleague = accounts.coordinator(plan.territory, email="colleague@bron.example")
     accounts.referent(plan.territory)
     accounts.stranger()
     assert reminders.send_reminders() == 2
     assert jobs.send_due() == 2
-    assert sorted(mail["To"] for mail in post.mails) == sorted([made.keeper(plan).email, colleague.email])
+    assert sorted(mail["To"] for mail in post.mails) == sorted([plans_factories.keeper(plan).email, colleague.email])
     mail = post.mails[0]
     assert mail["Subject"] == "3 échéances de vos plans"
     text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # a letter has a text
-    assert hold_signs(f"Vérifier les contacts, deux fois par an ({plan.name}) : dans 39 jours.") in text
-    assert hold_signs(f"Vérifier les contacts, deux fois par an ({other.name}) : dans 9 jours.") in text
-    assert hold_signs(f"Tirer les leçons de l’exercice dans le plan ({plan.name}) : en retard de 51 jours.") in text
+    assert insert_no_break_spaces(f"Vérifier les contacts, deux fois par an ({plan.name}) : dans 39 jours.") in text
+    assert insert_no_break_spaces(f"Vérifier les contacts, deux fois par an ({other.name}) : dans 9 jours.") in text
+    assert (
+        insert_no_break_spaces(f"Tirer les leçons de l’exercice dans le plan ({plan.name}) : en retard de 51 jours.")
+        in text
+    )
     assert f"http://testserver/plans/{plan.slug}/law/" in text
 
 
@@ -127,35 +130,38 @@ def past(section: Section, days: int = 3) -> Section:
 @pytest.mark.django_db
 def test_the_keeper_of_a_section_past_its_review_is_told_and_nobody_else(moment: datetime, post: Post) -> None:
     keeper = accounts.user("tient@bron.example")
-    plan = made.plan()
-    past(made.section(plan, title="Eau potable inventée", keeper=keeper))
-    past(made.section(plan, title="Digue inventée", keeper=keeper), days=1)
-    made.section(plan, title="À jour", keeper=keeper)
-    past(made.draft(plan, title="Brouillon", keeper=keeper))
+    plan = plans_factories.plan()
+    past(plans_factories.section(plan, title="Eau potable inventée", keeper=keeper))
+    past(plans_factories.section(plan, title="Digue inventée", keeper=keeper), days=1)
+    plans_factories.section(plan, title="À jour", keeper=keeper)
+    past(plans_factories.draft(plan, title="Brouillon", keeper=keeper))
     assert (reminders.send_reminders(), reminders.send_reminders()) == (1, 0)
     jobs.send_due()
     (mail,) = post.mails
     assert mail["To"] == keeper.email
     text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # a letter has a text
-    assert hold_signs(f"La section « Eau potable inventée » ({plan.name}) était à revoir il y a 3 jours.") in text
-    assert hold_signs(f"La section « Digue inventée » ({plan.name}) était à revoir il y a 1 jour.") in text
+    assert (
+        insert_no_break_spaces(f"La section « Eau potable inventée » ({plan.name}) était à revoir il y a 3 jours.")
+        in text
+    )
+    assert insert_no_break_spaces(f"La section « Digue inventée » ({plan.name}) était à revoir il y a 1 jour.") in text
     assert "À jour" not in text and "Brouillon" not in text
 
 
 @pytest.mark.django_db
 def test_a_section_that_nobody_keeps_is_told_to_the_coordinators(moment: datetime) -> None:
-    section = past(made.section())
+    section = past(plans_factories.section())
     gone = accounts.user()
-    past(made.section(section.plan, keeper=gone))
-    accounts_actions.erase(user=gone)
+    past(plans_factories.section(section.plan, keeper=gone))
+    accounts_actions.erase_account(user=gone)
     assert reminders.send_reminders() == 1
     letter = Letter.objects.get()
-    assert letter.user == made.keeper(section.plan) and len(letter.context["fiches"]) == 2
+    assert letter.user == plans_factories.keeper(section.plan) and len(letter.context["fiches"]) == 2
 
 
 @pytest.mark.django_db
 def test_a_section_is_told_again_after_its_next_review(moment: datetime) -> None:
-    section = past(made.section())
+    section = past(plans_factories.section())
     assert reminders.send_reminders() == 1
     past(section, days=1)
     assert reminders.send_reminders() == 1
@@ -165,15 +171,15 @@ def test_a_section_is_told_again_after_its_next_review(moment: datetime) -> None
 def test_deputies_and_the_level_above_are_told_when_nobody_else_is_there(moment: datetime) -> None:
     plan = plan_due()
     above = accounts.coordinator(contributions.metropole(), email="metropole@lyon.example")
-    assert reminders.find_coordinators(plan.territory_id) == [made.keeper(plan)]
-    accounts_actions.set_absence(user=made.keeper(plan), until=date(2027, 12, 31))
+    assert reminders.find_coordinators(plan.territory_id) == [plans_factories.keeper(plan)]
+    accounts_actions.set_absence(user=plans_factories.keeper(plan), until=date(2027, 12, 31))
     assert reminders.find_coordinators(plan.territory_id) == [above]
 
 
 @pytest.mark.django_db
 def test_a_deadline_waits_until_there_is_somebody_to_tell(moment: datetime) -> None:
     plan = plan_due()
-    accounts_actions.set_absence(user=made.keeper(plan), until=date(2027, 1, 25))
+    accounts_actions.set_absence(user=plans_factories.keeper(plan), until=date(2027, 1, 25))
     assert reminders.send_reminders() == 0 and not Reminder.objects.exists()
     with on(date(2027, 1, 26)):
         assert reminders.send_reminders() == 1
@@ -181,9 +187,9 @@ def test_a_deadline_waits_until_there_is_somebody_to_tell(moment: datetime) -> N
 
 @pytest.mark.django_db
 def test_what_merely_stays_posted_and_what_is_not_known_remind_nobody(moment: datetime) -> None:
-    plan = law.answering(code="dicrim", version=date(2005, 8, 6))
-    law.fact(plan, MilestoneType.POSTED, date(2026, 12, 1))
-    law.stored(plan, "psc", date(2020, 1, 1))
+    plan = plan_law_factories.answering(code="dicrim", version=date(2005, 8, 6))
+    plan_law_factories.fact(plan, MilestoneType.POSTED, date(2026, 12, 1))
+    plan_law_factories.stored(plan, "psc", date(2020, 1, 1))
     assert reminders.send_reminders() == 0
 
 
@@ -192,8 +198,10 @@ def test_letters_go_with_the_plan_and_with_the_person(moment: datetime) -> None:
     plan = plan_due()
     reminders.send_reminders()
     letter = Letter.objects.get()
-    assert made.keeper(plan).email not in str(letter.context) and made.keeper(plan).name not in str(letter.context)
-    accounts_actions.erase(user=made.keeper(plan))
+    assert plans_factories.keeper(plan).email not in str(letter.context) and plans_factories.keeper(
+        plan
+    ).name not in str(letter.context)
+    accounts_actions.erase_account(user=plans_factories.keeper(plan))
     jobs.send_due()
     letter.refresh_from_db()
     assert (letter.sent_at, letter.error) == (None, "no address")
@@ -201,25 +209,25 @@ def test_letters_go_with_the_plan_and_with_the_person(moment: datetime) -> None:
 
 @pytest.mark.django_db
 def test_a_turn_has_an_end_and_the_next_one_goes_on(moment: datetime, monkeypatch: pytest.MonkeyPatch) -> None:
-    plan = made.plan()
+    plan = plans_factories.plan()
     for _ in range(3):
-        past(made.section(plan))
-    monkeypatch.setattr(reminders, "ROUND", 2)
+        past(plans_factories.section(plan))
+    monkeypatch.setattr(reminders, "BATCH_SIZE", 2)
     assert [reminders.send_reminders(), reminders.send_reminders(), reminders.send_reminders()] == [1, 1, 0]
     assert [len(letter.context["fiches"]) for letter in Letter.objects.order_by("id")] == [2, 1]
 
 
 @pytest.mark.django_db(transaction=True)
 def test_two_workers_at_once_write_one_letter() -> None:
-    with clock.at(NOON):
+    with clock.freeze(NOON):
         plan = plan_due()
-        past(made.section(plan))
+        past(plans_factories.section(plan))
     ready = threading.Barrier(2)
     written: list[int] = []
 
     def turn() -> None:
         try:
-            with clock.at(NOON):
+            with clock.freeze(NOON):
                 ready.wait()
                 written.append(reminders.send_reminders())
         finally:
@@ -236,7 +244,7 @@ def test_two_workers_at_once_write_one_letter() -> None:
 
 
 def test_the_worker_knows_the_round() -> None:
-    assert registry.PERIODIC["plan reminders"].run is reminders.send_reminders
+    assert registry.PERIODIC_TASKS["plan reminders"].run is reminders.send_reminders
 
 
 CLOCK = {"regime": "pgui", "clock": "contacts", "due_on": DUE, "stage": "ahead", "sent_at": NOON}
@@ -254,7 +262,7 @@ CLOCK = {"regime": "pgui", "clock": "contacts", "due_on": DUE, "stage": "ahead",
     ],
 )
 def test_the_database_refuses_a_reminder_that_is_wrong(name: str, wrong: Callable[[Section], dict[str, Any]]) -> None:
-    section = made.section()
+    section = plans_factories.section()
     Reminder.objects.create(plan=section.plan, **CLOCK)
     Reminder.objects.create(plan=section.plan, section=section, due_on=DUE, stage="ahead", sent_at=NOON)
     with pytest.raises(IntegrityError) as refused, transaction.atomic():

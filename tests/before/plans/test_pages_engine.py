@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as some
 
+from boucle.before.plans.approaches import engine
 from boucle.before.plans.sections import engine as sections_engine
 from boucle.before.plans.sections.engine import HistoryStep, PublishedVersion, TreeRow
-from boucle.before.plans.ways import engine
 from boucle.foundation.figures.engine import figure
 
 
@@ -82,8 +82,10 @@ def test_one_person_alone_is_their_own_middle() -> None:
 def test_the_map_has_a_mark_for_each_person_a_frame_and_the_names_of_the_axes() -> None:
     found = engine.summarise_points([(-100, -100), (100, 100), (0, 0)], 3)
     assert found is not None
-    cloud = engine.make_cloud("Par la norme", "3 personnes", [(-100, -100), (100, 100), (0, 0)], found.x, found.y)
-    drawn = figure.svg("carte", engine.Plane([cloud], ("haut", "bas", "ligne", "boucle")), "titre", "description")
+    cloud = engine.build_cloud("Par la norme", "3 personnes", [(-100, -100), (100, 100), (0, 0)], found.x, found.y)
+    drawn = figure.render_svg(
+        "carte", engine.QuadrantChart([cloud], ("haut", "bas", "ligne", "boucle")), "titre", "description"
+    )
     assert drawn.count("M44 336") == 1  # at the foot, on the left
     assert [word in drawn for word in ("← haut", "bas →", "↓ ligne", "↑ boucle", "stroke-dasharray")] == [True] * 5
 

@@ -5,12 +5,12 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
+from boucle.before.plans.approaches import placements
 from boucle.before.plans.enums import NoteFate
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.plans.ways import placements
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -48,7 +48,7 @@ def annotate_and_follow(page: Page, section: Section) -> None:
     followed = page.url
     note = Note.objects.select_related("contribution", "section__contribution", "section__plan").get()
     keeper = plans.keeper(section.plan)
-    lifecycle.publish(contribution=note.contribution, by=rules.By(user=keeper))
+    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=keeper))
     notes_actions.answer_note(note=note, user=keeper, fate=NoteFate.ANSWERED, words="Une citerne y va.")
     page.goto(followed)
     expect(page.get_by_text("Une citerne y va.")).to_be_visible()
@@ -117,7 +117,7 @@ def test_the_pages_are_accessible_and_fit_a_phone(page: Page, section: Section) 
         section=section, user=plans.keeper(section.plan), content={"text": plan_pages.OTHER_TEXT}
     )
     for rank in range(5):
-        placements.place_ways(plan=section.plan, voice=f"voix {rank}", points={"norms": (-80, 5 * rank)})
+        placements.save_placements(plan=section.plan, voice=f"voix {rank}", points={"norms": (-80, 5 * rank)})
     reference = section.contribution.reference
     for path in (
         f"/t/{section.plan.territory.slug}/plans/",
@@ -140,7 +140,7 @@ def test_the_pages_are_accessible_and_fit_a_phone(page: Page, section: Section) 
 def test_the_work_pages_are_accessible(page: Page, section: Section) -> None:
     note = plan_pages.change(section)
     keeper = plans.keeper(section.plan)
-    sections_actions.write_staff_text(section=section, user=keeper, text="Clé au dépôt.")
+    sections_actions.save_staff_text(section=section, user=keeper, text="Clé au dépôt.")
     reference = section.contribution.reference
     page.goto(f"/account/login/?next=/s/{reference}/")
     page.fill("input[name=login]", keeper.email)

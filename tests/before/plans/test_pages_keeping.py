@@ -12,7 +12,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, plan_pages, plans
@@ -73,7 +73,7 @@ def test_a_plan_is_changed_and_opened(plan: Plan) -> None:
 def test_a_plan_that_is_closed_again_leaves_every_page_search_and_file(plan: Plan) -> None:
     section = plans.section(plan, title="Zzyzx potable")
     note = plan_pages.note(section)
-    while jobs.work():
+    while jobs.process_outbox():
         pass
     one, other = section.contribution, note.contribution
     pages = [f"/plans/{plan.slug}/", f"/s/{one.reference}/", f"/n/{other.reference}/"]
@@ -97,7 +97,7 @@ def test_a_plan_that_is_closed_again_leaves_every_page_search_and_file(plan: Pla
 def test_the_work_list_says_what_waits(plan: Plan) -> None:
     section = plans.section(plan, title="Eau potable")
     plans.draft(plan)
-    with clock.at(clock.now() - plan_pages.days(400)):
+    with clock.freeze(clock.now() - plan_pages.days(400)):
         plans.section(plan)
     plan_pages.note(section)
     keeper = plan_pages.keeper_of(section)
@@ -245,7 +245,7 @@ def test_a_keeper_proposes_a_version_that_waits_and_the_coordination_decides(pla
 
 
 def test_a_keeper_says_that_it_is_still_true_and_does_nothing_else(plan: Plan) -> None:
-    with clock.at(clock.now() - plan_pages.days(400)):
+    with clock.freeze(clock.now() - plan_pages.days(400)):
         section = plans.section(plan)
     keeper = plan_pages.keeper_of(section)
     client = plan_pages.signed(keeper)
@@ -255,7 +255,7 @@ def test_a_keeper_says_that_it_is_still_true_and_does_nothing_else(plan: Plan) -
     assert section.contribution.review_on > clock.today()
     for part in ("publish", "archive", "restore", "arrange"):
         assert client.post(address(section, part)).status_code == 403
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         sections_actions.archive_section(section=section, user=keeper)
 
 
@@ -274,7 +274,7 @@ def test_a_button_pressed_on_an_old_page_does_nothing(plan: Plan) -> None:
 def test_no_door_publishes_a_section_of_a_closed_plan(plan: Plan) -> None:
     closed = plans.plan(plan.territory, user=plans.keeper(plan), is_open=False)
     draft = plans.draft(closed)
-    with pytest.raises(NotPossible, match="Ouvrez d’abord le plan au public"):
+    with pytest.raises(NotAllowedError, match="Ouvrez d’abord le plan au public"):
         sections_actions.publish_section(section=draft, user=plans.keeper(plan))
     coordinator(plan).post(f"/moderation/{draft.contribution.reference}/decide/", {"verb": "publish", "seen": 1})
     draft.contribution.refresh_from_db()

@@ -9,18 +9,18 @@ from django.core.cache import cache
 from django.core.exceptions import PermissionDenied
 from django.test import Client
 
-from boucle.before.plans.enums import NoteFate, NoteVariety
+from boucle.before.plans.enums import NoteFate, NoteType
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.core import clock
 from boucle.foundation.guard import forms as guard_forms
 from boucle.foundation.guard import rules as guard_rules
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.models import Contact, Contribution, Link
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import Letter
 from boucle.foundation.territories.models import Territory
@@ -78,7 +78,7 @@ def test_somebody_proposes_another_text_which_begins_with_the_section_s(section:
     assert "Le réservoir tient une heure." in re.findall(r"<textarea[^>]*>(.*?)</textarea>", page, re.S)[0]
     send(section, "propose", proposed=plan_pages.OTHER_TEXT, text="Mesuré mardi.")
     note = Note.objects.get()
-    assert (note.variety, note.proposed) == (NoteVariety.CHANGE, plan_pages.OTHER_TEXT)
+    assert (note.variety, note.proposed) == (NoteType.CHANGE, plan_pages.OTHER_TEXT)
 
 
 @pytest.mark.parametrize(
@@ -103,17 +103,17 @@ def test_a_note_that_cannot_be_says_why_and_keeps_what_was_typed(
 
 
 def test_a_form_sent_within_three_seconds_is_shown_again(section: Section) -> None:
-    stamp = guard_forms.STAMP.sign(str(int(clock.now().timestamp())))
+    stamp = guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp())))
     assert "C’était très rapide." in send(section, status=422, stamp=stamp)
 
 
 def test_a_warm_network_proves_that_it_is_no_robot_and_a_hot_one_waits(section: Section) -> None:
-    sent = guard_rules.throttle_key(guard_rules.network_hash("127.0.0.1"))
-    cache.set(sent, guard_rules.WARM)
+    sent = guard_rules.build_throttle_key(guard_rules.hash_network("127.0.0.1"))
+    cache.set(sent, guard_rules.PROOF_THRESHOLD)
     page = plan_pages.page(plan_pages.signed(), address(section))
     assert ['data-challenge="/challenge/"' in page, "guard/guard" in page] == [True, True]
     assert "votre navigateur n’a pas pu montrer" in send(section, status=422)
-    cache.set(sent, guard_rules.HOT)
+    cache.set(sent, guard_rules.BLOCK_THRESHOLD)
     send(section, status=429)
     assert not Note.objects.exists()
 
@@ -129,14 +129,14 @@ def test_nobody_annotates_a_draft_or_a_section_that_left(section: Section) -> No
     draft = plans.draft(section.plan)
     staff = plan_pages.signed(plans.keeper(section.plan))
     assert [client.get(address(draft)).status_code for client in (plan_pages.signed(), staff)] == [404, 404]
-    with pytest.raises(NotPossible):
-        notes_actions.bring_note(section=draft, text="Rien à dire.")
+    with pytest.raises(NotAllowedError):
+        notes_actions.submit_note(section=draft, text="Rien à dire.")
     sections_actions.archive_section(section=section, user=plans.keeper(section.plan))
     assert plan_pages.signed().post(address(section), plan_pages.typed()).status_code == 404
 
 
 def test_a_referent_reads_the_section_the_passage_and_the_difference(section: Section) -> None:
-    made = plan_pages.brought(section, variety=NoteVariety.CHANGE, proposed=plan_pages.OTHER_TEXT)
+    made = plan_pages.brought(section, variety=NoteType.CHANGE, proposed=plan_pages.OTHER_TEXT)
     desk = plan_pages.signed(plans.keeper(section.plan))
     queue = plan_pages.page(desk, "/moderation/")
     assert made.contribution.title in queue
@@ -155,8 +155,8 @@ def test_the_author_follows_corrects_takes_back_and_brings_back(section: Section
     key = secret(send(section))
     assert "Des référents la relisent." in plan_pages.page(client, f"/note/{key}/")
     note = Note.objects.get()
-    by = rules.By(user=plans.keeper(section.plan))
-    lifecycle.return_to_author(contribution=note.contribution, by=by, question="De quel immeuble parlez-vous ?")
+    by = rules.Principal(user=plans.keeper(section.plan))
+    lifecycle_actions.return_to_author(contribution=note.contribution, by=by, question="De quel immeuble parlez-vous ?")
     assert "De quel immeuble parlez-vous ?" in plan_pages.page(client, f"/note/{key}/")
     page = client.get(f"/note/{key}/revise/")
     sent = {"text": "Au 14 et au 22.", "passage": "", "speaker": "resident", "word": "Rue du Thier."}
@@ -173,7 +173,7 @@ def test_the_author_follows_corrects_takes_back_and_brings_back(section: Section
 def test_a_stale_correction_is_told_so_and_nothing_is_lost(section: Section) -> None:
     key = secret(send(section))
     note = Note.objects.get()
-    lifecycle.publish(contribution=note.contribution, by=rules.By(user=plans.keeper(section.plan)))
+    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.keeper(section.plan)))
     sent = {"text": "Au 14 et au 22.", "speaker": "resident", "seen": 1}
     answer = plan_pages.signed().post(f"/note/{key}/revise/", sent)
     assert answer.status_code == 409
@@ -195,7 +195,7 @@ def test_the_receipt_and_the_answer_are_mailed_to_whoever_left_an_address(sectio
     send(section, email="moi@bron.example")
     note = Note.objects.get()
     assert Letter.objects.get().template == "receipt"
-    lifecycle.publish(contribution=note.contribution, by=rules.By(user=plans.keeper(section.plan)))
+    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.keeper(section.plan)))
     note = notes_actions.answer_note(
         note=note, user=plans.keeper(section.plan), fate=NoteFate.DECLINED, words="Le 14 a sa propre citerne."
     )
@@ -222,7 +222,7 @@ def test_an_answer_stands_beside_the_note_and_says_why(section: Section) -> None
 
 def test_the_keeper_of_the_section_answers_and_a_stranger_does_not(section: Section) -> None:
     note = plan_pages.note(section)
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         notes_actions.answer_note(note=note, user=accounts.stranger(), fate=NoteFate.ANSWERED, words="Oui.")
     done = notes_actions.answer_note(
         note=note, user=plan_pages.keeper_of(section), fate=NoteFate.ANSWERED, words="Oui."
@@ -233,7 +233,7 @@ def test_the_keeper_of_the_section_answers_and_a_stranger_does_not(section: Sect
 def test_a_note_that_no_referent_has_published_is_not_answered(section: Section) -> None:
     made = plan_pages.brought(section)
     note = Note.objects.get(pk=made.contribution.pk)
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         notes_actions.answer_note(note=note, user=plans.keeper(section.plan), fate=NoteFate.ANSWERED, words="Oui.")
     assert plan_pages.signed().get(f"/n/{made.contribution.reference}/").status_code == 404
 
@@ -257,9 +257,9 @@ def test_a_change_taken_up_becomes_the_section_s_next_version_with_a_link(sectio
     beside = plan_pages.page(plan_pages.signed(), f"/s/{section.contribution.reference}/")
     assert "D’après une note : « Mesuré mardi. »" in beside
     assert client.get(path).status_code == 302
-    notes_actions.take_note(note=note, user=plans.keeper(section.plan), content={"text": "Encore."})
+    notes_actions.accept_note(note=note, user=plans.keeper(section.plan), content={"text": "Encore."})
     assert Letter.objects.filter(template="note_answered").count() == 1
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         notes_actions.answer_note(note=note, user=plans.keeper(section.plan), fate=NoteFate.DECLINED, words="Non.")
 
 
@@ -304,14 +304,14 @@ def test_a_note_is_not_taken_up_where_its_keeper_does_not_write(section: Section
     client = plan_pages.signed(plans.keeper(section.plan))
     for one in (elsewhere, draft):
         assert client.get(f"{path}?into={one.contribution.reference}").status_code == 404
-    with pytest.raises(NotPossible):
-        notes_actions.take_note(
+    with pytest.raises(NotAllowedError):
+        notes_actions.accept_note(
             note=note, user=plans.keeper(section.plan), content={"text": "Ailleurs."}, into=elsewhere
         )
     keeper = plan_pages.keeper_of(section)
     assert plan_pages.signed(keeper).get(f"{path}?into={other.contribution.reference}").status_code == 404
     with pytest.raises(PermissionDenied):
-        notes_actions.take_note(note=note, user=keeper, content={"text": "Ailleurs."}, into=other)
+        notes_actions.accept_note(note=note, user=keeper, content={"text": "Ailleurs."}, into=other)
     note.refresh_from_db()
     assert (note.fate, Link.objects.count()) == (NoteFate.WAITING, 0)
 
@@ -319,7 +319,7 @@ def test_a_note_is_not_taken_up_where_its_keeper_does_not_write(section: Section
 def test_a_section_that_is_no_longer_public_is_not_named_by_what_was_taken_from_it(section: Section) -> None:
     note = plan_pages.change(section)
     other = plans.section(section.plan, title="Ravitaillement")
-    notes_actions.take_note(note=note, user=plans.keeper(section.plan), content={"text": "Une citerne."}, into=other)
+    notes_actions.accept_note(note=note, user=plans.keeper(section.plan), content={"text": "Une citerne."}, into=other)
     title = section.contribution.title
     sections_actions.archive_section(section=section, user=plans.keeper(section.plan))
     assert title not in plan_pages.page(plan_pages.signed(), f"/n/{note.contribution.reference}/")
@@ -333,7 +333,7 @@ def test_a_section_that_is_no_longer_public_is_not_named_by_what_was_taken_from_
 def test_what_a_keeper_takes_up_waits_for_the_coordination(section: Section) -> None:
     note = plan_pages.change(section)
     keeper = plan_pages.keeper_of(section)
-    done = notes_actions.take_note(note=note, user=keeper, content={"text": plan_pages.OTHER_TEXT})
+    done = notes_actions.accept_note(note=note, user=keeper, content={"text": plan_pages.OTHER_TEXT})
     section.contribution.refresh_from_db()
     assert (done.fate, section.contribution.text, section.contribution.has_waiting_revision) == (
         NoteFate.TAKEN,
@@ -385,7 +385,7 @@ def test_notes_that_wait_for_an_answer_are_listed_the_oldest_first(section: Sect
 def test_a_note_without_an_account_has_no_name_anywhere(client: Client, section: Section) -> None:
     send(section, email="moi@bron.example")
     note = Note.objects.get()
-    lifecycle.publish(contribution=note.contribution, by=rules.By(user=plans.keeper(section.plan)))
+    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.keeper(section.plan)))
     pages = [f"/n/{note.contribution.reference}/", f"/s/{section.contribution.reference}/"]
     assert ["moi@bron.example" in plan_pages.page(client, path) for path in pages] == [False, False]
 

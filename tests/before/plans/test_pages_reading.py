@@ -10,12 +10,12 @@ from pytest_django import DjangoAssertNumQueries
 from boucle.before.plans.models import Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import LinkType
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions, plan_pages, plans, search
-from tests.factories import consultations as asked
+from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
 SECRET = "tablette-trois"
@@ -74,9 +74,9 @@ def test_the_list_asks_as_much_for_many_plans_as_for_one(django_assert_num_queri
 def test_the_plan_says_its_figures_in_a_sentence() -> None:
     plan = plans.plan(open_place())
     now = clock.now()
-    with clock.at(now - plan_pages.days(400)):
+    with clock.freeze(now - plan_pages.days(400)):
         late = plans.section(plan, title="Fiche inondation")
-    with clock.at(now - plan_pages.days(350)):
+    with clock.freeze(now - plan_pages.days(350)):
         plans.section(plan, title="Ordre d’appel")
     plans.section(plan, title="Circulation")
     plans.draft(plan, title="Foyers sous appareil")
@@ -160,8 +160,8 @@ def test_any_two_public_versions_are_compared_and_no_other() -> None:
     section = sections_actions.revise_section(section=section, user=user, content={"text": "Deuxième version."})
     keeper = plan_pages.keeper_of(section)
     section = sections_actions.revise_section(section=section, user=keeper, content={"text": f"Refusée {SECRET}."})
-    by = rules.By(user=user)
-    lifecycle.reject(contribution=section.contribution, by=by, reason="unverifiable")
+    by = rules.Principal(user=user)
+    lifecycle_actions.reject(contribution=section.contribution, by=by, reason="unverifiable")
     section = sections_actions.revise_section(section=section, user=user, content={"text": "Quatrième version."})
     html = plan_pages.page(plan_pages.signed(), address(section, "versions/?from=1&to=4"))
     assert "Révision 1 à côté de la révision 4" in html
@@ -177,7 +177,7 @@ def test_nobody_but_its_staff_reads_drafts_waiting_versions_and_staff_words() ->
     plan = plans.plan(place)
     user = plans.keeper(plan)
     section = plans.section(plan, title="Eau potable", text="Le réservoir tient une heure.")
-    sections_actions.write_staff_text(section=section, user=user, text=f"Clé : {SECRET}")
+    sections_actions.save_staff_text(section=section, user=user, text=f"Clé : {SECRET}")
     keeper = plan_pages.keeper_of(section)
     sections_actions.revise_section(
         section=section, user=keeper, content={"text": f"En attente : {SECRET}"}, note=SECRET
@@ -275,11 +275,13 @@ def test_a_section_page_asks_as_much_for_a_large_plan_as_for_a_small_one(
 def test_a_consultation_about_a_section_stands_beside_it_once_it_is_published() -> None:
     place = open_place()
     section = plans.section(plans.plan(place))
-    running = asked.consultation(territory=place)
-    by = rules.By(user=plans.keeper(section.plan))
-    lifecycle.link(source=running.contribution, target=section.contribution, type=LinkType.CHANGES, by=by)
+    running = consultations_factories.consultation(territory=place)
+    by = rules.Principal(user=plans.keeper(section.plan))
+    lifecycle_actions.create_link(
+        source=running.contribution, target=section.contribution, type=LinkType.CHANGES, by=by
+    )
     assert running.contribution.title not in plan_pages.page(plan_pages.signed(), address(section))
-    lifecycle.publish(contribution=running.contribution, by=by)
+    lifecycle_actions.publish(contribution=running.contribution, by=by)
     html = plan_pages.page(plan_pages.signed(), address(section))
     assert f'<a href="/c/{running.contribution.reference}/">{running.contribution.title}</a>' in html
     ask = f"/consultations/new/?about={section.contribution.reference}"

@@ -6,11 +6,11 @@ import pytest
 from django.core.cache import cache
 from django.test import Client
 
+from boucle.before.plans.approaches import placements
+from boucle.before.plans.approaches.views import COOKIE_NAME
 from boucle.before.plans.models import Placement, Plan, Section
-from boucle.before.plans.ways import placements
-from boucle.before.plans.ways.views import COOKIE
 from boucle.foundation.guard import rules as guard_rules
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, plan_pages, plans
@@ -31,7 +31,9 @@ def address(plan: Plan) -> str:
 
 def people(plan: Plan, number: int) -> None:
     for rank in range(number):
-        placements.place_ways(plan=plan, voice=f"voix {rank}", points={"norms": (-80 + 10 * rank, -50), "": (0, 30)})
+        placements.save_placements(
+            plan=plan, voice=f"voix {rank}", points={"norms": (-80 + 10 * rank, -50), "": (0, 30)}
+        )
 
 
 def test_the_four_stand_side_by_side_on_one_grid(client: Client, plan: Plan) -> None:
@@ -53,7 +55,7 @@ def test_a_person_places_what_they_know_and_changes_their_mind(plan: Plan) -> No
     client = plan_pages.signed()
     client.post(address(plan), {"x-norms": -80, "y-norms": -60, "box-lab": "on", "x-lab": 0, "y-lab": 0})
     assert list(Placement.objects.values_list("model", "x", "y")) == [("lab", 0, 0), ("norms", -80, -60)]
-    cookie = client.cookies[COOKIE]
+    cookie = client.cookies[COOKIE_NAME]
     assert (bool(cookie["httponly"]), cookie["samesite"], cookie["path"]) == (True, "Lax", address(plan))
     voice = cookie.value.split(":")[0]
     assert not Placement.objects.filter(voice_hash__contains=voice).exists()
@@ -68,14 +70,14 @@ def test_two_browsers_are_two_people_and_two_plans_know_nothing_of_each_other(pl
     for client in (plan_pages.signed(), plan_pages.signed()):
         client.post(address(plan), {"x-norms": -80, "y-norms": 0})
     assert Placement.objects.filter(plan=plan).count() == 2
-    assert placements.hash_voice(plan, "voix") != placements.hash_voice(other, "voix")
+    assert placements.hash_participant(plan, "voix") != placements.hash_participant(other, "voix")
 
 
 def test_a_forged_cookie_is_another_person(plan: Plan) -> None:
     client = plan_pages.signed()
-    client.cookies[COOKIE] = "voix:forged"
+    client.cookies[COOKIE_NAME] = "voix:forged"
     client.post(address(plan), {"x-norms": -80, "y-norms": 0})
-    assert not Placement.objects.filter(voice_hash=placements.hash_voice(plan, "voix")).exists()
+    assert not Placement.objects.filter(voice_hash=placements.hash_participant(plan, "voix")).exists()
 
 
 def test_four_people_are_not_shown_and_five_are(plan: Plan) -> None:
@@ -96,14 +98,14 @@ def test_four_people_are_not_shown_and_five_are(plan: Plan) -> None:
 def test_a_place_off_the_axes_is_refused(plan: Plan, value: str) -> None:
     answer = plan_pages.signed().post(address(plan), {"x-norms": value, "y-norms": 0})
     assert (answer.status_code, Placement.objects.count()) == (422, 0)
-    with pytest.raises(NotPossible):
-        placements.place_ways(plan=plan, voice="voix", points={"norms": (101, 0)})
-    with pytest.raises(NotPossible):
-        placements.place_ways(plan=plan, voice="voix", points={"rien": (1, 0)})
+    with pytest.raises(NotAllowedError):
+        placements.save_placements(plan=plan, voice="voix", points={"norms": (101, 0)})
+    with pytest.raises(NotAllowedError):
+        placements.save_placements(plan=plan, voice="voix", points={"rien": (1, 0)})
 
 
 def test_a_network_that_sends_too_much_waits(plan: Plan) -> None:
-    cache.set(guard_rules.throttle_key(guard_rules.network_hash("127.0.0.1")), guard_rules.HOT)
+    cache.set(guard_rules.build_throttle_key(guard_rules.hash_network("127.0.0.1")), guard_rules.BLOCK_THRESHOLD)
     answer = plan_pages.signed().post(address(plan), {"x-norms": -80, "y-norms": 0})
     assert (answer.status_code, Placement.objects.count()) == (429, 0)
 
@@ -124,8 +126,8 @@ def test_a_plan_follows_one_way_whose_steps_become_one_draft(plan: Plan) -> None
 
 
 def test_nobody_else_chooses_for_a_plan(plan: Plan) -> None:
-    with pytest.raises(NotAllowed):
-        placements.choose_way(plan=plan, user=accounts.stranger(), code="lab")
+    with pytest.raises(ForbiddenError):
+        placements.choose_approach(plan=plan, user=accounts.stranger(), code="lab")
 
 
 def test_the_page_is_kept_by_no_cache_for_it_shows_one_s_own_places(plan: Plan) -> None:

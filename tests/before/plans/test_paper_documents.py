@@ -11,12 +11,11 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.enums import Content, Discipline
 from boucle.before.plans.models import Card, Plan, Section
-from boucle.before.plans.paper import blocks as paper_blocks
-from boucle.before.plans.paper import documents, packs
-from boucle.before.plans.paper import whole_plan as paper_whole_plan
+from boucle.before.plans.printing import blocks, documents, packs
+from boucle.before.plans.printing import content as printing_content
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.lifecycle.models import ContactReading
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import accounts, plan_active, plan_entries, plan_paper, plans
 
@@ -134,9 +133,9 @@ def test_what_people_typed_is_never_run(client: Client, plan: Plan) -> None:
     plan_entries.entry(called(plan, Content.CARDS), title=HOSTILE, steps=[HOSTILE], trigger=HOSTILE, is_open=True)
     printed = client.get(f"/plans/{plan.slug}/plan.pdf")
     assert printed.content.startswith(b"%PDF-")
-    told = paper_blocks.make_content(documents.make_plan(paper_whole_plan.read_whole_plan(plan, is_staff=False)))[
-        "paper"
-    ]["parts"]
+    told = blocks.build_typst_data(
+        documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=False))
+    )["paper"]["parts"]
     assert [part["title"] for part in told if part["title"].startswith("#")] == [HOSTILE]
 
 
@@ -145,10 +144,10 @@ def test_what_people_typed_is_never_run(client: Client, plan: Plan) -> None:
 )
 def test_any_text_of_markdown_is_set(plan: Plan, text: str) -> None:
     section = plans.section(plan, text=text)
-    whole = paper_whole_plan.read_whole_plan(plan, is_staff=False)
-    placed = paper_whole_plan.find_placed_section(whole, section)
+    whole = printing_content.load_plan_content(plan, is_staff=False)
+    placed = printing_content.find_section(whole, section)
     assert placed is not None
-    assert paper_blocks.write_pdf(documents.make_section_sheet(whole, placed)).startswith(b"%PDF-")
+    assert blocks.render_pdf(documents.build_section_document(whole, placed)).startswith(b"%PDF-")
 
 
 def test_numbers_are_the_same_for_everybody_drafts_counted(plan: Plan) -> None:
@@ -156,7 +155,7 @@ def test_numbers_are_the_same_for_everybody_drafts_counted(plan: Plan) -> None:
     numbers: dict[bool, dict[str, str]] = {
         is_staff: {
             placed.section.contribution.title: placed.number
-            for placed in paper_whole_plan.read_whole_plan(plan, is_staff=is_staff).sections
+            for placed in printing_content.load_plan_content(plan, is_staff=is_staff).sections
         }
         for is_staff in (True, False)
     }
@@ -170,20 +169,20 @@ def test_a_whole_plan_takes_as_many_queries_for_sixty_sections_as_for_twelve(
 ) -> None:
     plan = Plan.objects.select_related("territory").get(pk=plan.pk)
     with django_assert_num_queries(12):  # sections, nine contents, measures, staff texts
-        paper_whole_plan.read_whole_plan(plan, is_staff=True)
+        printing_content.load_plan_content(plan, is_staff=True)
     for _number in range(10):
         plan_paper.filled(plan, Content.REFUGES, plans.section(plan))
     with django_assert_num_queries(12):
-        paper_whole_plan.read_whole_plan(plan, is_staff=True)
+        printing_content.load_plan_content(plan, is_staff=True)
 
 
 def test_a_pack_says_what_to_do_in_the_order_of_time(plan: Plan) -> None:
-    whole = paper_whole_plan.read_whole_plan(plan, is_staff=True)
-    made = packs.make_pack(whole, "LOGISTIQUE")
+    whole = printing_content.load_plan_content(plan, is_staff=True)
+    made = packs.build_pack(whole, "LOGISTIQUE")
     assert made is not None
-    told = documents.make_pack_document(whole, made)
+    told = documents.build_pack_document(whole, made)
     first = told.parts[0].blocks[0]
-    assert isinstance(first, paper_blocks.Table)
+    assert isinstance(first, blocks.Table)
     assert [row[1] for row in first.rows] == [
         "Amener et essayer le groupe n° 2",
         "Citerne à la maison de repos\nDix mètres cubes, raccord DN 45.",
@@ -193,7 +192,7 @@ def test_a_pack_says_what_to_do_in_the_order_of_time(plan: Plan) -> None:
 
 
 def test_those_who_inform_have_every_message(plan: Plan) -> None:
-    made = packs.make_pack(paper_whole_plan.read_whole_plan(plan, is_staff=True), "d5")
+    made = packs.build_pack(printing_content.load_plan_content(plan, is_staff=True), "d5")
     assert made is not None
     assert made.role == str(Discipline.D5.label)
     assert [row.entry.title for row in made.messages] == ["La veille"]  # type: ignore[attr-defined]  # messages
@@ -204,28 +203,29 @@ def test_a_role_written_in_two_ways_has_one_pack(plan: Plan) -> None:
     sections_actions.add_measure(
         section=section, user=plans.keeper(plan), title="Charger le camion", role="LOGISTIQUE "
     )
-    assert paper_whole_plan.read_whole_plan(plan, is_staff=True).roles == [
+    assert printing_content.load_plan_content(plan, is_staff=True).roles == [
         "Communication",
         "Logistique",
         "Réserve citoyenne",
     ]
-    assert paper_whole_plan.list_roles(plan, is_staff=False) == ["Communication", "Logistique", "Réserve citoyenne"]
-    assert paper_whole_plan.list_roles(plan, section, is_staff=False) == ["LOGISTIQUE"]
+    assert printing_content.list_roles(plan, is_staff=False) == ["Communication", "Logistique", "Réserve citoyenne"]
+    assert printing_content.list_roles(plan, section, is_staff=False) == ["LOGISTIQUE"]
 
 
 def test_what_stands_around_is_in_the_language_of_the_reader(plan: Plan) -> None:
     public, staff = (
-        documents.make_plan(paper_whole_plan.read_whole_plan(plan, is_staff=is_staff)) for is_staff in (False, True)
+        documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=is_staff))
+        for is_staff in (False, True)
     )
     assert public.audience == "Version publique"
-    assert staff.audience == hold_signs("Pour l’équipe de crise : ne pas publier")
+    assert staff.audience == insert_no_break_spaces("Pour l’équipe de crise : ne pas publier")
     with translation.override("en"):
-        assert paper_blocks.make_content(public)["words"]["contents"] == "Contents"
+        assert blocks.build_typst_data(public)["words"]["contents"] == "Contents"
         assert public.audience == "Public version"
 
 
 def test_the_whole_plan_says_what_the_law_finds(plan: Plan) -> None:
-    last = documents.make_plan(paper_whole_plan.read_whole_plan(plan, is_staff=False)).parts[-1]
+    last = documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=False)).parts[-1]
     assert last.title == "Ce que demande la loi"
     assert [block.kind for block in last.blocks] == ["prose", "table"]
 

@@ -10,7 +10,7 @@ from pytest_django.live_server_helper import LiveServer
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan
 from boucle.foundation.core import clock
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from tests.before.plans.test_entries_journey import sign_in
 from tests.factories import contributions, plan_entries, plan_paper, plans
 from tests.site import axe
@@ -20,7 +20,7 @@ PHONE = plan_entries.SOMEBODY.phone
 
 @pytest.fixture
 def plan(transactional_db: None) -> Plan:
-    return plan_paper.whole(plans.plan(territories.open_territory(territory=contributions.commune("Bron"))))
+    return plan_paper.whole(plans.plan(territories_actions.open_territory(territory=contributions.commune("Bron"))))
 
 
 def keep(page: Page, live_server: LiveServer, plan: Plan) -> None:

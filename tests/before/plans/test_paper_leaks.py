@@ -5,12 +5,10 @@ import pytest
 from django.test import Client
 
 from boucle.before.plans.models import Plan
-from boucle.before.plans.paper import blocks as paper_blocks
-from boucle.before.plans.paper import documents, packs
-from boucle.before.plans.paper import whole_plan as paper_whole_plan
-from boucle.before.plans.paper.blocks import Paper
-from boucle.before.plans.paper.whole_plan import WholePlan
-from boucle.foundation.territories import actions as territories
+from boucle.before.plans.printing import blocks, content, documents, packs
+from boucle.before.plans.printing.blocks import Paper
+from boucle.before.plans.printing.content import PlanContent
+from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.before.plans.test_entries_leaks import SECRET, SHOWN, everything
 from tests.factories import accounts, contributions, plans
@@ -21,25 +19,25 @@ PHONE = "06 99 99 99 99"
 
 @scenes.scene
 def plan() -> Plan:
-    made = plans.plan(territories.open_territory(territory=contributions.commune("Bron")))
+    made = plans.plan(territories_actions.open_territory(territory=contributions.commune("Bron")))
     everything(made)
     return made
 
 
-def every(whole: WholePlan) -> list[Paper]:
+def every(whole: PlanContent) -> list[Paper]:
     """Each document that a reader of this kind can ask for, packs of roles that nobody may know included."""
-    made = [packs.make_pack(whole, role) for role in [*whole.roles, "d1", "d2", "d3", "d4", "d5", "command"]]
-    sheets = [documents.make_section_sheet(whole, placed) for placed in whole.sections]
+    made = [packs.build_pack(whole, role) for role in [*whole.roles, "d1", "d2", "d3", "d4", "d5", "command"]]
+    sheets = [documents.build_section_document(whole, placed) for placed in whole.sections]
     cards = [
-        documents.make_card_page(whole, placed, card)
+        documents.build_card_document(whole, placed, card)
         for placed in whole.sections
         for card in whole.cards
         if card.section_id == placed.section.pk
     ]
     return [
-        documents.make_plan(whole),
-        documents.make_directory_document(whole),
-        *(documents.make_pack_document(whole, pack) for pack in made if pack),
+        documents.build_plan_document(whole),
+        documents.build_directory_document(whole),
+        *(documents.build_pack_document(whole, pack) for pack in made if pack),
         *sheets,
         *cards,
     ]
@@ -47,24 +45,24 @@ def every(whole: WholePlan) -> list[Paper]:
 
 def told(document: Paper) -> str:
     """All that Typst is given."""
-    return orjson.dumps(paper_blocks.make_content(document)).decode()
+    return orjson.dumps(blocks.build_typst_data(document)).decode()
 
 
 def test_no_public_document_holds_a_closed_word(plan: Plan) -> None:
-    found = [told(document) for document in every(paper_whole_plan.read_whole_plan(plan, is_staff=False))]
+    found = [told(document) for document in every(content.load_plan_content(plan, is_staff=False))]
     assert [text for text in found if SECRET in text or PHONE in text] == []
     assert SHOWN in found[0]
     assert len(found) > len(plan.sections.all())
 
 
 def test_the_documents_of_the_staff_hold_the_closed_words(plan: Plan) -> None:
-    found = told(documents.make_plan(paper_whole_plan.read_whole_plan(plan, is_staff=True)))
+    found = told(documents.build_plan_document(content.load_plan_content(plan, is_staff=True)))
     assert SECRET in found and PHONE in found and "du personnel" in found and "Brouillon" in found
 
 
 def test_without_people_a_copy_keeps_the_closed_lines_and_nobody(plan: Plan) -> None:
     left = told(
-        documents.make_plan(paper_whole_plan.remove_people(paper_whole_plan.read_whole_plan(plan, is_staff=True)))
+        documents.build_plan_document(content.strip_personal_data(content.load_plan_content(plan, is_staff=True)))
     )
     assert PHONE not in left and "exemple.fr" not in left
     assert SECRET in left
@@ -80,8 +78,8 @@ def test_the_pages_of_papers_name_nothing_closed(client: Client, plan: Plan) -> 
 
 
 def test_a_pack_of_a_role_that_only_the_staff_knows_does_not_show_that_it_exists(client: Client, plan: Plan) -> None:
-    roles = set(paper_whole_plan.read_whole_plan(plan, is_staff=True).roles) - set(
-        paper_whole_plan.read_whole_plan(plan, is_staff=False).roles
+    roles = set(content.load_plan_content(plan, is_staff=True).roles) - set(
+        content.load_plan_content(plan, is_staff=False).roles
     )
     assert len(roles) == 1
     assert client.get(f"/plans/{plan.slug}/role.pdf", {"role": roles.pop()}).status_code == 404

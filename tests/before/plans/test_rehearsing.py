@@ -11,17 +11,17 @@ from pytest_django import DjangoAssertNumQueries
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
 from boucle.before.plans import actions
-from boucle.before.plans.activation import exercises
+from boucle.before.plans.activation.actions import exercises
 from boucle.before.plans.models import Exercise, Plan, Scenario
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.territories.models import Territory
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import accounts, contributions, lesson_pages, lessons, plan_active
-from tests.factories import plans as made
+from tests.factories import plans as plans_factories
 
 pytestmark = pytest.mark.django_db
 NOON = datetime(2027, 1, 21, 11, tzinfo=UTC)
@@ -30,7 +30,7 @@ DAY = date(2027, 3, 25)
 
 @pytest.fixture(autouse=True)
 def today() -> Any:
-    with clock.at(NOON):
+    with clock.freeze(NOON):
         yield
 
 
@@ -41,7 +41,7 @@ def place() -> Territory:
 
 @scenes.scene
 def plan(place: Territory) -> Plan:
-    return made.plan(place)
+    return plans_factories.plan(place)
 
 
 def path(plan: Plan) -> str:
@@ -50,7 +50,7 @@ def path(plan: Plan) -> str:
 
 def rehearsed(plan: Plan, **fields: Any) -> Exercise:
     known = {"title": "À l’épreuve", "on": DAY, "lessons": exercises.list_offered_lessons(plan), **fields}
-    return exercises.rehearse_lessons(plan=plan, **{"user": made.keeper(plan), **known})
+    return exercises.create_exercise_from_lessons(plan=plan, **{"user": plans_factories.keeper(plan), **known})
 
 
 def of(row: Lesson) -> str:
@@ -59,7 +59,7 @@ def of(row: Lesson) -> str:
 
 def test_one_press_on_what_is_proposed_writes_scenario_injects_and_day(plan: Plan, place: Territory) -> None:
     first, second = lessons.lesson(territory=place), lessons.lesson(Stage.DONE, place)
-    client = lesson_pages.signed(made.keeper(plan))
+    client = lesson_pages.signed(plans_factories.keeper(plan))
     form = client.get(path(plan)).context["form"]
     sent = {**form.initial, "on": form.initial["on"].isoformat()}
     answer = client.post(path(plan), sent)
@@ -77,16 +77,16 @@ def test_one_press_on_what_is_proposed_writes_scenario_injects_and_day(plan: Pla
 
 def test_the_lesson_that_the_address_names_is_chosen_alone(plan: Plan, place: Territory) -> None:
     row, _other = lessons.lesson(territory=place), lessons.lesson(territory=place)
-    client = lesson_pages.signed(made.keeper(plan))
+    client = lesson_pages.signed(plans_factories.keeper(plan))
     found = client.get(f"{path(plan)}?lesson={row.contribution.reference}").context["form"].initial
     assert found["lessons"] == [str(row.pk)]
-    assert found["title"] == hold_signs("À l’épreuve :") + f" {row.contribution.title}"
+    assert found["title"] == insert_no_break_spaces("À l’épreuve :") + f" {row.contribution.title}"
 
 
 def test_lessons_of_the_place_of_sections_and_of_earlier_uses_are_offered_while_open(place: Territory) -> None:
     first = plan_active.activation()
     plan = first.scenario.plan
-    keeper = made.keeper(plan)
+    keeper = plans_factories.keeper(plan)
     here = lessons.lesson(territory=place, title="D’ici")
     used = lessons.lesson(territory=contributions.metropole(), event=first.situation, title="D’un exercice")
     section = lessons.changed_section(place, keeper)
@@ -129,25 +129,25 @@ def test_a_lesson_says_that_an_exercise_puts_it_to_the_test_unless_it_is_a_surpr
     assert "Un exercice le met à l’épreuve : Annoncé" in public
     assert f"scenarios/{opened.scenario_id}/" not in public
     assert f"scenarios/{opened.scenario_id}/" in lesson_pages.page(staff, of(row))
-    scenarios = lesson_pages.page(lesson_pages.signed(made.keeper(plan)), f"/plans/{plan.slug}/scenarios/")
+    scenarios = lesson_pages.page(lesson_pages.signed(plans_factories.keeper(plan)), f"/plans/{plan.slug}/scenarios/")
     assert scenarios.count(of(row)) == 2
-    exercises.call_off_exercise(plan=plan, user=made.keeper(plan), number=opened.pk)
+    exercises.cancel_exercise(plan=plan, user=plans_factories.keeper(plan), number=opened.pk)
     assert "Annoncé" not in lesson_pages.page(Client(), of(row))
-    assert [one.title for one in registry.rehearsals([row.pk], made.keeper(plan))] == ["Surprise"]
+    assert [one.title for one in registry.list_rehearsals([row.pk], plans_factories.keeper(plan))] == ["Surprise"]
 
 
 def test_a_surprise_is_its_staffs_and_that_of_a_plan_not_yet_open_too(place: Territory) -> None:
     row = lessons.lesson(territory=place)
     around = contributions.metropole()
     for is_open in (True, False):
-        plan = made.plan(around, is_open=is_open)
+        plan = plans_factories.plan(around, is_open=is_open)
         rehearsed(plan, title=f"Surprise {is_open}")
         rehearsed(plan, title=f"Annoncé {is_open}", is_open=True)
     staff = accounts.coordinator(around)
     every = ["Annoncé False", "Annoncé True", "Surprise False", "Surprise True"]
-    assert [one.title for one in registry.rehearsals([row.pk], staff)] == every
+    assert [one.title for one in registry.list_rehearsals([row.pk], staff)] == every
     for known in (AnonymousUser(), lessons.keeper(row)):  # who keeps the lesson does not prepare the plan around it
-        found = [(one.title, one.address) for one in registry.rehearsals([row.pk], known)]
+        found = [(one.title, one.url) for one in registry.list_rehearsals([row.pk], known)]
         assert found == [("Annoncé True", "")]
     page = lesson_pages.page(lesson_pages.signed(lessons.keeper(row)), of(row))
     assert [title in page for title in every] == [False, True, False, False]
@@ -166,21 +166,21 @@ def test_what_cannot_be_an_exercise_is_refused_and_nothing_is_half_written(plan:
         {"title": " "},
     )
     for fields in refused:
-        with pytest.raises(NotPossible):
+        with pytest.raises(NotAllowedError):
             rehearsed(plan, **fields)
     lessons.check(lessons.lesson(Stage.DONE, place))
-    closed = registry.learnt(registry.Taught(places=[place.pk]))[-1]
+    closed = registry.list_past_lessons(registry.LessonQuery(places=[place.pk]))[-1]
     assert not closed.is_open
-    with pytest.raises(NotPossible, match="plus ouvert"):
+    with pytest.raises(NotAllowedError, match="plus ouvert"):
         rehearsed(plan, title="Clos", lessons=[closed])
     assert (Exercise.objects.count(), Scenario.objects.count()) == (1, 1)
 
 
 def test_an_exercise_that_is_planned_already_keeps_its_scenario_and_its_lessons(plan: Plan, place: Territory) -> None:
-    row, user = lessons.lesson(territory=place), made.keeper(plan)
+    row, user = lessons.lesson(territory=place), plans_factories.keeper(plan)
     title = "À l’épreuve " * 12  # longer than what is kept
-    there = exercises.plan_exercise(plan=plan, user=user, title=title, on=DAY)
-    with pytest.raises(NotPossible, match="déjà prévu"):
+    there = exercises.schedule_exercise(plan=plan, user=user, title=title, on=DAY)
+    with pytest.raises(NotAllowedError, match="déjà prévu"):
         rehearsed(plan, title=f" {title}")
     sent = {"title": there.title, "on": DAY.isoformat(), "lessons": [row.pk]}
     answer = lesson_pages.signed(user).post(path(plan), sent)
@@ -191,7 +191,7 @@ def test_an_exercise_that_is_planned_already_keeps_its_scenario_and_its_lessons(
 
 def test_a_form_without_a_lesson_or_with_a_day_that_is_over_says_so(plan: Plan, place: Territory) -> None:
     row = lessons.lesson(territory=place)
-    client = lesson_pages.signed(made.keeper(plan))
+    client = lesson_pages.signed(plans_factories.keeper(plan))
     answer = client.post(path(plan), {"title": "Épreuve", "on": DAY.isoformat()})
     assert (answer.status_code, "Choisissez au moins un enseignement" in answer.content.decode()) == (422, True)
     answer = client.post(path(plan), {"title": "Épreuve", "on": "2027-01-01", "lessons": [row.pk]})
@@ -203,22 +203,22 @@ def test_only_who_keeps_the_plan_makes_an_exercise_of_lessons(plan: Plan, place:
     lessons.lesson(territory=place)
     stranger = accounts.coordinator(contributions.commune("Oullins"))
     assert lesson_pages.signed(stranger).get(path(plan)).status_code == 403
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         rehearsed(plan, user=stranger)
 
 
 def test_without_an_open_lesson_the_page_says_that_nothing_is_there(plan: Plan) -> None:
-    page = lesson_pages.page(lesson_pages.signed(made.keeper(plan)), path(plan))
+    page = lesson_pages.page(lesson_pages.signed(plans_factories.keeper(plan)), path(plan))
     assert "il n’y a rien à mettre à l’épreuve" in page
 
 
 def test_the_way_from_a_lesson_leads_to_the_only_plan_else_asks_which(plan: Plan, place: Territory) -> None:
-    row = lessons.lesson(territory=place, user=made.keeper(plan))
-    client = lesson_pages.signed(made.keeper(plan))
+    row = lessons.lesson(territory=place, user=plans_factories.keeper(plan))
+    client = lesson_pages.signed(plans_factories.keeper(plan))
     door = f"/t/{place.slug}/plans/rehearse/?lesson={row.contribution.reference}"
     assert door in lesson_pages.page(client, of(row))
     assert client.get(door).headers["Location"] == f"{path(plan)}?lesson={row.contribution.reference}"
-    other = made.plan(place, user=made.keeper(plan))
+    other = plans_factories.plan(place, user=plans_factories.keeper(plan))
     page = lesson_pages.page(client, door)
     for each in (plan, other):
         assert f"{path(each)}?lesson={row.contribution.reference}" in page
@@ -230,10 +230,10 @@ def test_the_way_from_a_lesson_leads_to_the_only_plan_else_asks_which(plan: Plan
 def test_a_title_that_is_taken_gets_a_number(plan: Plan, place: Territory) -> None:
     lessons.lesson(territory=place)
     rehearsed(plan)
-    assert exercises.find_free_title(plan, "À l’épreuve") == "À l’épreuve (2)"
+    assert exercises.build_unique_title(plan, "À l’épreuve") == "À l’épreuve (2)"
     rehearsed(plan, title="À l’épreuve (2)")
-    assert exercises.find_free_title(plan, "À l’épreuve") == "À l’épreuve (3)"
-    assert exercises.find_free_title(plan, "Autre") == "Autre"
+    assert exercises.build_unique_title(plan, "À l’épreuve") == "À l’épreuve (3)"
+    assert exercises.build_unique_title(plan, "Autre") == "Autre"
 
 
 def test_many_lessons_are_offered_in_as_many_questions_as_one(
@@ -248,11 +248,11 @@ def test_many_lessons_are_offered_in_as_many_questions_as_one(
 def test_the_newest_are_offered_and_an_older_one_from_its_own_page(
     plan: Plan, place: Territory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(exercises, "MOST_OFFERED", 2)
-    with clock.at(NOON - timedelta(days=30)):
+    monkeypatch.setattr(exercises, "MAX_OFFERED_LESSONS", 2)
+    with clock.freeze(NOON - timedelta(days=30)):
         older = lessons.lesson(territory=place, title="L’ancien")
     newer = [lessons.lesson(territory=place, title=title) for title in ("Neuf 1", "Neuf 2")]
-    client = lesson_pages.signed(made.keeper(plan))
+    client = lesson_pages.signed(plans_factories.keeper(plan))
     page = client.get(path(plan))
     assert [one.contribution for one in page.context["offered"]] == [row.pk for row in newer]
     assert "depuis sa propre page" in page.content.decode()
@@ -265,27 +265,27 @@ def test_the_newest_are_offered_and_an_older_one_from_its_own_page(
 
 
 def test_what_is_learnt_is_cut_with_what_is_still_open_first(place: Territory) -> None:
-    with clock.at(NOON - timedelta(days=30)):
+    with clock.freeze(NOON - timedelta(days=30)):
         opened = lessons.lesson(territory=place)
     closed = lessons.lesson(Stage.VERIFIED, place)
     here = [place.pk]
     every, first, still = (
-        [one.contribution for one in registry.learnt(registry.Taught(places=here, **wanted))]
+        [one.contribution for one in registry.list_past_lessons(registry.LessonQuery(places=here, **wanted))]
         for wanted in ({}, {"most": 1}, {"only_open": True})
     )
     assert (every, first, still) == ([opened.pk, closed.pk], [opened.pk], [opened.pk])
-    assert registry.learnt(registry.Taught(places=here, among=[])) == []
+    assert registry.list_past_lessons(registry.LessonQuery(places=here, among=[])) == []
 
 
 def test_the_plans_that_somebody_keeps_are_chosen_before_the_list_is_cut(
     plan: Plan, place: Territory, monkeypatch: pytest.MonkeyPatch, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
-    monkeypatch.setattr(exercises, "MOST_PLANS", 2)
+    monkeypatch.setattr(exercises, "MAX_PLANS", 2)
     around = contributions.metropole()
     wide = accounts.coordinator(around)
     for number in range(3):
         actions.create_plan(territory=around, user=wide, name=f"Avant {number}")
     with django_assert_max_num_queries(2):
-        assert exercises.list_kept_plans(place, made.keeper(plan)) == [plan]
-    assert [row.name for row in exercises.list_kept_plans(place, wide)] == ["Avant 0", "Avant 1"]
-    assert exercises.list_kept_plans(place, AnonymousUser()) == []
+        assert exercises.list_managed_plans(place, plans_factories.keeper(plan)) == [plan]
+    assert [row.name for row in exercises.list_managed_plans(place, wide)] == ["Avant 0", "Avant 1"]
+    assert exercises.list_managed_plans(place, AnonymousUser()) == []

@@ -8,9 +8,9 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
-from boucle.commons.maps.queries import streets as under_drawings
+from boucle.commons.maps.queries import streets as maps_streets
 from boucle.foundation.core import tiles
-from boucle.foundation.territories.basemap import loading, tilefile
+from boucle.foundation.territories.basemap import loader, tilefile
 from boucle.foundation.territories.engine import outlines
 from tests.factories import initiatives, streets
 
@@ -21,18 +21,18 @@ HERE = (45.7344, 4.9117)
 def loaded(db: None, settings: Settings, tmp_path: Path) -> Iterator[None]:
     settings.DATA = tmp_path
     extract = streets.write_extract(tmp_path / "bron.osm", south=HERE[0] - 0.003, west=HERE[1] - 0.008)
-    loading.load_basemap(extract, lambda *said: None)
+    loader.load_basemap(extract, lambda *said: None)
     yield
-    tilefile.forget_basemap()
+    tilefile.clear_basemap_cache()
 
 
 def test_tiles_lie_where_their_places_are(loaded: None) -> None:
-    view = outlines.frame(tiles.around(*HERE, 140), 300, 170)
-    placed = under_drawings.place_tiles(view)
-    column, row = tiles.column_row(*HERE, 16)
+    view = outlines.fit_viewport(tiles.box_around(*HERE, 140), 300, 170)
+    placed = maps_streets.place_tiles(view)
+    column, row = tiles.to_column_row(*HERE, 16)
     (middle,) = [tile for tile in placed if tile.address.endswith(f"/16/{column}/{row}.svg")]
-    north, west = tiles.corner(column, row, 16)
-    [[x, y]] = view.place(np.array([[west, north]])).tolist()
+    north, west = tiles.tile_corner(column, row, 16)
+    [[x, y]] = view.project(np.array([[west, north]])).tolist()
     assert [middle.x, middle.y] == pytest.approx([x, y], abs=0.02)
     assert min(tile.x for tile in placed) <= 0 and max(tile.x + tile.side for tile in placed) >= 300
 
@@ -42,8 +42,8 @@ def test_a_fiche_shows_its_streets_without_a_script(client: Client, loaded: None
     page = client.get(f"/f/{row.reference}/").content.decode()
     assert page.count('<image href="/territories/streets/') >= 1
     assert "© OpenStreetMap contributors" in page
-    tilefile.path().unlink()
-    tilefile.forget_basemap()
+    tilefile.get_path().unlink()
+    tilefile.clear_basemap_cache()
     assert "<image" not in client.get(f"/f/{row.reference}/").content.decode()
 
 
@@ -51,7 +51,7 @@ def test_the_moving_map_names_the_towns_that_no_tile_names(client: Client, loade
     place = initiatives.metropole()
     on_tiles = {town["name"]: town["onTile"] for town in client.get(f"/t/{place.slug}/outline/").json()["towns"]}
     assert (on_tiles["Bron"], on_tiles["Lyon"]) == (True, False)
-    tilefile.path().unlink()
-    tilefile.forget_basemap()
+    tilefile.get_path().unlink()
+    tilefile.clear_basemap_cache()
     towns = client.get(f"/t/{place.slug}/outline/?streets=").json()["towns"]
     assert {town["onTile"] for town in towns} == {False}

@@ -2,9 +2,9 @@
 
 import pytest
 
-from boucle.commons.moderation.views.bulk import MOST
+from boucle.commons.moderation.views.bulk import MAX_ITEMS
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contribution
@@ -50,8 +50,8 @@ def test_many_are_claimed_at_once(signed_in: SignedIn) -> None:
 def test_one_refusal_stops_no_other_and_says_why(signed_in: SignedIn) -> None:
     bron = contributions.commune()
     held, moved, fine = (contributions.contribution(territory=bron) for _ in range(3))
-    lifecycle.hold(contribution=held, user=accounts.referent(bron, name="Référente repas"))
-    lifecycle.publish(contribution=moved, by=rules.By(user=accounts.coordinator(bron)))
+    lifecycle_actions.claim(contribution=held, user=accounts.referent(bron, name="Référente repas"))
+    lifecycle_actions.publish(contribution=moved, by=rules.Principal(user=accounts.coordinator(bron)))
     client = signed_in(accounts.coordinator(bron))
     answer = client.post("/moderation/bulk/", {"verb": "publish", "item": ticked(held, moved, fine)})
     page = answer.content.decode()
@@ -111,7 +111,7 @@ def test_without_the_right_to_decide_each_one_is_refused(row: Contribution, sign
 
 def test_no_more_than_a_page_is_decided_at_once(row: Contribution, signed_in: SignedIn) -> None:
     client = signed_in(accounts.coordinator(row.territory))
-    forged = [f"{number:07}:1" for number in range(MOST)]
+    forged = [f"{number:07}:1" for number in range(MAX_ITEMS)]
     client.post("/moderation/bulk/", {"verb": "publish", "item": [*forged, *ticked(row)]})
     assert states(row) == [State.PROPOSED]
 

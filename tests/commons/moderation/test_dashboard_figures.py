@@ -7,11 +7,11 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from boucle.commons.moderation.queries import dashboard, delays
-from boucle.commons.moderation.queries.dashboard import Why
-from boucle.commons.moderation.queries.figures import Scope
+from boucle.commons.moderation.queries.dashboard import StuckReason
+from boucle.commons.moderation.queries.stats import Scope
 from boucle.commons.search.models import EmptySearch, Visit
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contribution
@@ -32,25 +32,25 @@ def place() -> Territory:
 
 
 def proposed(hours_ago: float, *, place: Territory | None = None, situation: Situation | None = None) -> Contribution:
-    with clock.at(NOW - timedelta(hours=hours_ago)):
+    with clock.freeze(NOW - timedelta(hours=hours_ago)):
         return contributions.proposed(place, situation=situation).contribution
 
 
 def decided(hours_ago: float, after: float, verb: str = "publish", **options: object) -> Contribution:
     """Proposed so long ago, decided `after` hours later."""
     row = proposed(hours_ago, **options)  # type: ignore[arg-type]
-    by = rules.By(user=accounts.coordinator(row.territory))
-    with clock.at(NOW - timedelta(hours=hours_ago - after)):
+    by = rules.Principal(user=accounts.coordinator(row.territory))
+    with clock.freeze(NOW - timedelta(hours=hours_ago - after)):
         if verb == "publish":
-            return lifecycle.publish(contribution=row, by=by)
+            return lifecycle_actions.publish(contribution=row, by=by)
         if verb == "reject":
-            return lifecycle.reject(contribution=row, by=by, reason=Reason.ADVERTISING)
-        return lifecycle.return_to_author(contribution=row, by=by, question="À quelle heure ?")
+            return lifecycle_actions.reject(contribution=row, by=by, reason=Reason.ADVERTISING)
+        return lifecycle_actions.return_to_author(contribution=row, by=by, question="À quelle heure ?")
 
 
 def board(territory: Territory, situation: Situation | None = None) -> dashboard.Dashboard:
-    with clock.at(NOW):
-        return dashboard.dashboard(Scope(territory, situation))
+    with clock.freeze(NOW):
+        return dashboard.build_dashboard(Scope(territory, situation))
 
 
 def test_a_percentile_is_a_value_that_was_measured() -> None:
@@ -63,7 +63,7 @@ def test_a_percentile_is_a_value_that_was_measured() -> None:
 def test_nothing_gives_no_figure_instead_of_zero() -> None:
     shown = board(contributions.metropole())
     assert (shown.counts.proposed, shown.counts.waiting, shown.stuck_total) == (0, 0, 0)
-    assert shown.delay == dashboard.Delay(None, 0, None, None)
+    assert shown.delay == dashboard.DelayStats(None, 0, None, None)
     assert shown.oldest is None
     assert shown.by_theme == []
 
@@ -71,7 +71,7 @@ def test_nothing_gives_no_figure_instead_of_zero() -> None:
 def test_one_decision_has_a_median_and_no_ninth_decile() -> None:
     row = decided(30, after=7)
     shown = board(row.territory)
-    assert shown.delay == dashboard.Delay(None, 1, 7 * HOUR, None)
+    assert shown.delay == dashboard.DelayStats(None, 1, 7 * HOUR, None)
     assert [(one.theme, one.median) for one in shown.by_theme] == [(row.theme, 7 * HOUR)]
 
 
@@ -85,19 +85,21 @@ def test_ten_decisions_have_a_ninth_decile() -> None:
 def test_the_database_ranks_delays_as_percentiles_do(place: Territory) -> None:
     scope, since = Scope(place), NOW - timedelta(days=7)
     for hours in (0, 5, 3, 3, 9, 1, 40, 2, 3, 8, 12, 7):
-        with clock.at(NOW):
-            assert dashboard.whole_delay(scope, since) == dashboard.delay(None, delays.decisions(scope))
+        with clock.freeze(NOW):
+            assert dashboard.compute_delay_since(scope, since) == dashboard.summarize_delays(
+                None, delays.list_recent_decisions(scope)
+            )
         decided(41, after=hours)
 
 
 def test_only_the_first_decision_counts() -> None:
     row = decided(30, after=2, verb="return")
-    author = rules.By(user=accounts.coordinator(row.territory))
-    with clock.at(NOW - timedelta(hours=10)):
-        lifecycle.revise(contribution=row, content={"text": "À midi."}, by=author)
-    with clock.at(NOW - timedelta(hours=1)):
-        lifecycle.publish(contribution=row, by=author)
-    assert board(row.territory).delay == dashboard.Delay(None, 1, 2 * HOUR, None)
+    author = rules.Principal(user=accounts.coordinator(row.territory))
+    with clock.freeze(NOW - timedelta(hours=10)):
+        lifecycle_actions.revise(contribution=row, content={"text": "À midi."}, by=author)
+    with clock.freeze(NOW - timedelta(hours=1)):
+        lifecycle_actions.publish(contribution=row, by=author)
+    assert board(row.territory).delay == dashboard.DelayStats(None, 1, 2 * HOUR, None)
 
 
 def test_the_week_before_is_counted_apart() -> None:
@@ -122,7 +124,7 @@ def test_the_flow_is_drawn_back_from_what_waits() -> None:
     decided(24 * 3, after=24)
     proposed(24 * 2)
     proposed(2)
-    days = {one.day.day: (one.proposed, one.published, one.rest) for one in board(contributions.commune()).flow}
+    days = {one.day.day: (one.proposed, one.published, one.backlog) for one in board(contributions.commune()).flow}
     assert (days[16], days[17], days[18], days[19]) == ((1, 0, 1), (1, 1, 1), (0, 0, 1), (1, 0, 2))
     assert len(days) == 11
 
@@ -139,7 +141,7 @@ def test_a_commune_without_any_fiche_is_silent() -> None:
 
 
 def test_coverage_counts_published_fiches_under_the_root_of_their_theme() -> None:
-    with clock.at(NOW - timedelta(hours=3)):
+    with clock.freeze(NOW - timedelta(hours=3)):
         row = contributions.contribution(State.PUBLISHED, theme=contributions.theme("repas-chauds").slug)
     proposed(1)
     shown = board(row.territory)
@@ -152,17 +154,17 @@ def test_what_is_stuck_says_why(place: Territory) -> None:
     accounts.coordinator(place)
     late = proposed(60, place=place)
     climbed = proposed(59, place=place)
-    with clock.at(NOW - timedelta(hours=5)):
-        lifecycle.climb(climbed)
+    with clock.freeze(NOW - timedelta(hours=5)):
+        lifecycle_actions.escalate(climbed)
         climbed.save()
     returned = decided(58, after=1, verb="return", place=place)
     proposed(3, place=place)
     found = {one.contribution.pk: one.why for one in board(place).stuck}
     assert found == {
-        nobody.pk: Why.NOBODY,
-        late.pk: Why.LATE,
-        climbed.pk: Why.CLIMBED,
-        returned.pk: Why.RETURNED,
+        nobody.pk: StuckReason.NOBODY,
+        late.pk: StuckReason.LATE,
+        climbed.pk: StuckReason.ESCALATED,
+        returned.pk: StuckReason.RETURNED,
     }
     assert board(place).stuck_total == 4
     assert board(place).counts.late == 3
@@ -172,9 +174,9 @@ def test_what_is_stuck_says_why(place: Territory) -> None:
 def test_a_claimed_fiche_says_that_somebody_is_on_it(place: Territory) -> None:
     referent = accounts.referent(place, contributions.theme())
     row = proposed(60, place=place)
-    with clock.at(NOW - timedelta(minutes=5)):
-        lifecycle.hold(contribution=row, user=referent)
-    assert [one.why for one in board(place).stuck] == [Why.HELD]
+    with clock.freeze(NOW - timedelta(minutes=5)):
+        lifecycle_actions.claim(contribution=row, user=referent)
+    assert [one.why for one in board(place).stuck] == [StuckReason.HELD]
 
 
 def test_an_absent_referent_is_an_explanation(place: Territory) -> None:

@@ -11,13 +11,13 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from boucle.commons.moderation.views import dashboard_tables as tables
+from boucle.commons.moderation.views import dashboard_tables
 from boucle.commons.search.models import EmptySearch
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages import jobs as letters
+from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.commons.moderation.conftest import SignedIn
@@ -38,19 +38,19 @@ def address(territory: Territory, name: str = "dashboard", *rest: str) -> str:
 
 
 def late(territory: Territory, **options: object) -> Contribution:
-    with clock.at(clock.now() - timedelta(hours=60)):
+    with clock.freeze(clock.now() - timedelta(hours=60)):
         return contributions.proposed(territory, **options).contribution  # type: ignore[arg-type]
 
 
 def returned(territory: Territory) -> Contribution:
-    contact = lifecycle.ContactDetails(email="ines@bron.example")
-    with clock.at(clock.now() - timedelta(hours=60)):
+    contact = lifecycle_actions.ContactDetails(email="ines@bron.example")
+    with clock.freeze(clock.now() - timedelta(hours=60)):
         return contributions.contribution(State.RETURNED, territory=territory, contact=contact)
 
 
 def send_letters() -> list[mail.EmailMessage]:
     mail.outbox.clear()
-    letters.send_due()
+    messages_jobs.send_due()
     return list(mail.outbox)
 
 
@@ -120,7 +120,7 @@ def test_an_end_review_that_has_come_is_said(place: Territory, signed_in: Signed
     assert made.name in signed_in(accounts.coordinator(place)).get(address(place)).content.decode()
 
 
-@pytest.mark.parametrize("name", sorted(tables.TABLES))
+@pytest.mark.parametrize("name", sorted(dashboard_tables.TABLES))
 def test_each_table_leaves_as_csv(place: Territory, signed_in: SignedIn, name: str) -> None:
     late(place)
     EmptySearch.objects.create(territory=place, words="=1+1", day=clock.today(), count=5)

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contribution
@@ -31,7 +31,7 @@ def address(row: Contribution, rest: str = "decide/") -> str:
 
 
 def seen(row: Contribution) -> int:
-    line = queries.last_transition(row)
+    line = queries.get_last_transition(row)
     assert line is not None
     return line.number
 
@@ -57,7 +57,7 @@ def test_each_decision_is_done_and_noted(signed_in: SignedIn, start: State, form
     row = contributions.contribution(start, decider=coordinator)
     answer = signed_in(coordinator).post(address(row), {**form, "seen": seen(row)})
     assert (answer.status_code, answer["Location"]) == (302, "/moderation/#")
-    line = queries.last_transition(row)
+    line = queries.get_last_transition(row)
     assert line is not None
     assert (state(row), line.verb, line.actor) == (end, form["verb"], coordinator)
     assert line.note == form.get("question", form.get("note", ""))
@@ -83,7 +83,7 @@ def test_after_a_decision_the_next_item_opens_in_the_same_tab(bron: Territory, s
 def test_a_letter_is_promised_where_one_can_leave(
     bron: Territory, signed_in: SignedIn, contact: dict[str, str], told: bool, said: str
 ) -> None:
-    row = contributions.contribution(territory=bron, contact=lifecycle.ContactDetails(**contact))
+    row = contributions.contribution(territory=bron, contact=lifecycle_actions.ContactDetails(**contact))
     client = signed_in(accounts.coordinator(bron))
     page = client.get(address(row, "")).content.decode()
     assert ("Its author is told by mail." in page) is told
@@ -123,7 +123,7 @@ def test_a_stale_decision_says_what_happened_and_keeps_what_was_written(signed_i
     row = made.contribution
     coordinator = accounts.coordinator(row.territory)
     form = {"verb": "return", "question": "Est-ce chauffé ?", "seen": seen(row)}
-    lifecycle.revise(contribution=row, content={"text": "Chauffé."}, by=rules.By(secret=made.secret))
+    lifecycle_actions.revise(contribution=row, content={"text": "Chauffé."}, by=rules.Principal(secret=made.secret))
     answer = signed_in(coordinator).post(address(row), form)
     page = answer.content.decode()
     assert answer.status_code == 409
@@ -137,7 +137,9 @@ def test_a_stale_decision_says_what_happened_and_keeps_what_was_written(signed_i
 def test_what_a_colleague_decided_meanwhile_is_said(bron: Territory, signed_in: SignedIn) -> None:
     row = contributions.contribution(territory=bron)
     before = seen(row)
-    lifecycle.publish(contribution=row, by=rules.By(user=accounts.coordinator(bron, name="Référente repas")))
+    lifecycle_actions.publish(
+        contribution=row, by=rules.Principal(user=accounts.coordinator(bron, name="Référente repas"))
+    )
     answer = signed_in(accounts.coordinator(bron)).post(address(row), {"verb": "publish", "seen": before})
     assert answer.status_code == 409
     assert "<strong>Published</strong> by Référente repas" in answer.content.decode()
@@ -145,7 +147,7 @@ def test_what_a_colleague_decided_meanwhile_is_said(bron: Territory, signed_in: 
 
 def test_what_a_colleague_holds_is_refused_with_their_name(bron: Territory, signed_in: SignedIn) -> None:
     row = contributions.contribution(territory=bron)
-    lifecycle.hold(contribution=row, user=accounts.referent(bron, name="Référente repas"))
+    lifecycle_actions.claim(contribution=row, user=accounts.referent(bron, name="Référente repas"))
     answer = signed_in(accounts.coordinator(bron)).post(address(row), {"verb": "publish", "seen": seen(row)})
     assert answer.status_code == 409
     assert "Référente repas is on this fiche until" in answer.content.decode()
@@ -203,7 +205,7 @@ def test_a_stale_merge_is_refused(signed_in: SignedIn) -> None:
     one, made = contributions.contribution(), contributions.proposed()
     other = made.contribution
     form = merge_form(one, other, one)
-    lifecycle.revise(contribution=other, content={"text": "Chauffé."}, by=rules.By(secret=made.secret))
+    lifecycle_actions.revise(contribution=other, content={"text": "Chauffé."}, by=rules.Principal(secret=made.secret))
     client = signed_in(accounts.coordinator(one.territory))
     assert client.post(address(one, f"merge/{other.reference}/"), form).status_code == 409
     assert state(other) == State.PROPOSED
@@ -227,7 +229,7 @@ def editable(monkeypatch: pytest.MonkeyPatch) -> None:
     """The kind of initiatives opens its form again."""
     from boucle.during.initiatives.forms import initiative
 
-    kind = replace(registry.kind("initiative"), initial=initiative.fill_initiative_form)
+    kind = replace(registry.get_kind("initiative"), initial=initiative.build_initiative_initial)
     monkeypatch.setitem(registry.KINDS, "initiative", kind)
 
 
@@ -240,7 +242,7 @@ def test_correcting_a_fiche_makes_a_revision_in_the_name_of_whoever_corrects(
     answer = client.post(address(row, "edit/"), edit_form(row))
     assert answer.status_code == 302
     row.refresh_from_db()
-    line = queries.last_transition(row)
+    line = queries.get_last_transition(row)
     assert line is not None
     assert (row.title, line.verb, line.actor, line.role) == ("Titre corrigé", "revise", editor, "referent")
 
@@ -259,7 +261,7 @@ def test_a_correction_that_is_wrong_or_stale_keeps_what_was_typed(signed_in: Sig
     answer = client.post(address(row, "edit/"), {**form, "text": ""})
     assert answer.status_code == 422
     assert "Titre corrigé" in answer.content.decode()
-    lifecycle.revise(contribution=row, content={"address": "ailleurs"}, by=rules.By(secret=made.secret))
+    lifecycle_actions.revise(contribution=row, content={"address": "ailleurs"}, by=rules.Principal(secret=made.secret))
     answer = client.post(address(row, "edit/"), form)
     assert answer.status_code == 409
     assert "Titre corrigé" in answer.content.decode()
@@ -276,7 +278,7 @@ def test_a_correction_that_is_wrong_or_stale_keeps_what_was_typed(signed_in: Sig
 def test_a_question_is_said_to_have_left_only_when_a_letter_carries_it(
     signed_in: SignedIn, contact: dict[str, str], said: str
 ) -> None:
-    details = lifecycle.ContactDetails(**contact) if contact else None
+    details = lifecycle_actions.ContactDetails(**contact) if contact else None
     row = contributions.proposed(contact=details).contribution
     form = {"verb": "return", "question": "À quelle heure ?", "seen": seen(row)}
     answer = signed_in(accounts.coordinator(row.territory)).post(address(row), form, follow=True)

@@ -9,14 +9,14 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from tests.commons.moderation.conftest import SignedIn
 from tests.factories import accounts, contributions
 
 ADDRESS = "/moderation/export.csv"
-DETAILS = lifecycle.ContactDetails("Une voisine", "voisine@bron.example", "04 72 00 11 22")
+DETAILS = lifecycle_actions.ContactDetails("Une voisine", "voisine@bron.example", "04 72 00 11 22")
 
 
 def text(client: Client) -> str:
@@ -50,7 +50,7 @@ def test_every_kind_leaves_with_its_own_columns(signed_in: SignedIn) -> None:
 def test_the_right_to_export_is_needed_scope_by_scope(signed_in: SignedIn) -> None:
     bron, oullins = contributions.commune("Bron"), contributions.commune("Oullins")
     user = accounts.referent(bron, rights=frozenset({Right.SEE, Right.EXPORT}))
-    accounts.actions.give(user=user, offer=accounts.rules.Offer(oullins, None))
+    accounts.actions.grant_scope(user=user, offer=accounts.rules.ScopeOffer(oullins, None))
     here = contributions.contribution(territory=bron)
     contributions.contribution(territory=oullins)
     assert [row["reference"] for row in rows(signed_in(user))] == [here.reference]
@@ -68,7 +68,7 @@ def test_no_contact_and_no_private_link_ever_leaves(signed_in: SignedIn) -> None
     made = contributions.proposed(contact=DETAILS)
     row = made.contribution
     coordinator = accounts.coordinator(row.territory, email="coordination@bron.example")
-    lifecycle.hold(contribution=row, user=coordinator)
+    lifecycle_actions.claim(contribution=row, user=coordinator)
     found = text(signed_in(coordinator))
     assert row.reference in found
     for secret in (DETAILS.name, DETAILS.email, DETAILS.phone, made.secret, row.secret_hash, "coordination@"):
@@ -77,7 +77,7 @@ def test_no_contact_and_no_private_link_ever_leaves(signed_in: SignedIn) -> None
 
 def test_what_its_author_had_deleted_never_leaves(signed_in: SignedIn) -> None:
     made = contributions.proposed()
-    lifecycle.erase(contribution=made.contribution, by=rules.By(secret=made.secret))
+    lifecycle_actions.erase(contribution=made.contribution, by=rules.Principal(secret=made.secret))
     assert rows(signed_in(accounts.coordinator(made.contribution.territory))) == []
 
 

@@ -5,7 +5,7 @@ from django.utils import translation
 
 from boucle.commons.moderation.queries import changes
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import ContactReading, Contribution
@@ -15,7 +15,7 @@ from tests import scenes
 from tests.commons.moderation.conftest import SignedIn
 from tests.factories import accounts, contributions
 
-DETAILS = lifecycle.ContactDetails("Une voisine", "voisine@bron.example", "04 00 00 00 00")
+DETAILS = lifecycle_actions.ContactDetails("Une voisine", "voisine@bron.example", "04 00 00 00 00")
 
 
 @scenes.scene
@@ -29,8 +29,8 @@ def address(row: Contribution, rest: str = "") -> str:
 
 def revised(**content: object) -> Contribution:
     made = contributions.proposed(text="Ouvert tous les soirs, soupe et pain.")
-    row = contributions.walk(made.contribution, State.PUBLISHED, rules.By(secret=made.secret))
-    return contributions.with_revision(row, rules.By(secret=made.secret), **content)
+    row = contributions.walk(made.contribution, State.PUBLISHED, rules.Principal(secret=made.secret))
+    return contributions.with_revision(row, rules.Principal(secret=made.secret), **content)
 
 
 def test_a_revision_shows_the_fields_that_change_and_only_those(signed_in: SignedIn) -> None:
@@ -46,7 +46,7 @@ def test_a_revision_shows_the_fields_that_change_and_only_those(signed_in: Signe
 def test_a_revision_that_its_author_took_back_is_said_in_the_history_and_waits_no_more(signed_in: SignedIn) -> None:
     row = revised(address="rue du Ruisseau")
     keeper = accounts.coordinator(row.territory)
-    lifecycle.revise(contribution=row, content={"address": row.address}, by=rules.By(user=keeper))
+    lifecycle_actions.revise(contribution=row, content={"address": row.address}, by=rules.Principal(user=keeper))
     page = signed_in(keeper).get(address(row)).content.decode()
     assert "Revision taken back" in page
     assert "Revision 2 proposed" not in page
@@ -68,17 +68,17 @@ def test_the_whole_fiche_is_shown_on_request(signed_in: SignedIn) -> None:
 
 def test_after_a_question_what_the_author_changed_is_shown(db: None) -> None:
     made = contributions.proposed(address="quai de la Gare")
-    author = rules.By(secret=made.secret)
+    author = rules.Principal(secret=made.secret)
     row = contributions.walk(made.contribution, State.RETURNED, author)
-    row = lifecycle.revise(contribution=row, content={"address": "12 quai de la Gare"}, by=author)
-    found = changes.changes(row)
+    row = lifecycle_actions.revise(contribution=row, content={"address": "12 quai de la Gare"}, by=author)
+    found = changes.compute_changes(row)
     assert (found.since, [field.name for field in found.changed], found.number) == ("revision", ["address"], 2)
 
 
 def test_values_are_said_in_words(db: None) -> None:
     row = contributions.contribution(theme=contributions.theme("soins").slug, lat=45.733, lon=4.913)
     with translation.override("fr"):
-        said = {field.name: field.value for field in changes.changes(row).fields}
+        said = {field.name: field.value for field in changes.compute_changes(row).fields}
     assert said["theme"] == contributions.theme("soins").name_fr
     assert said["territory"] == "Bron"
     assert said["point"] == "45.73300, 4.91300"
@@ -128,7 +128,7 @@ def test_nobody_outside_the_scope_reads_an_item_not_even_a_public_one(signed_in:
 def test_an_unknown_or_erased_fiche_is_not_found(signed_in: SignedIn) -> None:
     made = contributions.proposed()
     client = signed_in(accounts.coordinator(made.contribution.territory))
-    lifecycle.erase(contribution=made.contribution, by=rules.By(secret=made.secret))
+    lifecycle_actions.erase(contribution=made.contribution, by=rules.Principal(secret=made.secret))
     assert client.get(address(made.contribution)).status_code == 404
     for reference in ("0000000", "a%00b", "é", "%F0%9F%94%A5"):
         assert client.get(f"/moderation/{reference}/").status_code == 404
@@ -168,7 +168,7 @@ def test_an_item_of_an_exercise_wears_its_watermark(bron: Territory, signed_in: 
 
 def test_what_a_colleague_holds_is_shown_as_held_and_cannot_be_decided(bron: Territory, signed_in: SignedIn) -> None:
     one, other = accounts.referent(bron, name="Référente repas"), accounts.referent(bron)
-    row = lifecycle.hold(contribution=contributions.contribution(territory=bron), user=one)
+    row = lifecycle_actions.claim(contribution=contributions.contribution(territory=bron), user=one)
     page = signed_in(other).get(address(row)).content.decode()
     assert "Claimed by Référente repas" in page
     assert 'value="publish"' not in page

@@ -12,7 +12,7 @@ from boucle.commons.moderation.queries import queue
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -28,7 +28,7 @@ def bron() -> Territory:
 
 
 def waiting_for(user: User, tab: Tab = Tab.MINE) -> list[str]:
-    return list(queue.queue(user, tab).order)
+    return list(queue.build_queue(user, tab).order)
 
 
 def test_an_item_awaits_the_referent_of_its_theme_and_place_and_nobody_else(db: None) -> None:
@@ -55,7 +55,7 @@ def test_the_scope_tab_shows_what_awaits_colleagues(bron: Territory, db: None) -
 def test_an_escalated_item_awaits_the_level_above(bron: Territory, db: None) -> None:
     referent, coordinator = accounts.referent(bron, contributions.theme()), accounts.coordinator(bron)
     row = contributions.contribution(territory=bron)
-    lifecycle.climb(row)
+    lifecycle_actions.escalate(row)
     row.save()
     assert (waiting_for(referent), waiting_for(coordinator)) == ([], [row.reference])
 
@@ -80,7 +80,7 @@ def test_what_is_returned_rejected_or_published_awaits_nobody(bron: Territory, d
 def test_a_revision_awaits_a_decision(bron: Territory, db: None) -> None:
     coordinator = accounts.coordinator(bron)
     row = contributions.contribution(State.PUBLISHED, territory=bron, decider=coordinator)
-    row = contributions.with_revision(row, lifecycle_rules.By(user=coordinator))
+    row = contributions.with_revision(row, lifecycle_rules.Principal(user=coordinator))
     assert waiting_for(coordinator) == [row.reference]
 
 
@@ -98,13 +98,13 @@ def test_the_order_is_mine_then_what_presses_then_the_oldest(bron: Territory, db
     coordinator = accounts.coordinator(bron)
     oldest, mine, newer = (contributions.contribution(territory=bron) for _ in range(3))
     urgent = contributions.contribution(territory=bron, is_urgent=True)
-    lifecycle.hold(contribution=mine, user=coordinator)
+    lifecycle_actions.claim(contribution=mine, user=coordinator)
     assert waiting_for(coordinator) == [row.reference for row in (mine, urgent, oldest, newer)]
 
 
 def test_everybody_sees_who_holds_what(bron: Territory, signed_in: SignedIn) -> None:
     one, other = accounts.referent(bron, name="Référente repas"), accounts.referent(bron)
-    row = lifecycle.hold(contribution=contributions.contribution(territory=bron), user=one)
+    row = lifecycle_actions.claim(contribution=contributions.contribution(territory=bron), user=one)
     page = signed_in(other).get("/moderation/").content.decode()
     assert "Claimed by Référente repas" in page
     assert waiting_for(other, Tab.HELD) == [row.reference]
@@ -128,24 +128,24 @@ def test_the_bar_shows_how_much_of_the_delay_has_passed(db: None, climbs: int) -
     row = contributions.contribution()
     now = clock.now()
     Contribution.objects.update(asked_at=now - timedelta(hours=12), due_at=now + timedelta(hours=36), climbs=climbs)
-    line = queue.list_queue_lines([row.reference], coordinator)[0]
+    line = queue.list_queue_entries([row.reference], coordinator)[0]
     assert (line.share, line.is_late, line.is_over) == ((25, False, False) if not climbs else (100, True, False))
 
 
 def test_a_page_of_the_queue_leads_to_the_next_without_a_gap_or_a_repeat(bron: Territory, signed_in: SignedIn) -> None:
     coordinator = accounts.coordinator(bron)
-    for _ in range(queue.PAGE + 3):
+    for _ in range(queue.PAGE_SIZE + 3):
         contributions.contribution(territory=bron)
-    found = queue.queue(coordinator, Tab.MINE)
+    found = queue.build_queue(coordinator, Tab.MINE)
     first = found.page()
     second = found.page(after=first[-1])
     assert first + second == found.order
     page = signed_in(coordinator).get(f"/moderation/?vue=moi&apres={first[-1]}")
     assert [line.row.reference for line in page.context["lines"]] == list(second)
     assert found.page(shown=second[0]) == second
-    assert found.around(first[0]) == ("", first[1])
-    assert found.around(second[0]) == (first[-1], second[1])
-    assert found.around(second[-1]) == (second[-2], "")
+    assert found.get_neighbours(first[0]) == ("", first[1])
+    assert found.get_neighbours(second[0]) == (first[-1], second[1])
+    assert found.get_neighbours(second[-1]) == (second[-2], "")
 
 
 def test_the_queue_costs_the_same_however_much_waits(bron: Territory, signed_in: SignedIn) -> None:
@@ -197,6 +197,6 @@ def test_a_tab_that_does_not_exist_is_the_first_one(signed_in: SignedIn) -> None
 
 def test_sitting_at_the_desk_needs_a_scope(bron: Territory, db: None) -> None:
     watcher = accounts.referent(bron, rights=frozenset({Right.SEE}))
-    assert rules.can_sit(watcher)
-    assert not rules.can_sit(watcher, Right.EXPORT)
-    assert not rules.can_sit(accounts.stranger())
+    assert rules.can_moderate(watcher)
+    assert not rules.can_moderate(watcher, Right.EXPORT)
+    assert not rules.can_moderate(accounts.stranger())

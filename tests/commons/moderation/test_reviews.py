@@ -8,19 +8,19 @@ from django.test import Client
 
 from boucle.commons.moderation import actions, jobs
 from boucle.commons.moderation.actions import review
-from boucle.commons.moderation.actions.review import SALT, still_true_path
+from boucle.commons.moderation.actions.review import SALT, build_confirmation_path
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages.models import Letter
 from tests.factories import accounts, contributions
 
-DETAILS = lifecycle.ContactDetails("Une voisine", "voisine@bron.example")
+DETAILS = lifecycle_actions.ContactDetails("Une voisine", "voisine@bron.example")
 
 
-def published(*, review_in: int, contact: lifecycle.ContactDetails | None = DETAILS) -> Contribution:
+def published(*, review_in: int, contact: lifecycle_actions.ContactDetails | None = DETAILS) -> Contribution:
     """Last checked a month ago."""
     row = contributions.contribution(State.PUBLISHED, contact=contact)
     dates = {"verified_at": clock.now() - timedelta(days=30), "review_on": clock.today() + timedelta(days=review_in)}
@@ -41,17 +41,17 @@ def visitor() -> Client:
 def test_a_letter_leaves_once_in_the_week_before_the_review(db: None, review_in: int, letters: int) -> None:
     published(review_in=review_in)
     for _ in range(2):
-        actions.ask_reviews()
+        actions.send_review_requests()
     assert Letter.objects.filter(template="still_true").count() == letters
 
 
 def test_the_next_review_gets_a_letter_of_its_own(db: None) -> None:
     row = published(review_in=3)
-    actions.ask_reviews()
+    actions.send_review_requests()
     review.confirm_still_true(contribution=row)
-    assert actions.ask_reviews() == 0
-    with clock.at(clock.now() + timedelta(days=179)):
-        actions.ask_reviews()
+    assert actions.send_review_requests() == 0
+    with clock.freeze(clock.now() + timedelta(days=179)):
+        actions.send_review_requests()
     assert Letter.objects.filter(template="still_true").count() == 2
 
 
@@ -65,27 +65,27 @@ def test_in_a_crisis_whoever_has_just_answered_is_not_asked_again_at_once(
     row = contributions.contribution(State.PUBLISHED, territory=bron, situation=event, contact=DETAILS)
     asked, promised = [], [clock.today() + timedelta(days=days[0])]
     for day in range(days[-1] + 1):
-        with clock.at(start + timedelta(days=day)):
-            jobs.hourly()
+        with clock.freeze(start + timedelta(days=day)):
+            jobs.run_reviews()
             if Letter.objects.filter(template="still_true").count() > len(asked):
                 asked.append(day)
-                promised.append(visitor().post(still_true_path(row)).context["asked_on"])
+                promised.append(visitor().post(build_confirmation_path(row)).context["asked_on"])
     assert asked == days
     assert promised[:-1] == [clock.today() + timedelta(days=day) for day in days]
 
 
 def test_the_letter_says_the_day_on_which_silence_archives(db: None) -> None:
     published(review_in=3)
-    actions.ask_reviews()
+    actions.send_review_requests()
     day = date.fromisoformat(Letter.objects.get(template="still_true").context["leaves_on"])
     for later, archived in ((-1, 0), (0, 1)):
-        with clock.at(clock.now() + (day - clock.today()) + timedelta(days=later)):
-            assert actions.archive_silent() == archived
+        with clock.freeze(clock.now() + (day - clock.today()) + timedelta(days=later)):
+            assert actions.archive_unconfirmed() == archived
 
 
 def test_one_click_on_the_link_of_the_letter_says_that_it_is_still_true(db: None) -> None:
     row = published(review_in=3)
-    path = still_true_path(row)
+    path = build_confirmation_path(row)
     page = visitor().get(path)
     assert page.status_code == 200
     assert row.title in page.content.decode()
@@ -94,7 +94,7 @@ def test_one_click_on_the_link_of_the_letter_says_that_it_is_still_true(db: None
     answer = visitor().post(path)
     assert "is up to date" in answer.content.decode()
     row.refresh_from_db()
-    line = queries.last_transition(row)
+    line = queries.get_last_transition(row)
     assert line is not None
     assert (line.verb, line.role, line.actor) == ("verify", "author", None)
     assert row.review_on == clock.today() + timedelta(days=180)
@@ -102,14 +102,14 @@ def test_one_click_on_the_link_of_the_letter_says_that_it_is_still_true(db: None
 
 def test_silence_for_two_weeks_after_the_review_archives_it_visibly(db: None) -> None:
     row = published(review_in=3)
-    actions.ask_reviews()
+    actions.send_review_requests()
     Contribution.objects.update(review_on=clock.today() - timedelta(days=14))
     Letter.objects.update(dedupe=f"still-true:{row.uid}:{clock.today() - timedelta(days=14)}")
     age_letters(21)
-    assert actions.archive_silent() == 1
-    assert actions.archive_silent() == 0
+    assert actions.archive_unconfirmed() == 1
+    assert actions.archive_unconfirmed() == 0
     row.refresh_from_db()
-    line = queries.last_transition(row)
+    line = queries.get_last_transition(row)
     assert line is not None
     assert (row.state, line.role, line.reason) == (State.ARCHIVED, "system", Reason.OUTDATED)
     assert line.note != ""
@@ -117,25 +117,25 @@ def test_silence_for_two_weeks_after_the_review_archives_it_visibly(db: None) ->
 
 def test_nobody_is_archived_who_was_not_asked_two_weeks_before(db: None) -> None:
     row = published(review_in=-40)
-    assert actions.archive_silent() == 0
+    assert actions.archive_unconfirmed() == 0
     row.refresh_from_db()
     assert row.state == State.PUBLISHED
     assert Letter.objects.filter(template="still_true").count() == 1
     age_letters(14)
-    assert actions.archive_silent() == 1
+    assert actions.archive_unconfirmed() == 1
 
 
 def test_what_nobody_can_be_asked_about_is_archived_after_the_silence(db: None) -> None:
     published(review_in=-13, contact=None)
-    assert actions.archive_silent() == 0
+    assert actions.archive_unconfirmed() == 0
     Contribution.objects.update(review_on=clock.today() - timedelta(days=14))
-    assert actions.archive_silent() == 1
+    assert actions.archive_unconfirmed() == 1
 
 
 def test_one_click_brings_back_what_silence_archived(db: None) -> None:
     row = published(review_in=-40, contact=None)
-    actions.archive_silent()
-    answer = visitor().post(still_true_path(row))
+    actions.archive_unconfirmed()
+    answer = visitor().post(build_confirmation_path(row))
     assert answer.status_code == 200
     row.refresh_from_db()
     assert row.state == State.PUBLISHED
@@ -143,16 +143,16 @@ def test_one_click_brings_back_what_silence_archived(db: None) -> None:
 
 def test_the_link_does_not_bring_back_what_a_referent_archived(db: None) -> None:
     row = published(review_in=3)
-    coordinator = rules.By(user=accounts.coordinator(row.territory))
-    lifecycle.archive(contribution=row, by=coordinator, reason=Reason.DANGEROUS)
-    assert visitor().post(still_true_path(row)).status_code == 409
+    coordinator = rules.Principal(user=accounts.coordinator(row.territory))
+    lifecycle_actions.archive(contribution=row, by=coordinator, reason=Reason.DANGEROUS)
+    assert visitor().post(build_confirmation_path(row)).status_code == 409
     row.refresh_from_db()
     assert row.state == State.ARCHIVED
 
 
 def test_a_forged_or_broken_link_is_refused_in_a_sentence(db: None) -> None:
     row = published(review_in=3)
-    path = still_true_path(row)
+    path = build_confirmation_path(row)
     for forged in (path[:-3] + "/", "/still-true/nonsense/", f"/still-true/{signing.dumps('x', salt=SALT)}/"):
         answer = visitor().get(forged)
         assert answer.status_code == 404
@@ -161,15 +161,15 @@ def test_a_forged_or_broken_link_is_refused_in_a_sentence(db: None) -> None:
 
 def test_the_link_is_of_one_fiche_only(db: None) -> None:
     row, other = published(review_in=3), published(review_in=3)
-    by = rules.By(author_of=row.uid)
+    by = rules.Principal(author_of=row.uid)
     assert rules.is_author(row, by)
     assert not rules.is_author(other, by)
 
 
 def test_the_link_of_a_deleted_fiche_leads_nowhere(db: None) -> None:
     row = published(review_in=3)
-    path = still_true_path(row)
-    lifecycle.erase(contribution=row, by=rules.By(author_of=row.uid))
+    path = build_confirmation_path(row)
+    lifecycle_actions.erase(contribution=row, by=rules.Principal(author_of=row.uid))
     assert visitor().get(path).status_code == 404
     assert visitor().post(path).status_code == 404
 
@@ -181,11 +181,11 @@ def test_a_frozen_situation_is_neither_asked_nor_archived(db: None) -> None:
     situation.closed_at, situation.closed_by = clock.now(), accounts.coordinator(bron)
     situation.save()
     Contribution.objects.update(review_on=clock.today() - timedelta(days=40))
-    jobs.hourly()
+    jobs.run_reviews()
     assert not Letter.objects.exists()
     assert Contribution.objects.get().state == State.PUBLISHED
 
 
 def test_the_worker_does_it_every_hour() -> None:
-    periodic = registry.PERIODIC["reviews"]
-    assert (periodic.seconds, periodic.run) == (3600, jobs.hourly)
+    periodic = registry.PERIODIC_TASKS["reviews"]
+    assert (periodic.seconds, periodic.run) == (3600, jobs.run_reviews)

@@ -13,23 +13,23 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from boucle.commons.moderation.actions import close as actions
-from boucle.commons.moderation.queries import situation as queries
+from boucle.commons.moderation.actions import close
+from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.commons.moderation.queries.situation import HandOver
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import ArchiveRow, Situation
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.commons.moderation.conftest import SignedIn
 from tests.factories import accounts, contributions, situations
 
 pytestmark = pytest.mark.django_db
 
-CONTACT = lifecycle.ContactDetails(email="ines@bron.example")
+CONTACT = lifecycle_actions.ContactDetails(email="ines@bron.example")
 
 
 @scenes.scene
@@ -45,8 +45,8 @@ def published(situation: Situation, **changes: Any) -> Contribution:
 
 def closed(situation: Situation, **hand_over: Any) -> Situation:
     by = accounts.coordinator(situation.territory)
-    done = actions.close_situation(situation=situation, by=by, hand_over=HandOver(**hand_over))
-    actions.finish_situation(situation=done)
+    done = close.close_situation(situation=situation, by=by, hand_over=HandOver(**hand_over))
+    close.process_closing(situation=done)
     return done
 
 
@@ -71,7 +71,7 @@ def test_closing_archives_what_is_public_and_what_waits(made: Situation) -> None
 
 
 def test_closed_without_a_fiche_it_claims_none_and_asks_what_people_saw(made: Situation) -> None:
-    territories.open_territory(territory=made.territory)
+    territories_actions.open_territory(territory=made.territory)
     closed(made)
     html = Client().get(page(made), headers={"accept-language": "fr"}).content.decode()
     assert "Une fiche" not in html and "dans une commune" not in html
@@ -100,13 +100,13 @@ def test_a_chosen_fiche_stays_alone(made: Situation) -> None:
 
 def test_what_stays_is_seen_again_by_the_jobs_and_lives_on(made: Situation) -> None:
     kept = published(made)
-    jobs.work(500)
+    jobs.process_outbox(500)
     closed(made, contribution_ids=frozenset({kept.pk}))
     assert kept.transitions.last().deliveries.exists()  # type: ignore[union-attr]
-    jobs.work(500)
+    jobs.process_outbox(500)
     kept.refresh_from_db()
-    by = rules.By(user=accounts.coordinator(kept.territory))
-    assert lifecycle.verify(contribution=kept, by=by).state == State.PUBLISHED
+    by = rules.Principal(user=accounts.coordinator(kept.territory))
+    assert lifecycle_actions.verify(contribution=kept, by=by).state == State.PUBLISHED
 
 
 def test_an_exercise_hands_nothing_over_and_leaves_no_archive() -> None:
@@ -129,10 +129,10 @@ def test_personal_details_end_ninety_days_after(made: Situation) -> None:
 def test_a_closed_situation_is_frozen(made: Situation) -> None:
     row = published(made)
     done = closed(made)
-    by = rules.By(user=accounts.coordinator(made.territory))
-    with pytest.raises(rules.NotPossible):
-        lifecycle.restore(contribution=row, by=by)
-    with pytest.raises(rules.NotPossible):
+    by = rules.Principal(user=accounts.coordinator(made.territory))
+    with pytest.raises(rules.NotAllowedError):
+        lifecycle_actions.restore(contribution=row, by=by)
+    with pytest.raises(rules.NotAllowedError):
         contributions.proposed(situation=done)
 
 
@@ -141,19 +141,19 @@ def test_closing_twice_changes_nothing(made: Situation) -> None:
     first = closed(made)
     again = closed(made, theme_ids=frozenset({1}))
     assert (again.closed_at, again.closed_by_id, again.report) == (first.closed_at, first.closed_by_id, first.report)
-    assert actions.finish_situation(situation=first) == 0
+    assert close.process_closing(situation=first) == 0
     assert ArchiveRow.objects.count() == 1
 
 
 def test_what_a_stop_interrupts_the_worker_finishes(made: Situation) -> None:
     rows = [published(made) for _ in range(3)]
     by = accounts.coordinator(made.territory)
-    done = actions.close_situation(situation=made, by=by, hand_over=HandOver(contribution_ids=frozenset({rows[2].pk})))
-    assert actions.finish_situation(situation=done, limit=1) == 1
-    assert queries.remaining(done) == 2
+    done = close.close_situation(situation=made, by=by, hand_over=HandOver(contribution_ids=frozenset({rows[2].pk})))
+    assert close.process_closing(situation=done, limit=1) == 1
+    assert moderation_situation.count_remaining(done) == 2
     assert Situation.objects.get(pk=done.pk).settled_at is None
-    assert actions.finish_all() == 2
-    assert actions.finish_all() == 0
+    assert close.process_pending() == 2
+    assert close.process_pending() == 0
     assert Situation.objects.get(pk=done.pk).settled_at is not None
     assert Contribution.objects.get(pk=rows[2].pk).situation is None
     assert ArchiveRow.objects.count() == 3
@@ -162,21 +162,21 @@ def test_what_a_stop_interrupts_the_worker_finishes(made: Situation) -> None:
 def test_a_fiche_that_another_worker_dealt_with_is_left_alone(made: Situation) -> None:
     row = published(made)
     done = closed(made)
-    assert actions.leave_situation(done, row.pk, stays=True) is False
+    assert close.close_fiche(done, row.pk, stays=True) is False
 
 
 def test_referents_and_strangers_cannot_close(made: Situation) -> None:
     published(made)
     for somebody in (accounts.stranger(), accounts.referent(made.territory)):
         with pytest.raises(PermissionDenied):
-            actions.close_situation(situation=made, by=somebody)
+            close.close_situation(situation=made, by=somebody)
     assert not Situation.objects.get(pk=made.pk).is_closed
-    assert actions.finish_situation(situation=made) == 0
+    assert close.process_closing(situation=made) == 0
 
 
 def test_an_open_situation_is_not_finished_by_the_worker() -> None:
     published(situations.situation())
-    assert actions.finish_all() == 0
+    assert close.process_pending() == 0
 
 
 def test_the_preview_says_what_will_happen_and_writes_nothing(made: Situation, signed_in: SignedIn) -> None:
@@ -184,7 +184,7 @@ def test_the_preview_says_what_will_happen_and_writes_nothing(made: Situation, s
     contributions.proposed(made.territory, situation=made)
     client = signed_in(accounts.coordinator(made.territory))
     answer = client.post(page(made, "situation_close"), {"step": "preview", "fiches": [kept.pk, 0, "x"]})
-    assert answer.context["preview"] == queries.Preview(kept=1, archived=2, published=2)
+    assert answer.context["preview"] == moderation_situation.ClosingPreview(kept=1, archived=2, published=2)
     assert not Situation.objects.get(pk=made.pk).is_closed
     again = client.post(page(made, "situation_close"), {"step": "choose", "fiches": [kept.pk]})
     assert f'value="{kept.pk}" checked' in again.content.decode()
@@ -207,11 +207,11 @@ def test_the_whole_closing_by_the_pages(made: Situation, signed_in: SignedIn) ->
 def test_the_list_of_what_closing_decides_takes_a_constant_number_of_queries(made: Situation) -> None:
     published(made)
     with CaptureQueriesContext(connection) as few:
-        queries.lots(made)
+        moderation_situation.group_by_theme(made)
     for _ in range(4):
         published(made)
     with CaptureQueriesContext(connection) as many:
-        found = queries.lots(made)
+        found = moderation_situation.group_by_theme(made)
     assert len(many) == len(few) == 3
     assert [(lot.published, lot.waiting, len(lot.rows)) for lot in found] == [(5, 0, 5)]
 
@@ -245,10 +245,10 @@ def test_the_archive_holds_no_personal_detail(made: Situation, signed_in: Signed
 def test_what_an_author_takes_back_leaves_the_archive(made: Situation, signed_in: SignedIn) -> None:
     proposal = contributions.proposed(made.territory, situation=made)
     kept = published(made)
-    author = rules.By(secret=proposal.secret)
+    author = rules.Principal(secret=proposal.secret)
     contributions.walk(proposal.contribution, State.PUBLISHED, author)
     closed(made)
-    lifecycle.erase(contribution=proposal.contribution, by=author)
+    lifecycle_actions.erase(contribution=proposal.contribution, by=author)
     plain = json.loads(b"".join(signed_in().get(page(made, "situation_archive", "json"))))
     assert [item["reference"] for item in plain["items"]] == [kept.reference]
 
@@ -283,6 +283,6 @@ def test_the_report_keeps_the_figures_of_that_day(made: Situation, signed_in: Si
 def test_progress_is_shown_while_the_worker_goes_on(made: Situation, signed_in: SignedIn) -> None:
     for _ in range(2):
         published(made)
-    done = actions.close_situation(situation=made, by=accounts.coordinator(made.territory))
-    actions.finish_situation(situation=done, limit=1)
+    done = close.close_situation(situation=made, by=accounts.coordinator(made.territory))
+    close.process_closing(situation=done, limit=1)
     assert "1 of 2 fiches are done" in signed_in().get(page(made)).content.decode()

@@ -10,8 +10,7 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries, DjangoCaptureOnCommitCallbacks
 
-from boucle.commons.moderation.actions import situation as actions
-from boucle.commons.moderation.actions import situation_review
+from boucle.commons.moderation.actions import situation, situation_review
 from boucle.foundation.accounts.models import Invitation
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
@@ -134,7 +133,7 @@ def test_a_stale_form_keeps_what_was_typed_and_can_be_sent_again(place: Territor
     coordinator = accounts.coordinator(place)
     client = signed_in(coordinator)
     page = client.get(address(place, "situation", made.slug))
-    actions.update_texts(situation=made, by=coordinator, banner="Une collègue était là.")
+    situation.update_texts(situation=made, by=coordinator, banner="Une collègue était là.")
     stale = client.post(page.request["PATH_INFO"], filled(page, banner="Le mien."))
     assert stale.status_code == 422
     assert "Somebody changed these texts" in stale.content.decode()
@@ -214,7 +213,7 @@ def test_the_public_page_is_the_same_for_everybody_until_something_changes(
     made = situations.situation(place)
     first = signed_in().get(address(place, "situation_public", made.slug))
     assert first["Cache-Control"] == "public, max-age=0, must-revalidate"
-    actions.update_texts(situation=made, by=accounts.coordinator(place), banner="Le courant revient.")
+    situation.update_texts(situation=made, by=accounts.coordinator(place), banner="Le courant revient.")
     second = signed_in().get(address(place, "situation_public", made.slug))
     assert second["ETag"] != first["ETag"]
 

@@ -2,9 +2,9 @@
 
 from pathlib import Path
 
-from boucle.foundation.situations import actions as situation_actions
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories import actions as territory_actions
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import contributions
@@ -15,8 +15,8 @@ SHARED = Path(__file__).resolve().parents[4] / "shared" / "data"
 
 @scenes.scene
 def bron() -> Territory:
-    situation_actions.load_themes()
-    return territory_actions.open_territory(territory=contributions.commune("Bron"))
+    situations_actions.load_themes()
+    return territories_actions.open_territory(territory=contributions.commune("Bron"))
 
 
 @scenes.scene

@@ -10,7 +10,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from boucle.commons.opendata import actions, queries
-from boucle.commons.opendata.actions import known
+from boucle.commons.opendata.actions import matching
 from boucle.commons.opendata.engine import drafts
 from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.lifecycle import jobs
@@ -63,9 +63,9 @@ def exported(bron: Territory, client: Client) -> list[list[str]]:
         "https://soupe.example/;45,7331;4,913;non",
         "Thé;=Du thé;liens;;;;;0472000002;;;;oui",
     ]
-    choices = actions.Choices(publishes=True)
+    choices = actions.ImportChoices(publishes=True)
     take(read(bron, "\n".join([header, *rows]), user=accounts.coordinator(bron), choices=choices))
-    while jobs.work():
+    while jobs.process_outbox():
         pass
     answer = client.get(f"/t/{bron.slug}/list/?format=csv")
     return list(csv.reader(io.StringIO(b"".join(answer.streaming_content).decode())))  # type: ignore[attr-defined]  # a file
@@ -117,7 +117,7 @@ def test_and_comes_back_whole_into_an_empty_site(bron: Territory, exported: list
     ImportRun.objects.all().delete()
     rows = [[cell if place else cell[:-4] + "0000" for place, cell in enumerate(row)] for row in exported[1:]]
     run = read(bron, save([exported[0], *rows]), "export.csv")
-    assert take(run) == {"taken": 2}, list(queries.report(run))
+    assert take(run) == {"taken": 2}, list(queries.iter_report_rows(run))
     made = Contribution.objects.filter(source_key__gt="").order_by("title").values_list(*names)
     assert list(made) == before
 
@@ -125,9 +125,9 @@ def test_and_comes_back_whole_into_an_empty_site(bron: Territory, exported: list
 @pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL reads a small table whole, whatever its indexes")
 def test_what_is_already_there_is_found_without_reading_every_fiche(bron: Territory) -> None:
     run = read(bron, LIST)
-    rows = [drafts.draft(cells, run.mapping) for cells in run.rows.values_list("cells", flat=True)]
+    rows = [drafts.build_draft(cells, run.mapping) for cells in run.rows.values_list("cells", flat=True)]
     with CaptureQueriesContext(connection) as captured:
-        known.KnownFiches(run, rows)
+        matching.FicheMatcher(run, rows)
     with connection.cursor() as cursor:
         for query in captured:
             cursor.execute("EXPLAIN QUERY PLAN " + query["sql"])

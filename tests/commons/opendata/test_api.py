@@ -9,7 +9,7 @@ from django.test import Client
 
 from boucle.commons.opendata import actions
 from boucle.commons.opendata.models import ApiKey
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
 from boucle.foundation.lifecycle.enums import Origin, State
 from boucle.foundation.lifecycle.models import Contact, Contribution
@@ -21,7 +21,7 @@ SOUP = {"title": "Soupe du midi", "text": "Une soupe chaude.", "theme": "manger"
 
 
 def index() -> None:
-    while jobs.work(limit=500):
+    while jobs.process_outbox(limit=500):
         pass
 
 
@@ -64,8 +64,8 @@ def test_a_fiche_that_is_not_public_is_not_there(bron: Territory, client: Client
 
 def test_a_merged_identifier_redirects(bron: Territory, client: Client) -> None:
     row, other = (contributions.contribution(State.PUBLISHED) for _ in range(2))
-    by = rules.By(user=accounts.coordinator(bron))
-    lifecycle.merge(contribution=row, into=other, by=by)
+    by = rules.Principal(user=accounts.coordinator(bron))
+    lifecycle_actions.merge(contribution=row, into=other, by=by)
     answer = client.get(f"/api/v1/fiches/{row.uid}")
     assert (answer.status_code, answer["Location"]) == (301, f"/api/v1/fiches/{other.uid}")
 
@@ -130,9 +130,9 @@ def test_without_a_key_nothing_is_written(bron: Territory, client: Client, key: 
 
 
 def test_a_key_writes_in_its_own_territory(bron: Territory, client: Client, key: str) -> None:
-    from boucle.foundation.territories import actions as territories
+    from boucle.foundation.territories import actions as territories_actions
 
-    other = territories.open_territory(territory=contributions.commune("Oullins"))
+    other = territories_actions.open_territory(territory=contributions.commune("Oullins"))
     answer = post(client, key, {**SOUP, "territory": other.code, "commune": "Oullins"})
     assert (answer.status_code, answer.json()["errors"][0]["field"]) == (422, "territory")
 
@@ -149,8 +149,8 @@ def test_an_author_follows_corrects_and_takes_back(bron: Territory, client: Clie
     made = contributions.proposed(bron)
     headers = bearer(made.secret)
     assert client.get("/api/v1/follow", headers=headers).json()["state"] == "proposed"
-    lifecycle.return_to_author(
-        contribution=made.contribution, by=rules.By(user=accounts.coordinator(bron)), question="À quelle heure ?"
+    lifecycle_actions.return_to_author(
+        contribution=made.contribution, by=rules.Principal(user=accounts.coordinator(bron)), question="À quelle heure ?"
     )
     assert client.get("/api/v1/follow", headers=headers).json()["question"] == "À quelle heure ?"
     changed = json.dumps({**SOUP, "text": "À midi.", "note": "À midi", "seen": 2})

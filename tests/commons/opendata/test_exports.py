@@ -12,13 +12,13 @@ from django.test import Client
 
 from boucle.commons.opendata.exports import atom, columns
 from boucle.foundation.core import csv_writer
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests.factories import contributions
 
 FORMATS = ("json", "csv", "geojson", "atom")
@@ -36,7 +36,7 @@ def fiches(bron: Territory) -> list[Contribution]:
 
 
 def index() -> None:
-    while jobs.work(limit=500):
+    while jobs.process_outbox(limit=500):
         pass
 
 
@@ -58,7 +58,7 @@ def test_every_format_has_the_rows_of_the_page_in_its_order(
     feed = Xml.fromstring(fetch(client, bron, "atom"))
     assert [row["id"] for row in table] == uids
     assert [feature["id"] for feature in features] == uids
-    entries = [entry.findtext(f"{{{atom.ATOM}}}id") for entry in feed.iter(f"{{{atom.ATOM}}}entry")]
+    entries = [entry.findtext(f"{{{atom.ATOM_NS}}}id") for entry in feed.iter(f"{{{atom.ATOM_NS}}}entry")]
     assert entries == [uuid.UUID(uid).urn for uid in uids]
     assert len(uids) == 3
 
@@ -70,12 +70,14 @@ def test_filters_are_honoured_by_every_format(bron: Territory, fiches: list[Cont
 
 
 def test_no_export_holds_what_is_private_or_not_public(bron: Territory, client: Client) -> None:
-    private = lifecycle.ContactDetails(name=SECRETS[2], email=SECRETS[0], phone=SECRETS[1])
+    private = lifecycle_actions.ContactDetails(name=SECRETS[2], email=SECRETS[0], phone=SECRETS[1])
     contributions.contribution(State.PUBLISHED, title="Publique", contact=private)
     for state in (State.PROPOSED, State.RETURNED, State.REJECTED, State.WITHDRAWN, State.ARCHIVED):
         contributions.contribution(state, title=f"Cachée {state}", contact=private)
     waiting = contributions.contribution(State.PUBLISHED, title="Révisée")
-    contributions.with_revision(waiting, rules.By(user=contributions.accounts.coordinator(bron)), text="En attente")
+    contributions.with_revision(
+        waiting, rules.Principal(user=contributions.accounts.coordinator(bron)), text="En attente"
+    )
     exercise = contributions.situation(bron, nature=Nature.EXERCISE)
     contributions.contribution(State.PUBLISHED, title="Cachée exercice", situation=exercise)
     test = contributions.situation(bron, nature=Nature.TEST)
@@ -183,19 +185,19 @@ def test_a_fiche_without_a_point_is_not_lost_by_geojson(bron: Territory, client:
 def test_a_feed_is_valid_atom(bron: Territory, fiches: list[Contribution], client: Client) -> None:
     Contribution.objects.filter(pk=fiches[0].pk).update(licence="NOASSERTION")
     feed = Xml.fromstring(fetch(client, bron, "atom"))
-    assert feed.tag == f"{{{atom.ATOM}}}feed"
-    for node in (feed, *feed.iter(f"{{{atom.ATOM}}}entry")):
+    assert feed.tag == f"{{{atom.ATOM_NS}}}feed"
+    for node in (feed, *feed.iter(f"{{{atom.ATOM_NS}}}entry")):
         for name in ("id", "title", "updated"):  # RFC 4287, 4.1.1 and 4.1.2
-            assert node.findtext(f"{{{atom.ATOM}}}{name}"), name
-    assert feed.findtext(f"{{{atom.ATOM}}}author/{{{atom.ATOM}}}name") == "Boucle"
-    assert {link.get("rel") for link in feed.findall(f"{{{atom.ATOM}}}link")} == {"self", "alternate"}
-    rights = [entry.findtext(f"{{{atom.ATOM}}}rights") for entry in feed.iter(f"{{{atom.ATOM}}}entry")]
-    assert sorted(filter(None, rights)) == [hold_signs("Licence non précisée : voir ses auteurs")]
+            assert node.findtext(f"{{{atom.ATOM_NS}}}{name}"), name
+    assert feed.findtext(f"{{{atom.ATOM_NS}}}author/{{{atom.ATOM_NS}}}name") == "Boucle"
+    assert {link.get("rel") for link in feed.findall(f"{{{atom.ATOM_NS}}}link")} == {"self", "alternate"}
+    rights = [entry.findtext(f"{{{atom.ATOM_NS}}}rights") for entry in feed.iter(f"{{{atom.ATOM_NS}}}entry")]
+    assert sorted(filter(None, rights)) == [insert_no_break_spaces("Licence non précisée : voir ses auteurs")]
 
 
 def test_the_short_address_of_the_feed_is_the_list(bron: Territory, fiches: list[Contribution], client: Client) -> None:
     feed = Xml.fromstring(client.get(f"/t/{bron.slug}/feed.atom").content)
-    assert len(list(feed.iter(f"{{{atom.ATOM}}}entry"))) == 3
+    assert len(list(feed.iter(f"{{{atom.ATOM_NS}}}entry"))) == 3
 
 
 def test_an_export_of_more_rows_makes_no_more_queries_per_row(
@@ -206,9 +208,9 @@ def test_an_export_of_more_rows_makes_no_more_queries_per_row(
 
 
 def test_every_column_has_a_meaning_and_one_name() -> None:
-    names = [column.name for column in columns.every()]
+    names = [column.name for column in columns.list_columns()]
     assert len(names) == len(set(names))
-    assert all(str(column.meaning) for column in columns.every())
+    assert all(str(column.meaning) for column in columns.list_columns())
 
 
 def test_moments_are_in_utc(bron: Territory, fiches: list[Contribution], client: Client) -> None:

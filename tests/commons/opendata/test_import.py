@@ -28,15 +28,15 @@ SOUP = "a1;Soupe du midi;Une soupe chaude, debout.;nourriture;Bron;45,7331;4,913
 def read(territory: Territory, text: str | bytes, name: str = "fiches.csv", **options: Any) -> ImportRun:
     data = text if isinstance(text, bytes) else text.encode()
     given: dict[str, Any] = {"situation": None, "kind": "initiative", **options}
-    return actions.read_file(file=io.BytesIO(data), name=name, territory=territory, **given)
+    return actions.create_run(file=io.BytesIO(data), name=name, territory=territory, **given)
 
 
 def take(run: ImportRun) -> dict[str, int]:
-    actions.go(run=run)
-    while actions.take_batch(run_id=run.pk):
+    actions.start_import(run=run)
+    while actions.process_batch(run_id=run.pk):
         pass
     run.refresh_from_db()
-    found = {name: count for name, count in queries.counts(run).items() if count}
+    found = {name: count for name, count in queries.count_outcomes(run).items() if count}
     assert sum(found.values()) == run.total, "every row is accounted for"
     return found
 
@@ -72,7 +72,7 @@ def test_a_workbook_comes_in_like_a_csv(bron: Territory) -> None:
 
 def test_the_first_wave_is_published_at_once(bron: Territory) -> None:
     somebody = accounts.coordinator(bron)
-    run = read(bron, f"{HEADER}\n{SOUP}\n", user=somebody, choices=actions.Choices(publishes=True))
+    run = read(bron, f"{HEADER}\n{SOUP}\n", user=somebody, choices=actions.ImportChoices(publishes=True))
     assert take(run) == {"taken": 1}
     row = Contribution.objects.get()
     assert row.state == State.PUBLISHED
@@ -95,7 +95,7 @@ def test_the_same_file_again_makes_no_double(bron: Territory) -> None:
 
 def test_a_row_that_changed_is_corrected(bron: Territory) -> None:
     somebody = accounts.coordinator(bron)
-    first = actions.Choices(publishes=True)
+    first = actions.ImportChoices(publishes=True)
     take(read(bron, f"{HEADER}\n{SOUP}\n", user=somebody, choices=first))
     changed = SOUP.replace("debout", "assis")
     assert take(read(bron, f"{HEADER}\n{changed}\n", user=somebody, choices=first)) == {"revised": 1}
@@ -112,13 +112,15 @@ def test_a_change_that_nobody_answers_for_is_set_aside(bron: Territory) -> None:
 
 
 def test_what_a_referent_corrected_is_not_undone_by_the_same_file(bron: Territory) -> None:
-    from boucle.foundation.lifecycle import actions as lifecycle
+    from boucle.foundation.lifecycle import actions as lifecycle_actions
     from boucle.foundation.lifecycle import rules as lifecycle_rules
 
     somebody = accounts.coordinator(bron)
     take(read(bron, f"{HEADER}\n{SOUP}\n", user=somebody))
     row = Contribution.objects.get()
-    lifecycle.revise(contribution=row, content={"title": "Soupe de midi"}, by=lifecycle_rules.By(user=somebody))
+    lifecycle_actions.revise(
+        contribution=row, content={"title": "Soupe de midi"}, by=lifecycle_rules.Principal(user=somebody)
+    )
     assert take(read(bron, f"{HEADER}\n{SOUP}\n", user=somebody)) == {"known": 1}
     row.refresh_from_db()
     assert row.title == "Soupe de midi"
@@ -194,22 +196,22 @@ def test_private_data_lands_in_contact_only_and_no_cell_stays(bron: Territory) -
 
 def test_a_trial_writes_nothing(bron: Territory) -> None:
     run = read(bron, f"{HEADER}\n{SOUP}\n")
-    actions.try_run(run=run)
-    while actions.take_batch(run_id=run.pk):
+    actions.start_dry_run(run=run)
+    while actions.process_batch(run_id=run.pk):
         pass
     run.refresh_from_db()
-    assert (run.stage, queries.counts(run)["taken"]) == ("tried", 1)
+    assert (run.stage, queries.count_outcomes(run)["taken"]) == ("tried", 1)
     assert Contribution.objects.count() == 0
 
 
 def test_a_category_can_be_given_a_theme(bron: Territory) -> None:
-    choices = actions.Choices(themes={"chronobiologie": "soins"})
+    choices = actions.ImportChoices(themes={"chronobiologie": "soins"})
     run = read(bron, f"{HEADER}\n1;Sommeil;Mieux dormir.;chronobiologie;Bron;;\n", choices=choices)
     assert take(run) == {"taken": 1}
 
 
 def test_the_rows_of_unknown_category_can_have_a_theme_of_their_own(bron: Territory) -> None:
-    choices = actions.Choices(default_theme="liens")
+    choices = actions.ImportChoices(default_theme="liens")
     run = read(bron, f"{HEADER}\n1;Sommeil;Mieux dormir.;chronobiologie;Bron;;\n", choices=choices)
     assert take(run) == {"taken": 1}
 
@@ -219,7 +221,7 @@ def test_the_rows_of_unknown_category_can_have_a_theme_of_their_own(bron: Territ
     [(b"", "a.csv"), (b"titre\n", "a.csv"), (b"\x89PNG\r\n\x1a\n\x00\x00", "a.csv"), (b"[1", "a.geojson")],
 )
 def test_a_file_that_cannot_be_read_is_refused_with_a_sentence(bron: Territory, text: bytes, name: str) -> None:
-    with pytest.raises(rules.Refused):
+    with pytest.raises(rules.ImportRefusedError):
         read(bron, text, name)
     assert ImportRun.objects.count() == 0
 
@@ -312,10 +314,10 @@ def test_what_is_left_out_or_unknown_is_shown_nowhere(bron: Territory, client: C
     text = "\n".join(";".join(row) for row in [columns, *rows])
     chosen = {"Nom": "title", "Description": "text", "Catégorie": "theme", "Contact": "contact_name"}
     mapping = {**dict.fromkeys(columns, ""), **chosen, "Portable": "contact_phone", "capacité": "details"}
-    choices = actions.Choices(columns=mapping if is_chosen else {}, default_theme="liens", publishes=True)
+    choices = actions.ImportChoices(columns=mapping if is_chosen else {}, default_theme="liens", publishes=True)
     run = read(bron, text, user=accounts.coordinator(bron), choices=choices)
     assert take(run) == {"taken": 3}
-    while jobs.work():
+    while jobs.process_outbox():
         pass
     texts = dict(Contribution.objects.values_list("title", "text"))
     assert texts["Thé"] == "Thé"

@@ -42,12 +42,12 @@ def test_a_file_goes_from_upload_to_report(bron: Territory, office: Client) -> N
     assert (typed["column_0"], typed["column_2"], typed["theme_0"]) == ("title", "theme", "manger")
     assert office.post(address, {**typed, "try": "1"}).status_code == 302
     assert b"<progress" in office.get(address).content
-    jobs.work_imports()
+    jobs.process_imports()
     assert Contribution.objects.count() == 0
     tried = office.get(address)
     assert "chronobiologie" in tried.content.decode()
     office.post(address, {**typed, "theme_1": "soins", "go": "1"})
-    jobs.work_imports()
+    jobs.process_imports()
     report = office.get(address)
     assert report.status_code == 200
     assert Contribution.objects.count() == 2
@@ -60,7 +60,7 @@ def test_the_progress_leads_to_the_report_when_it_is_done(bron: Territory, offic
     address = upload(office, bron)["Location"]
     office.post(address, {**chosen(office, address), "go": "1"})
     assert "HX-Redirect" not in office.get(f"{address}progress/").headers
-    jobs.work_imports()
+    jobs.process_imports()
     assert office.get(f"{address}progress/")["HX-Redirect"] == address
 
 

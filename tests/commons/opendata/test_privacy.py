@@ -62,11 +62,11 @@ def test_the_page_takes_the_choice_only_after_a_preview(bron: Territory, client:
     data = {**chosen(client, url), "publishes": "on", "publishes_personal_data": "on"}
     if has_preview:
         client.post(url, data)
-        jobs.work_imports()
+        jobs.process_imports()
         assert "Données personnelles visibles" in client.get(url).text
         assert client.post(url, {**data, "go": "1", "column_1": "address"}).status_code == 422
     client.post(url, {**data, "go": "1"})
-    jobs.work_imports()
+    jobs.process_imports()
     assert ("Soupe" in list_published()) == has_preview
 
 

@@ -11,10 +11,10 @@ from boucle.commons.opendata import actions, queries
 from boucle.commons.opendata.enums import Outcome
 from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.lifecycle import jobs
-from boucle.foundation.situations import actions as situation_actions
-from boucle.foundation.territories import actions as territory_actions
+from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories import data
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.commons.opendata.conftest import SHARED
@@ -28,40 +28,40 @@ pytestmark = pytest.mark.shared
 
 @scenes.scene
 def limousin() -> Territory:
-    situation_actions.load_themes()
-    territory_actions.load(places=data.places(countries=["FR"], departments=["19", "23", "87"]))
+    situations_actions.load_themes()
+    territories_actions.load_territories(places=data.list_places(countries=["FR"], departments=["19", "23", "87"]))
     communes = Territory.objects.filter(level="commune")
-    basin = territory_actions.make_basin(name="Limousin", communes=list(communes))
-    return territory_actions.open_territory(territory=basin)
+    basin = territories_actions.save_basin(name="Limousin", communes=list(communes))
+    return territories_actions.open_territory(territory=basin)
 
 
 @scenes.scene
 def niort() -> Territory:
-    situation_actions.load_themes()
-    territory_actions.load(places=data.places(countries=["FR"], departments=["79"]))
-    commune = territories.by_code(NIORT_CODE)
+    situations_actions.load_themes()
+    territories_actions.load_territories(places=data.list_places(countries=["FR"], departments=["79"]))
+    commune = territories_queries.find_by_code(NIORT_CODE)
     assert commune is not None
-    return territory_actions.open_territory(territory=commune)
+    return territories_actions.open_territory(territory=commune)
 
 
 @pytest.fixture
 def niortais(niort: Territory) -> Territory:
     """Niort and the communes around it."""
     assert niort.parent is not None
-    return territory_actions.open_territory(territory=niort.parent)
+    return territories_actions.open_territory(territory=niort.parent)
 
 
 def publish(path: object, territory: Territory, **choices: object) -> ImportRun:
     with open(str(path), "rb") as file:  # noqa: PTH123  # a path of either type
-        run = actions.read_file(
+        run = actions.create_run(
             file=file, name=str(path), territory=territory, situation=None, kind="initiative",
             user=accounts.coordinator(territory),
-            choices=actions.Choices(publishes=True, publishes_personal_data=True, **choices),  # type: ignore[arg-type]
+            choices=actions.ImportChoices(publishes=True, publishes_personal_data=True, **choices),  # type: ignore[arg-type]
         )  # fmt: skip
-    actions.go(run=run)
-    while actions.take_batch(run_id=run.pk, limit=200):
+    actions.start_import(run=run)
+    while actions.process_batch(run_id=run.pk, limit=200):
         pass
-    while jobs.work(limit=500):
+    while jobs.process_outbox(limit=500):
         pass
     return run
 
@@ -75,10 +75,10 @@ def exported(client: Client, territory: Territory, form: str) -> bytes:
 
 def test_the_limousin_cards_are_all_accounted_for(limousin: Territory, client: Client) -> None:
     run = publish(LIMOUSIN, limousin, default_theme="liens")
-    counts = queries.counts(run)
+    counts = queries.count_outcomes(run)
     assert sum(counts.values()) == run.total == 202
     assert counts["waiting"] == 0
-    aside = [(row.number, row.title, row.sentence) for row in run.rows.filter(outcome=Outcome.ASIDE)]
+    aside = [(row.number, row.title, row.sentence) for row in run.rows.filter(outcome=Outcome.SKIPPED)]
     assert counts["taken"] >= 190, aside
     assert all(sentence for _, _, sentence in aside)
     taken = counts["taken"]
@@ -92,7 +92,7 @@ def test_the_limousin_cards_are_all_accounted_for(limousin: Territory, client: C
 
 def test_the_places_of_niort_and_around_it_are_taken(niortais: Territory, client: Client) -> None:
     run = publish(NIORT, niortais)
-    counts = queries.counts(run)
+    counts = queries.count_outcomes(run)
     assert sum(counts.values()) == run.total == 81
     assert counts["taken"] >= 75, "without borders, a point at the edge may be taken for its neighbour's"
     features = json.loads(exported(client, niortais, "geojson"))["features"]
@@ -102,15 +102,15 @@ def test_the_places_of_niort_and_around_it_are_taken(niortais: Territory, client
 
 def test_the_places_outside_the_commune_are_set_aside_with_their_reason(niort: Territory) -> None:
     run = publish(NIORT, niort)
-    counts = queries.counts(run)
+    counts = queries.count_outcomes(run)
     assert sum(counts.values()) == run.total == 81
-    aside = list(run.rows.filter(outcome=Outcome.ASIDE))
+    aside = list(run.rows.filter(outcome=Outcome.SKIPPED))
     assert counts["taken"] >= 50
     assert all("Niort" in row.sentence for row in aside)
 
 
 def test_the_same_real_file_again_makes_no_double(niort: Territory) -> None:
-    first = queries.counts(publish(NIORT, niort))
-    second = queries.counts(publish(NIORT, niort))
+    first = queries.count_outcomes(publish(NIORT, niort))
+    second = queries.count_outcomes(publish(NIORT, niort))
     assert second["taken"] == 0
     assert second["known"] == first["taken"] + first["known"]

@@ -4,10 +4,10 @@ import pytest
 
 from boucle.commons.opendata import actions
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations import actions as situation_actions
-from boucle.foundation.territories import actions as territory_actions
+from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories import data
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.commons.opendata.test_import import read, sentences, take
@@ -15,11 +15,11 @@ from tests.commons.opendata.test_import import read, sentences, take
 
 @scenes.scene
 def ain() -> Territory:
-    situation_actions.load_themes()
-    territory_actions.load(places=data.places(countries=["FR"], departments=["01"]))
-    department = territories.by_code("FR-01")
+    situations_actions.load_themes()
+    territories_actions.load_territories(places=data.list_places(countries=["FR"], departments=["01"]))
+    department = territories_queries.find_by_code("FR-01")
     assert department is not None
-    return territory_actions.open_territory(territory=department)
+    return territories_actions.open_territory(territory=department)
 
 
 def communes() -> list[str]:
@@ -55,7 +55,7 @@ def test_one_answer_does_for_every_row_of_an_unknown_place(ain: Territory) -> No
     run = read(ain, text)
     assert take(run) == {"aside": 2, "taken": 1}
     assert run.places == {"Le Bourg": ""}
-    answered = read(ain, text, choices=actions.Choices(places={"Le Bourg": "Bourg-en-Bresse"}))
+    answered = read(ain, text, choices=actions.ImportChoices(places={"Le Bourg": "Bourg-en-Bresse"}))
     assert take(answered) == {"taken": 2, "known": 1}
 
 

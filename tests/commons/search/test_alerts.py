@@ -10,20 +10,19 @@ from django.db import IntegrityError, transaction
 from django.test import Client
 from django.utils import timezone
 
-from boucle.commons.search.everywhere import alerts, results
-from boucle.commons.search.everywhere import filters as everywhere_filters
+from boucle.commons.search.global_search import alerts, filters, results
 from boucle.commons.search.models import Alert, AlertHit, AlertKey
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact, Transition
-from boucle.foundation.messages import actions as messages
+from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages import jobs
-from boucle.foundation.messages.enums import Rhythm
+from boucle.foundation.messages.enums import Frequency
 from boucle.foundation.messages.models import Letter, Subscription
 from boucle.foundation.situations.enums import Nature
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, library, search
@@ -39,11 +38,11 @@ def place() -> Territory:
 
 
 def saved(place: Territory, email: str = "awa@bron.example", **typed: object) -> Subscription:
-    asked, sentences = everywhere_filters.read_everywhere({name: str(value) for name, value in typed.items()}, place)
+    asked, sentences = filters.parse_global_filter({name: str(value) for name, value in typed.items()}, place)
     assert sentences == []
-    made = alerts.save_search(search_filter=asked, email=email, rhythm=Rhythm.HOURLY, language="fr")
+    made = alerts.save_search(search_filter=asked, email=email, rhythm=Frequency.HOURLY, language="fr")
     assert made is not None
-    return messages.confirm(subscription=made)
+    return messages_actions.confirm_subscription(subscription=made)
 
 
 def tell() -> list[list[str]]:
@@ -94,9 +93,9 @@ def test_an_alert_never_names_the_same_thing_twice(place: Territory) -> None:
     saved(place, q="soupe")
     row = contributions.contribution(State.PUBLISHED, territory=place, title="Soupe du soir")
     assert tell() == [["Soupe du soir"]]
-    by = rules.By(user=accounts.coordinator(place))
+    by = rules.Principal(user=accounts.coordinator(place))
     contributions.with_revision(row, by)
-    lifecycle.publish(contribution=row, by=by)
+    lifecycle_actions.publish(contribution=row, by=by)
     assert tell() == [["Soupe du soir"]]
     first = Transition.objects.filter(contribution=row, verb="publish").earliest("number")
     alerts.match_alerts(transition=first)  # a worker that stopped halfway does it again
@@ -120,7 +119,7 @@ def test_an_alert_never_names_the_same_thing_twice(place: Territory) -> None:
     ],
 )
 def test_an_alert_tells_what_its_search_would_show(place: Territory, typed: dict[str, Any], told: set[str]) -> None:
-    around = territories.open_territory(territory=contributions.metropole())
+    around = territories_actions.open_territory(territory=contributions.metropole())
     flood = contributions.situation(around)
     flood.slug = "crue"
     flood.save()
@@ -131,8 +130,8 @@ def test_an_alert_tells_what_its_search_would_show(place: Territory, typed: dict
         State.PUBLISHED, territory=place, title="Repas", text="Rien.", theme="repas-chauds", situation=flood
     )
     assert {title for digest in tell() for title in digest} == told
-    asked, _ = everywhere_filters.read_everywhere({name: str(value) for name, value in typed.items()}, around)
-    shown = {row.title for row in results.list_everywhere(asked).rows}
+    asked, _ = filters.parse_global_filter({name: str(value) for name, value in typed.items()}, around)
+    shown = {row.title for row in results.get_global_page(asked).rows}
     assert told <= shown, "what is told is on the page of the search"
 
 
@@ -148,8 +147,8 @@ def test_an_exercise_another_place_and_what_came_before_are_never_told(place: Te
 
 
 def test_nothing_is_told_to_an_address_that_did_not_confirm(place: Territory) -> None:
-    asked, _ = everywhere_filters.read_everywhere({"q": "soupe"}, place)
-    alerts.save_search(search_filter=asked, email="awa@bron.example", rhythm=Rhythm.DAILY, language="fr")
+    asked, _ = filters.parse_global_filter({"q": "soupe"}, place)
+    alerts.save_search(search_filter=asked, email="awa@bron.example", rhythm=Frequency.DAILY, language="fr")
     contributions.contribution(State.PUBLISHED, territory=place, title="Soupe")
     assert tell() == []
     assert AlertHit.objects.count() == 0
@@ -159,7 +158,7 @@ def test_what_is_withdrawn_before_the_digest_is_not_told(place: Territory) -> No
     saved(place, q="soupe")
     row = search.published(title="Soupe", territory=place)
     assert AlertHit.objects.count() == 1
-    lifecycle.archive(contribution=row, by=rules.SYSTEM)
+    lifecycle_actions.archive(contribution=row, by=rules.SYSTEM)
     assert tell() == []
 
 
@@ -183,7 +182,7 @@ def test_a_search_keeps_nothing_of_a_person_and_its_feed_neither(place: Territor
     row = saved(place, q="soupe")
     page = client.get(f"/t/{place.slug}/search/follow/?q=soupe").content.decode()
     assert f'href="/t/{place.slug}/search/?q=soupe&amp;format=atom"' in page
-    assert alerts.find_alert_address(row) == f"/t/{place.slug}/search/?q=soupe"
+    assert alerts.build_alert_url(row) == f"/t/{place.slug}/search/?q=soupe"
     fields = {field.name for model in (Alert, AlertKey, AlertHit) for field in model._meta.get_fields()}
     assert fields.isdisjoint({"email", "name", "phone", "contact"})
 
@@ -213,8 +212,8 @@ def test_a_new_fiche_reads_no_alert_of_another_kind_moment_theme_or_situation(pl
     for typed in [*others, *own]:
         saved(place, **typed)
     row = search.published(title="Soupe du soir", text="Rien.", territory=place, theme="repas-chauds")
-    met = alerts.find_met_alerts(alerts.describe_new(row), clock.now())
-    asked = [everywhere_filters.read_everywhere(typed, place)[0].to_query() for typed in own]
+    met = alerts.list_candidate_alerts(alerts.build_new_contribution(row), clock.now())
+    asked = [filters.parse_global_filter(typed, place)[0].to_query() for typed in own]
     assert [each.subscription.search for each in met] == asked
     assert AlertHit.objects.count() == len(own)
 
@@ -225,10 +224,10 @@ def test_what_was_told_or_went_before_is_forgotten_after_three_months(place: Ter
     assert tell() == [["Soupe"]]
     waiting = search.published(title="Fontaine", territory=place)
     gone = search.published(title="Repas", territory=place)
-    lifecycle.archive(contribution=gone, by=rules.SYSTEM)
-    purge, now = registry.PERIODIC["told alerts"], clock.now()
+    lifecycle_actions.archive(contribution=gone, by=rules.SYSTEM)
+    purge, now = registry.PERIODIC_TASKS["told alerts"], clock.now()
     for days, kept in ((89, {told, waiting, gone}), (91, {waiting})):
-        with clock.at(now + timedelta(days=days)):
+        with clock.freeze(now + timedelta(days=days)):
             purge.run()
         assert {hit.contribution for hit in AlertHit.objects.all()} == kept
 
@@ -249,7 +248,7 @@ def test_a_stem_stands_once_for_an_alert(place: Territory) -> None:
 
 def test_a_weekly_subscription_waits_for_monday(place: Territory) -> None:
     row = saved(place, q="soupe")
-    Subscription.objects.update(rhythm=Rhythm.WEEKLY)
+    Subscription.objects.update(rhythm=Frequency.WEEKLY)
     tell()
     row.refresh_from_db()
     assert row.next_at is not None

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from boucle.commons.search.words import likeness
+from boucle.commons.search.fulltext import similarity
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Nature
@@ -32,7 +32,7 @@ def own(place: Territory) -> Contribution:
 
 
 def titles(one: Contribution, place: Territory, **options: str) -> list[str]:
-    return [row.title for row in likeness.list_beside(one, place, **options)]
+    return [row.title for row in similarity.list_related_results(one, place, **options)]
 
 
 def test_what_says_the_same_stands_beside_whatever_its_kind(place: Territory, own: Contribution) -> None:

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
+from boucle.commons.search.fulltext import related
 from boucle.commons.search.lists import projection
-from boucle.commons.search.words import closeness
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import library, search
@@ -32,21 +32,21 @@ def test_the_same_thing_said_otherwise_is_close(place: Territory) -> None:
         territory=place, title="Relever les pompes", text="Quand la crue inonde le quartier bas, relever la pompe."
     )
     search.work()
-    assert titles(closeness.list_close_texts(FLOOD, place, "sheet")) == ["Relever les pompes"]
+    assert titles(related.list_related(FLOOD, place, "sheet")) == ["Relever les pompes"]
 
 
 def test_a_text_is_not_close_to_itself(place: Territory) -> None:
     own = library.sheet(territory=place, title="Pompes inondées", text=FLOOD)
     again = library.sheet(territory=place, title="Encore les pompes", text=FLOOD)
     search.work()
-    found = closeness.list_close_texts(f"Pompes inondées {FLOOD}", place, "sheet", exclude=own.pk)
+    found = related.list_related(f"Pompes inondées {FLOOD}", place, "sheet", exclude=own.pk)
     assert [row.id for row in found] == [again.pk]
 
 
 def test_nothing_is_close_to_a_text_that_shares_no_word(place: Territory) -> None:
     search.work()
-    assert closeness.list_close_texts("Quorum zygomatique", place, "sheet") == []
-    assert closeness.list_close_texts("", place, "sheet") == []
+    assert related.list_related("Quorum zygomatique", place, "sheet") == []
+    assert related.list_related("", place, "sheet") == []
 
 
 def test_one_common_word_does_not_make_two_texts_close(place: Territory) -> None:
@@ -55,8 +55,7 @@ def test_one_common_word_does_not_make_two_texts_close(place: Territory) -> None
     )
     search.work()
     assert (
-        titles(closeness.list_close_texts("Samedi : distribution de sacs de sable au dépôt communal.", place, "sheet"))
-        == []
+        titles(related.list_related("Samedi : distribution de sacs de sable au dépôt communal.", place, "sheet")) == []
     )
 
 
@@ -66,7 +65,7 @@ def test_closeness_takes_few_queries_whatever_the_number_of_sheets(
     library.sheet(territory=place, title="Relever les pompes", text=FLOOD)
     search.work()
     with django_assert_max_num_queries(18):
-        closeness.list_close_texts(FLOOD, place, "sheet")
+        related.list_related(FLOOD, place, "sheet")
 
 
 def test_the_page_of_a_sheet_shows_what_is_close_to_it(client: Any, place: Territory) -> None:

@@ -11,18 +11,17 @@ from django.db import connection
 from django.test import Client
 
 from boucle.commons.opendata.queries import records
-from boucle.commons.search.everywhere import calendar, results
-from boucle.commons.search.everywhere import filters as everywhere_filters
-from boucle.commons.search.lists import orders
+from boucle.commons.search.global_search import filters, histogram, results
+from boucle.commons.search.lists import sorting
 from boucle.commons.search.lists.conditions import FoundRow
 from boucle.commons.search.models import EmptySearch
 from boucle.during.watch.alerts import banner
 from boucle.foundation.core import counters
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import contributions, library, search
 
@@ -41,14 +40,14 @@ def read(place: Territory, query: str = "") -> str:
     return answer.content.decode()
 
 
-def ask(place: Territory, **typed: object) -> everywhere_filters.Everywhere:
-    asked, sentences = everywhere_filters.read_everywhere({name: str(value) for name, value in typed.items()}, place)
+def ask(place: Territory, **typed: object) -> filters.GlobalFilter:
+    asked, sentences = filters.parse_global_filter({name: str(value) for name, value in typed.items()}, place)
     assert sentences == []
     return asked
 
 
 def titles(place: Territory, **typed: object) -> list[str]:
-    return [row.title for row in results.list_everywhere(ask(place, **typed)).rows]
+    return [row.title for row in results.get_global_page(ask(place, **typed)).rows]
 
 
 @scenes.scene
@@ -88,7 +87,7 @@ def test_a_closed_territory_is_not_searched() -> None:
 
 def test_each_kind_says_how_much_it_holds_and_narrows_the_list(some: Territory) -> None:
     for typed in ({}, {"q": "eau"}):
-        shares = results.list_shares(ask(some, **typed), results.find_said_rows(ask(some, **typed)))
+        shares = results.list_kind_facets(ask(some, **typed), results.find_text_matches(ask(some, **typed)))
         assert [(share.kind, share.count) for share in shares] == [("initiative", 1), ("section", 1), ("sheet", 1)]
         assert titles(some, **typed, quoi="sheet") == ["Eau à clé"]
 
@@ -100,7 +99,7 @@ def test_a_moment_keeps_its_kinds_and_the_sheets_of_that_time(some: Territory) -
     assert set(titles(some, moment="before")) == {"Eau avant", "Eau de secours", "Eau à clé"}
     assert set(titles(some, moment="during", q="eau")) == {"Eau du Pré", "Eau à clé"}
     assert titles(some, moment="before", quoi="initiative") == []
-    counted = {share.kind: share.count for share in results.list_shares(ask(some, moment="after"), None)}
+    counted = {share.kind: share.count for share in results.list_kind_facets(ask(some, moment="after"), None)}
     assert counted == {"sheet": 2}
 
 
@@ -113,7 +112,7 @@ def test_a_theme_holds_the_themes_below_it_for_every_kind(place: Territory) -> N
 
 
 def test_around_a_commune_come_the_rows_of_its_circle(place: Territory) -> None:
-    around = territories.open_territory(territory=contributions.metropole())
+    around = territories_actions.open_territory(territory=contributions.metropole())
     near = {"lat": 45.734, "lon": 4.912}
     far = {"lat": 45.60, "lon": 4.70}
     contributions.contribution(State.PUBLISHED, territory=place, title="Près", **near)
@@ -122,7 +121,7 @@ def test_around_a_commune_come_the_rows_of_its_circle(place: Territory) -> None:
     search.work()
     assert titles(around, ou="Bron", distance=5) == ["Près"]
     assert set(titles(around, ou="Bron", distance=50)) == {"Près", "Loin", "À Oullins"}
-    assert [share.count for share in results.list_shares(ask(around, ou="Bron", distance=5), None)] == [1]
+    assert [share.count for share in results.list_kind_facets(ask(around, ou="Bron", distance=5), None)] == [1]
 
 
 def test_dates_keep_what_was_checked_between_them(some: Territory, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -148,7 +147,7 @@ def test_dates_keep_what_was_checked_between_them(some: Territory, monkeypatch: 
     ],
 )
 def test_what_is_not_understood_is_said_and_nothing_is_lost(some: Territory, query: str, said: str) -> None:
-    assert hold_signs(said) in read(some, query)
+    assert insert_no_break_spaces(said) in read(some, query)
 
 
 def test_an_address_comes_out_as_it_went_in(some: Territory) -> None:
@@ -170,7 +169,7 @@ def soups(place: Territory) -> set[str]:
 
 @pytest.mark.parametrize("typed", [{}, {"q": "soupe"}, {"q": "soupe", "tri": "fraicheur"}, {"moment": "during"}])
 def test_pages_never_repeat_nor_skip_a_row(place: Territory, soups: set[str], typed: dict[str, str]) -> None:
-    pages = [results.list_everywhere(ask(place, **typed))]
+    pages = [results.get_global_page(ask(place, **typed))]
     while pages[-1].next:
         if len(pages) == 1:  # what comes meanwhile moves nothing
             search.published(territory=place, title="Soupe de minuit", kind="sheet")
@@ -182,12 +181,12 @@ def test_pages_never_repeat_nor_skip_a_row(place: Territory, soups: set[str], ty
     assert [row.title for row in back.rows] == [row.title for row in pages[-2].rows]
 
 
-def follow(place: Territory, address: str) -> results.EverywherePage:
+def follow(place: Territory, address: str) -> results.GlobalPage:
     from django.http import QueryDict
 
-    asked, sentences = everywhere_filters.read_everywhere(QueryDict(address.removeprefix("?")), place)
+    asked, sentences = filters.parse_global_filter(QueryDict(address.removeprefix("?")), place)
     assert sentences == []
-    return results.list_everywhere(asked)
+    return results.get_global_page(asked)
 
 
 def test_the_same_address_gives_the_same_rows_in_every_format(some: Territory) -> None:
@@ -217,11 +216,11 @@ def test_an_exercise_is_shown_as_one_and_never_leaves(some: Territory) -> None:
 
 
 def test_what_is_withdrawn_leaves_before_the_worker_comes(place: Territory) -> None:
-    from boucle.foundation.lifecycle import actions as lifecycle
+    from boucle.foundation.lifecycle import actions as lifecycle_actions
     from boucle.foundation.lifecycle import rules
 
     row = search.published(title="Soupe", territory=place)
-    lifecycle.archive(contribution=row, by=rules.SYSTEM)
+    lifecycle_actions.archive(contribution=row, by=rules.SYSTEM)
     assert "Soupe" not in read(place)
 
 
@@ -231,7 +230,7 @@ def test_a_search_everywhere_takes_as_many_queries_for_many_kinds_as_for_one(
     for number in range(8):
         library.sheet(territory=some, title=f"Eau {number}")
     search.work()
-    banner.list_shown_alerts(Territory.objects.get(pk=some.pk))  # the frame reads them once for each revision
+    banner.list_banner_alerts(Territory.objects.get(pk=some.pk))  # the frame reads them once for each revision
     by_words = {"?q=eau": 11, "?q=eau&vue=dates&tri=pertinence": 9, "?q=eau+clé+introuvable": 14}
     of_one_kind = {"?q=eau&quoi=sheet": 12, "?q=eau+clé+introuvable&quoi=sheet": 17}
     for query, most in {"": 7, "?vue=dates": 10, **by_words, **of_one_kind}.items():
@@ -246,7 +245,7 @@ def test_months_lead_to_their_rows_and_hold_them_all(place: Territory, monkeypat
         search.published(title=f"Soupe {days}", territory=place)
     for typed in ({}, {"q": "soupe"}, {"moment": "during"}):
         asked = ask(place, **typed, vue="dates")
-        found = calendar.list_months(asked, results.find_said_rows(asked))
+        found = histogram.build_histogram(asked, results.find_text_matches(asked))
         assert sum(month.count for month in found.rows) == 3
         for month in found.rows:
             assert bool(month.url) == bool(month.count)
@@ -275,7 +274,7 @@ def plan(statement: tuple[str, list[Any]]) -> str:
 
 def test_every_lane_is_one_range_of_the_index(some: Territory) -> None:
     asked = ask(some, du="2020-01-01", au="2030-01-01")
-    steps = plan(orders.select_beside(asked, "<", "DESC", FoundRow(2**60, 2**40), 21))
+    steps = plan(sorting.build_keyset_sql(asked, "<", "DESC", FoundRow(2**60, 2**40), 21))
     assert steps.count("shelf_rank") == len(asked.lanes)
     assert "SCAN search_shelf" not in steps
     assert "Seq Scan" not in steps
@@ -286,8 +285,8 @@ def test_an_export_goes_on_where_a_long_walk_ended(place: Territory, monkeypatch
     for number in range(6):
         library.sheet(territory=place, title=f"Avant {number}", phase="before")
     search.work()
-    monkeypatch.setattr(orders, "MOST_WALKED", 2)
-    monkeypatch.setattr(orders, "FIRST_STEP", 2)
+    monkeypatch.setattr(sorting, "MAX_SCANNED_ROWS", 2)
+    monkeypatch.setattr(sorting, "FIRST_SCAN_SIZE", 2)
     for size in ("FIRST", "CHUNK"):
         monkeypatch.setattr(records, size, 1)
     table = b"".join(Client().get(f"/t/{place.slug}/search/?moment=after&format=csv"))

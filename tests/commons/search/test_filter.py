@@ -4,7 +4,7 @@ import pytest
 from django.http import QueryDict
 
 from boucle.commons.search.enums import Sort
-from boucle.commons.search.lists import paging, reading
+from boucle.commons.search.lists import pagination, parser
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import contributions, search
@@ -18,16 +18,16 @@ def place() -> Territory:
 
 
 def sentences(**typed: str) -> list[str]:
-    return reading.read_filter(typed, contributions.commune())[1]
+    return parser.parse_filter(typed, contributions.commune())[1]
 
 
 def test_an_address_comes_out_as_it_went_in_in_one_order() -> None:
     contributions.theme()
     place = contributions.commune()
     address = "q=soupe&theme=manger&public=families&cote=need&ouvert=1&depuis=7&zone=4.8,45.6,5,45.9&vue=carte"
-    asked, said = reading.read_filter(QueryDict(address), place)
+    asked, said = parser.parse_filter(QueryDict(address), place)
     assert said == []
-    again, _ = reading.read_filter(QueryDict(asked.to_query().removeprefix("?")), place)
+    again, _ = parser.parse_filter(QueryDict(asked.to_query().removeprefix("?")), place)
     assert again == asked
     assert asked.to_query() == (
         "?q=soupe&theme=manger&cote=need&ouvert=1&public=families&depuis=7"
@@ -38,7 +38,7 @@ def test_an_address_comes_out_as_it_went_in_in_one_order() -> None:
 def test_a_change_goes_back_to_the_first_page(place: Territory) -> None:
     for index in range(21):
         search.published(title=f"Fiche {index}", theme="")
-    second = search.follow(place, paging.list_page(search.ask(place)).next).filter
+    second = search.follow(place, pagination.get_page(search.ask(place)).next).filter
     assert "apres=" in second.to_query()
     assert second.to_query(depuis=30) == "?depuis=30"
     assert second.without == {}
@@ -75,20 +75,20 @@ def test_each_parameter_can_be_taken_away() -> None:
     ],
 )
 def test_what_cannot_be_understood_is_left_out_and_said(name: str, typed: str) -> None:
-    asked, said = reading.read_filter({name: typed}, contributions.commune())
+    asked, said = parser.parse_filter({name: typed}, contributions.commune())
     assert len(said) == 1
-    assert paging.list_page(asked).rows == []
-    assert paging.list_page(asked.changed(ou="")).filter.parameters() == {}
+    assert pagination.get_page(asked).rows == []
+    assert pagination.get_page(asked.changed(ou="")).filter.parameters() == {}
 
 
 @pytest.mark.parametrize("typed", ["\x00", "😀", "a" * 5000, "%", "' OR 1=1", "1e400", "١٢٣"])
 def test_no_parameter_can_break_a_list(typed: str) -> None:
     names = "q ou lat lon theme public cote genre ouvert distance depuis situation zone tri vue apres".split()
     for name in names:
-        asked, _ = reading.read_filter({name: typed}, contributions.commune())
-        assert paging.list_page(asked).total == 0
-    asked, _ = reading.read_filter(dict.fromkeys(names, typed), contributions.commune())
-    assert paging.list_page(asked).total == 0
+        asked, _ = parser.parse_filter({name: typed}, contributions.commune())
+        assert pagination.get_page(asked).total == 0
+    asked, _ = parser.parse_filter(dict.fromkeys(names, typed), contributions.commune())
+    assert pagination.get_page(asked).total == 0
 
 
 def test_the_usual_order_follows_what_is_asked(place: Territory) -> None:
@@ -120,5 +120,5 @@ def test_several_places_of_one_name_are_shown_for_a_choice() -> None:
     from tests.factories import territories
 
     country = territories.load()
-    asked, said = reading.read_filter({"ou": "Saint-Denis"}, country["FR"])
+    asked, said = parser.parse_filter({"ou": "Saint-Denis"}, country["FR"])
     assert (len(asked.candidates) > 1, said, asked.point) == (True, [], None)

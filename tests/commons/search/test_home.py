@@ -5,10 +5,11 @@ from datetime import timedelta
 
 import pytest
 
-from boucle.commons.search.counts import overview, searches
+from boucle.commons.search.counts import actions as counts_actions
+from boucle.commons.search.counts import queries as counts_queries
+from boucle.commons.search.fulltext import similarity
 from boucle.commons.search.models import EmptySearch, Searcher, Visit
-from boucle.commons.search.words import likeness
-from boucle.foundation.core import clock, counters, ready
+from boucle.foundation.core import clock, counters, page_cache
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -26,55 +27,55 @@ def test_themes_are_counted_with_what_is_below_them_and_what_is_open(place: Terr
     search.published(theme="manger", hours="24/7")
     search.published(theme="manger", hours="")
     search.published(theme="manger", territory=contributions.commune("Oullins"))
-    lines = {line.theme.slug: line for line in overview.count_themes(place)}
+    lines = {line.theme.slug: line for line in counts_queries.count_themes(place)}
     assert (lines["manger"].count, lines["manger"].is_more, lines["manger"].open_count) == (2, False, 1)
     assert sum(line.count for line in lines.values()) == 2
     drill = contributions.situation(place, nature=Nature.EXERCISE)
-    assert sum(line.count for line in overview.count_themes(place, drill)) == 0
+    assert sum(line.count for line in counts_queries.count_themes(place, drill)) == 0
 
 
 def test_a_home_counts_fiches_and_communes() -> None:
     search.published()
     search.published()
     search.published(territory=contributions.commune("Oullins"))
-    assert overview.count_everything(contributions.metropole()) == overview.Figures(3, False, 2)
-    assert overview.count_everything(contributions.commune()) == overview.Figures(2, False, 1)
+    assert counts_queries.count_totals(contributions.metropole()) == counts_queries.Totals(3, False, 2)
+    assert counts_queries.count_totals(contributions.commune()) == counts_queries.Totals(2, False, 1)
 
 
 def test_the_latest_are_the_freshest() -> None:
     for title in "ABCD":
         search.published(title=title)
-    assert [row.title for row in overview.list_latest(contributions.commune())] == ["D", "C", "B"]
+    assert [row.title for row in counts_queries.list_latest(contributions.commune())] == ["D", "C", "B"]
 
 
 def test_a_double_is_recognised_with_the_reason(place: Territory) -> None:
     search.published(title="Recharge de téléphones, salle des Tilleuls", text="Six multiprises sur groupe.")
     search.published(title="Soupe chaude", text="À midi.", lat=45.733, lon=4.913)
-    [same] = likeness.list_similar("Recharge de téléphone à la salle des Tilleuls", "Apportez un câble", place)
+    [same] = similarity.list_similar("Recharge de téléphone à la salle des Tilleuls", "Apportez un câble", place)
     assert (same.row.title, same.is_public, same.why) == (
         "Recharge de téléphones, salle des Tilleuls",
         True,
         same.why,
     )
     assert same.why
-    [near] = likeness.list_similar("Une soupe", "Tous les jours", place, contributions.theme(), (45.7331, 4.9131))
+    [near] = similarity.list_similar("Une soupe", "Tous les jours", place, contributions.theme(), (45.7331, 4.9131))
     assert (near.row.title, near.distance_m is not None and near.distance_m < 50) == ("Soupe chaude", True)
-    assert likeness.list_similar("Garde d’enfants", "Le soir", place) == []
-    assert likeness.list_similar("", "", place) == []
+    assert similarity.list_similar("Garde d’enfants", "Le soir", place) == []
+    assert similarity.list_similar("", "", place) == []
 
 
 def test_what_waits_is_compared_on_request_only_and_never_with_itself(place: Territory) -> None:
     waiting = contributions.proposed(title="Prêt de couvertures").contribution
-    assert likeness.list_similar("Prêt de couvertures", "", place) == []
-    [found] = likeness.list_similar("Prêt de couvertures", "", place, include_waiting=True)
+    assert similarity.list_similar("Prêt de couvertures", "", place) == []
+    [found] = similarity.list_similar("Prêt de couvertures", "", place, include_waiting=True)
     assert (found.row.title, found.is_public) == ("Prêt de couvertures", False)
-    assert likeness.list_similar("Prêt de couvertures", "", place, include_waiting=True, exclude=waiting.pk) == []
+    assert similarity.list_similar("Prêt de couvertures", "", place, include_waiting=True, exclude=waiting.pk) == []
 
 
 def searched(place: Territory, q: str, people: int) -> None:
     """By so many different people, from as many addresses; the last of them asks three times."""
     for address in [f"192.0.2.{number + 1}" for number in range(people)] + [f"192.0.2.{people}"] * 2:
-        searches.note_empty_search(territory=place, q=q, address=address)
+        counts_actions.record_empty_search(territory=place, q=q, address=address)
     counters.flush()
 
 
@@ -86,7 +87,7 @@ def everything_kept() -> str:
 def test_what_fewer_than_five_people_look_for_in_vain_is_kept_nowhere() -> None:
     place = contributions.commune()
     for day in range(6):  # always the same person
-        with clock.at(clock.now() + timedelta(days=day)):
+        with clock.freeze(clock.now() + timedelta(days=day)):
             searched(place, "Jeanne Zzyzx", 1)
     searched(place, "jeanne zzyzx !", 4)
     assert EmptySearch.objects.count() == 0
@@ -107,39 +108,39 @@ def test_who_searched_is_forgotten_after_a_fortnight_and_rare_words_of_before_at
     place, today = contributions.commune(), clock.today()
     searched(place, "piscine", 5)
     searched(place, "rare", 4)
-    searches.keep_empty_searches({(place.pk, "ancien", today): 4})
-    searches.forget_searchers()
+    counts_actions.save_empty_searches({(place.pk, "ancien", today): 4})
+    counts_actions.purge_searchers()
     assert set(EmptySearch.objects.values_list("words", flat=True)) == {"piscine"}
     assert Searcher.objects.count() == 9
-    with clock.at(clock.now() + timedelta(days=14)):
-        searches.forget_searchers()
+    with clock.freeze(clock.now() + timedelta(days=14)):
+        counts_actions.purge_searchers()
     assert (Searcher.objects.count(), EmptySearch.objects.count()) == (0, 1)
 
 
 def test_a_search_in_vain_is_shown_from_five_people_on_here_and_above() -> None:
     place, today = contributions.commune(), clock.today()
-    searches.keep_empty_searches({(place.pk, "piscine", today): 4, (place.pk, "rare", today): 4})
-    searches.keep_empty_searches({(place.pk, "piscine", today): 1})
-    searches.keep_empty_searches({(place.pk, "ancien", today - timedelta(days=40)): 9})
-    expected = [overview.EmptySearchCount("piscine", 5)]
+    counts_actions.save_empty_searches({(place.pk, "piscine", today): 4, (place.pk, "rare", today): 4})
+    counts_actions.save_empty_searches({(place.pk, "piscine", today): 1})
+    counts_actions.save_empty_searches({(place.pk, "ancien", today - timedelta(days=40)): 9})
+    expected = [counts_queries.EmptySearchCount("piscine", 5)]
     since = today - timedelta(days=30)
     assert (
-        overview.list_empty_searches(place, since)
-        == overview.list_empty_searches(contributions.metropole(), since)
+        counts_queries.list_empty_searches(place, since)
+        == counts_queries.list_empty_searches(contributions.metropole(), since)
         == expected
     )
-    assert overview.list_empty_searches(contributions.commune("Oullins"), since) == []
+    assert counts_queries.list_empty_searches(contributions.commune("Oullins"), since) == []
 
 
 def test_visits_are_added_up_by_day() -> None:
     place, today = contributions.commune(), clock.today()
     for _ in range(3):
-        counters.count(ready.VISITS, (place.pk, today))
+        counters.increment(page_cache.VISITS_COUNTER, (place.pk, today))
     counters.flush()
-    counters.count(ready.VISITS, (place.pk, today))
+    counters.increment(page_cache.VISITS_COUNTER, (place.pk, today))
     counters.flush()
     assert list(Visit.objects.values_list("count", flat=True)) == [4]
-    assert overview.list_visits(contributions.metropole(), today) == [(today, 4)]
+    assert counts_queries.list_visits(contributions.metropole(), today) == [(today, 4)]
 
 
 def test_a_count_that_cannot_be_written_waits(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -149,14 +150,14 @@ def test_a_count_that_cannot_be_written_waits(monkeypatch: pytest.MonkeyPatch) -
         raise OSError
 
     with monkeypatch.context() as patch:
-        patch.setitem(counters.keepers, ready.VISITS, fails)
-        counters.count(ready.VISITS, (place.pk, today))
+        patch.setitem(counters.writers, page_cache.VISITS_COUNTER, fails)
+        counters.increment(page_cache.VISITS_COUNTER, (place.pk, today))
         counters.flush()
     counters.flush()
     assert Visit.objects.get().count == 1
 
 
 def test_the_usual_searches_are_those_of_the_situation(place: Territory) -> None:
-    assert overview.list_common_searches(place) == []
+    assert counts_queries.list_common_searches(place) == []
     contributions.situation(place, common_searches=["repas chaud", "garde d’enfants"])
-    assert overview.list_common_searches(place) == ["repas chaud", "garde d’enfants"]
+    assert counts_queries.list_common_searches(place) == ["repas chaud", "garde d’enfants"]

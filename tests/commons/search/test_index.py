@@ -6,13 +6,13 @@ import pytest
 from django.core.management import call_command
 from django.db import connection
 
-from boucle.commons.search.counts import overview
-from boucle.commons.search.indexing import rebuild, shelves
+from boucle.commons.search.counts import queries as counts_queries
+from boucle.commons.search.indexing.actions import rebuild, update
 from boucle.commons.search.models import Document, Neighbour, Shelf, Term
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.situations.enums import Nature
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import accounts, contributions, search
 
@@ -55,8 +55,8 @@ def some() -> list[Any]:
 
 def test_indexing_twice_changes_nothing(some: list[Any]) -> None:
     before = everything()
-    shelves.index_contributions(ids=[row.pk for row in some])
-    shelves.index_contributions(ids=[row.pk for row in reversed(some)])
+    update.index_contributions(ids=[row.pk for row in some])
+    update.index_contributions(ids=[row.pk for row in reversed(some)])
     assert everything() == before
 
 
@@ -64,7 +64,7 @@ def test_everything_at_once_is_the_same_as_one_by_one(some: list[Any]) -> None:
     before = everything()
     assert rebuild.rebuild_index() == 4
     assert everything() == before
-    shelves.index_contributions(ids=[row.pk for row in some])
+    update.index_contributions(ids=[row.pk for row in some])
     assert everything() == before
 
 
@@ -74,13 +74,15 @@ def test_the_command_repairs_an_index_that_was_lost(some: list[Any], capsys: pyt
         model.objects.all().delete()
     assert search.titles(contributions.metropole()) == []
     call_command("reindex")
-    assert capsys.readouterr().out == hold_signs("Fiches remises dans les listes, les cartes et la recherche : 4.\n")
+    assert capsys.readouterr().out == insert_no_break_spaces(
+        "Fiches remises dans les listes, les cartes et la recherche : 4.\n"
+    )
     assert everything() == before
 
 
 def test_what_leaves_the_public_leaves_every_table(some: list[Any]) -> None:
     for row in some:
-        lifecycle.archive(contribution=row, by=rules.SYSTEM)
+        lifecycle_actions.archive(contribution=row, by=rules.SYSTEM)
     search.work()
     assert [Shelf.objects.count(), Document.objects.count()] == [0, 0]
     assert Term.objects.filter(documents__gt=0).count() == 0
@@ -97,7 +99,7 @@ def test_a_publication_moves_the_revision_here_and_around_and_nowhere_else() -> 
     search.published()
 
     def revisions() -> list[int | None]:
-        return [overview.read_revision(place.pk) for place in (here, around, elsewhere)]
+        return [counts_queries.get_revision(place.pk) for place in (here, around, elsewhere)]
 
     moved = revisions()
     assert [bool(revision) for revision in moved] == [True, True, False]
@@ -109,15 +111,15 @@ def test_a_publication_moves_the_revision_here_and_around_and_nowhere_else() -> 
 def test_a_fiche_that_moves_leaves_its_old_commune() -> None:
     here, there = contributions.commune(), contributions.commune("Oullins")
     row = search.published(title="Soupe")
-    by = rules.By(user=accounts.coordinator(contributions.metropole()))
-    before = overview.read_revision(here.pk)
-    lifecycle.revise(contribution=row, content={"territory": there.code}, by=by)
+    by = rules.Principal(user=accounts.coordinator(contributions.metropole()))
+    before = counts_queries.get_revision(here.pk)
+    lifecycle_actions.revise(contribution=row, content={"territory": there.code}, by=by)
     row.refresh_from_db()
     if row.has_waiting_revision:
-        lifecycle.publish(contribution=row, by=by)
+        lifecycle_actions.publish(contribution=row, by=by)
     search.work()
     assert (search.titles(here), search.titles(there)) == ([], ["Soupe"])
-    assert overview.read_revision(here.pk) != before
+    assert counts_queries.get_revision(here.pk) != before
 
 
 def pieces() -> int:
@@ -133,7 +135,7 @@ def test_the_full_text_is_joined_and_says_the_same() -> None:
     assert sorted(before) == sorted(rows)
     if connection.vendor == "sqlite":
         assert pieces() > 1
-        assert rebuild.join_pieces() > 0
+        assert rebuild.merge_fts_segments() > 0
         assert pieces() == 1
-    assert rebuild.join_pieces() == 0
+    assert rebuild.merge_fts_segments() == 0
     assert found("soup") == before

@@ -8,10 +8,10 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from boucle.commons.search.counts import overview
-from boucle.commons.search.lists import grids, paging, reading
+from boucle.commons.search.counts import queries as counts_queries
+from boucle.commons.search.lists import clusters, pagination, parser
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
@@ -39,7 +39,7 @@ def titles(place: Territory) -> list[str]:
     referent, chance, begun = accounts.coordinator(place), random.Random(7), clock.now() - timedelta(hours=1)
     for index in range(45):
         point = {"lat": 45.733 + chance.gauss(0, 0.003), "lon": 4.913 + chance.gauss(0, 0.003)}
-        with clock.at(begun + timedelta(minutes=index)):
+        with clock.freeze(begun + timedelta(minutes=index)):
             contributions.contribution(State.PUBLISHED, decider=referent, title=f"Fiche {index}", **point)
     search.work()
     return [f"Fiche {index}" for index in reversed(range(45))]
@@ -58,7 +58,7 @@ def many(time: search.Clock, number: int, **options: Any) -> list[str]:
 def test_a_published_fiche_is_listed_wherever_its_commune_lies() -> None:
     row = search.published(title="Soupe de la gare", lat=45.733, lon=4.913)
     for place in (contributions.commune(), contributions.metropole()):
-        [shown] = paging.list_page(search.ask(place)).rows
+        [shown] = pagination.get_page(search.ask(place)).rows
         assert (shown.reference, shown.title, shown.territory) == (row.reference, "Soupe de la gare", "Bron")
         assert shown.contribution == row
         assert shown.own == row.initiative  # type: ignore[attr-defined]
@@ -75,20 +75,20 @@ def test_what_is_not_published_is_on_no_list(state: State) -> None:
     search.work()
     assert search.titles(contributions.commune()) == []
     assert search.titles(contributions.commune(), q="soupe") == []
-    assert paging.list_page(search.ask(contributions.commune())).total == 0
+    assert pagination.get_page(search.ask(contributions.commune())).total == 0
 
 
 def test_a_withdrawn_fiche_leaves_lists_before_the_worker_comes() -> None:
     made = contributions.proposed(title="Soupe", lat=45.733, lon=4.913)
-    by = rules.By(user=accounts.coordinator(made.contribution.territory))
-    row = lifecycle.publish(contribution=made.contribution, by=by)
+    by = rules.Principal(user=accounts.coordinator(made.contribution.territory))
+    row = lifecycle_actions.publish(contribution=made.contribution, by=by)
     search.work()
     asked: list[dict[str, object]] = [{}, {"q": "soupe"}, {"ou": "Bron"}]
     assert [search.titles(contributions.commune(), **typed) for typed in asked] == [["Soupe"]] * 3
-    lifecycle.withdraw(contribution=row, by=rules.By(secret=made.secret))
+    lifecycle_actions.withdraw(contribution=row, by=rules.Principal(secret=made.secret))
     assert [search.titles(contributions.commune(), **typed) for typed in asked] == [[]] * 3
     search.work()
-    assert paging.list_page(search.ask(contributions.commune())).total == 0
+    assert pagination.get_page(search.ask(contributions.commune())).total == 0
 
 
 def test_the_freshest_comes_first_and_a_check_brings_a_fiche_back_up(time: search.Clock) -> None:
@@ -96,7 +96,7 @@ def test_the_freshest_comes_first_and_a_check_brings_a_fiche_back_up(time: searc
     place = contributions.commune()
     assert search.titles(place) == ["C", "B", "A"]
     time.later(minutes=1)
-    lifecycle.verify(contribution=first, by=rules.By(user=accounts.coordinator(place)))
+    lifecycle_actions.verify(contribution=first, by=rules.Principal(user=accounts.coordinator(place)))
     search.work()
     assert search.titles(place) == ["A", "C", "B"]
     assert {second.state, third.state} == {State.PUBLISHED}
@@ -126,8 +126,8 @@ def test_an_exercise_is_only_ever_on_the_list_of_its_situation(place: Territory,
     for typed in ({}, {"q": "exercice vraie"}, {"ou": "Bron"}, {"zone": "4.8,45.6,5.0,45.9"}, {"theme": "manger"}):
         assert search.titles(place, **typed) == ["Vraie"]
         assert search.titles(place, **typed, situation=drill.slug) == ["Exercice"]
-    assert [row.title for row in overview.list_latest(place)] == ["Vraie"]
-    assert [cluster.count for cluster in grids.list_clusters(search.ask(place))] == [1]
+    assert [row.title for row in counts_queries.list_latest(place)] == ["Vraie"]
+    assert [cluster.count for cluster in clusters.list_clusters(search.ask(place))] == [1]
 
 
 def test_a_situation_lists_its_fiches_within_its_territory_only() -> None:
@@ -142,7 +142,7 @@ def test_a_situation_lists_its_fiches_within_its_territory_only() -> None:
 
 
 def test_pages_hold_every_row_once_forward_and_back(place: Territory, titles: list[str]) -> None:
-    first = paging.list_page(search.ask(place))
+    first = pagination.get_page(search.ask(place))
     assert (first.previous, first.total, first.is_more) == ("", 45, False)
     assert [title for page in search.walk(first) for title in page] == titles
     second = search.follow(place, first.next)
@@ -160,7 +160,7 @@ def test_rows_published_between_two_pages_repeat_and_skip_nothing(
     place: Territory, titles: list[str], typed: dict[str, str]
 ) -> None:
     referent = accounts.coordinator(place)
-    page = paging.list_page(search.ask(place, **typed))
+    page = pagination.get_page(search.ask(place, **typed))
     seen = [row.title for row in page.rows]
     while page.next:
         search.published(title="Nouvelle fiche", lat=45.7331, lon=4.9131, decider=referent)
@@ -172,20 +172,20 @@ def test_rows_published_between_two_pages_repeat_and_skip_nothing(
 def test_everything_is_streamed_in_the_order_of_the_list(
     place: Territory, titles: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    from boucle.commons.search.lists import paging
+    from boucle.commons.search.lists import pagination
 
-    monkeypatch.setattr(paging, "CHUNK", 7)
-    assert [row.title for row in paging.list_every_row(search.ask(place))] == titles
+    monkeypatch.setattr(pagination, "CHUNK_SIZE", 7)
+    assert [row.title for row in pagination.iter_all_rows(search.ask(place))] == titles
 
 
 def test_a_tampered_page_leads_to_the_first_one_with_a_sentence(place: Territory, titles: list[str]) -> None:
-    cursor = paging.list_page(search.ask(place)).next.removeprefix("?apres=")
+    cursor = pagination.get_page(search.ask(place)).next.removeprefix("?apres=")
     forged = ("A" if cursor[0] != "A" else "B") + cursor[1:]
     for typed in (forged, "x", "é", cursor[:-3], "A" * 5000, "....", "=" * 8):
-        asked, sentences = reading.read_filter({"apres": typed}, place)
-        assert [row.title for row in paging.list_page(asked).rows] == titles[:SIZE]
+        asked, sentences = parser.parse_filter({"apres": typed}, place)
+        assert [row.title for row in pagination.get_page(asked).rows] == titles[:SIZE]
         assert len(sentences) == 1
-    asked, sentences = reading.read_filter({"apres": cursor, "q": "fiche"}, place)
+    asked, sentences = parser.parse_filter({"apres": cursor, "q": "fiche"}, place)
     assert len(sentences) == 1
     assert asked.after is None
 
@@ -196,18 +196,18 @@ def test_a_page_costs_three_queries_whatever_its_size(time: search.Clock) -> Non
     for typed in ({}, {"theme": "manger"}, {"public": "families", "ouvert": "1"}):
         asked = search.ask(place, **typed)
         with CaptureQueriesContext(connection) as run:
-            page = paging.list_page(asked)
+            page = pagination.get_page(asked)
             [row.contribution.territory.name + str(row.theme) + str(row.own) for row in page.rows]
         assert len(run) == (3 if page.rows else 2), [query["sql"] for query in run.captured_queries]
 
 
 def test_counts_stop_at_a_thousand(time: search.Clock, monkeypatch: pytest.MonkeyPatch) -> None:
-    from boucle.commons.search.lists import orders, paging
+    from boucle.commons.search.lists import pagination, sorting
 
-    for module in (paging, orders):
+    for module in (pagination, sorting):
         monkeypatch.setattr(module, "COUNTED", 4)
     many(time, 6)
-    page = paging.list_page(search.ask(contributions.commune()))
+    page = pagination.get_page(search.ask(contributions.commune()))
     assert (page.total, page.is_more) == (4, True)
 
 
@@ -227,7 +227,7 @@ def few_that_give(place: Territory) -> list[str]:
     referent, begun = accounts.coordinator(contributions.metropole()), clock.now() - timedelta(hours=2)
     for index in range(60):
         options = {"side": "give" if index % 25 == 7 else "need", "lat": 45.733, "lon": 4.913}
-        with clock.at(begun + timedelta(minutes=index)):
+        with clock.freeze(begun + timedelta(minutes=index)):
             contributions.contribution(State.PUBLISHED, decider=referent, title=f"Fiche {index}", **options)
     search.work()
     return ["Fiche 57", "Fiche 32", "Fiche 7"]
@@ -237,17 +237,17 @@ def few_that_give(place: Territory) -> list[str]:
 def test_a_walk_that_meets_few_rows_ends_its_page_and_the_next_goes_on(
     place: Territory, few_that_give: list[str], monkeypatch: pytest.MonkeyPatch, typed: dict[str, str]
 ) -> None:
-    from boucle.commons.search.lists import orders
+    from boucle.commons.search.lists import sorting
 
     for name in ("MOST_WALKED", "FIRST_STEP", "LONGEST_STEP", "FEW"):
-        monkeypatch.setattr(orders, name, 3)
+        monkeypatch.setattr(sorting, name, 3)
     asked = search.ask(place, cote="give", **typed)
-    pages = search.walk(paging.list_page(asked))
+    pages = search.walk(pagination.get_page(asked))
     assert [title for page in pages for title in page] == few_that_give
     assert len(pages) > 1
-    assert [row.title for row in paging.list_every_row(asked)] == few_that_give
-    assert paging.list_page(asked).total == 3
-    last = paging.list_page(asked)
+    assert [row.title for row in pagination.iter_all_rows(asked)] == few_that_give
+    assert pagination.get_page(asked).total == 3
+    last = pagination.get_page(asked)
     while last.next:
         last = search.follow(place, last.next)
     seen = [row.title for row in last.rows]
@@ -264,7 +264,7 @@ def test_filters_of_a_kind_narrow_every_order(place: Territory, time: search.Clo
     search.published(title="Soupe partout", side="need", territory=contributions.metropole())
     for typed in ({}, {"q": "soupe"}, {"ou": "Bron"}, {"zone": "4.9,45.7,4.95,45.75"}, {"q": "soupe", "ou": "Bron"}):
         asked = search.ask(contributions.metropole(), cote="give", **typed)
-        page = paging.list_page(asked)
+        page = pagination.get_page(asked)
         assert ({row.title for row in page.rows}, page.total) == ({"Soupe give", "Soupe both"}, 2), typed
-        assert sum(cluster.count for cluster in grids.list_clusters(asked)) == 2
+        assert sum(cluster.count for cluster in clusters.list_clusters(asked)) == 2
     assert sorted(search.titles(place, cote="need")) == ["Soupe both", "Soupe need"]

@@ -12,7 +12,7 @@ from model2vec import StaticModel
 from tokenizers import Tokenizer, models, normalizers, pre_tokenizers
 
 from boucle.commons.search import engine
-from boucle.commons.search.words import closeness
+from boucle.commons.search.fulltext import related
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import library, search
@@ -33,9 +33,9 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     made.pre_tokenizer = pre_tokenizers.Whitespace()
     StaticModel(np.array(list(PLACES.values()), dtype=np.float32), made).save_pretrained(tmp_path / "model")
     monkeypatch.setitem(settings.BOUCLE, "EMBEDDINGS", str(tmp_path / "model"))
-    closeness.load_model.cache_clear()
+    related.load_model.cache_clear()
     yield tmp_path / "model"
-    closeness.load_model.cache_clear()
+    related.load_model.cache_clear()
 
 
 @scenes.scene
@@ -53,18 +53,18 @@ ASKED = "Samedi au quartier : la bicyclette, la roue, le pneu crevé, une fontai
 
 
 def titles(place: Territory) -> list[str]:
-    return [row.title for row in closeness.list_close_texts(ASKED, place, "sheet")]
+    return [row.title for row in related.list_related(ASKED, place, "sheet")]
 
 
 def test_a_model_joins_its_order_to_that_of_the_words(place: Territory, folder: Path) -> None:
-    ids = {row.title: row.id for row in closeness.list_close_texts(ASKED, place, "sheet")}
-    assert closeness.order_by_meaning(ASKED, list(ids.values()))[0] == ids["Réparer"]
+    ids = {row.title: row.id for row in related.list_related(ASKED, place, "sheet")}
+    assert related.rank_by_embedding(ASKED, list(ids.values()))[0] == ids["Réparer"]
     assert titles(place) == ["Réparer", "Tournée"]
 
 
 def test_without_a_model_stems_answer(place: Territory, capsys: pytest.CaptureFixture[str]) -> None:
     assert set(titles(place)) <= {"Réparer", "Tournée"}
-    assert not closeness.has_model()
+    assert not related.has_model()
     call_command("closeness")
     assert "par les racines des mots. Aucun modèle" in capsys.readouterr().out
 
@@ -74,10 +74,10 @@ def test_the_command_says_what_answers(folder: Path, capsys: pytest.CaptureFixtu
     assert f"et par le modèle de {folder}" in capsys.readouterr().out
 
 
-@pytest.mark.parametrize("name", closeness.MODEL_FILES)
+@pytest.mark.parametrize("name", related.MODEL_FILES)
 def test_a_model_that_lacks_a_file_is_told_and_stems_answer(place: Territory, folder: Path, name: str) -> None:
     (folder / name).unlink()
-    assert not closeness.has_model()
+    assert not related.has_model()
     assert "Réparer" in titles(place)
     with pytest.raises(CommandError, match=name):
         call_command("closeness")
@@ -91,17 +91,17 @@ def test_a_model_that_cannot_be_read_is_told_and_stems_answer(place: Territory, 
 
 
 def test_without_the_extra_the_command_names_it(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(closeness.importlib.util, "find_spec", lambda name: None)
+    monkeypatch.setattr(related.importlib.util, "find_spec", lambda name: None)
     with pytest.raises(CommandError, match=r"boucle\[embeddings\]"):
         call_command("closeness")
 
 
 def test_a_model_costs_one_query_more(place: Territory, folder: Path, django_assert_num_queries: Any) -> None:
-    ids = [row.id for row in closeness.list_close_texts(ASKED, place, "sheet")]
+    ids = [row.id for row in related.list_related(ASKED, place, "sheet")]
     with django_assert_num_queries(1):
-        closeness.order_by_meaning(ASKED, ids)
+        related.rank_by_embedding(ASKED, ids)
 
 
 def test_orders_are_fused_by_their_ranks() -> None:
-    assert engine.fused([1, 2, 3], [3, 1]) == [1, 3, 2]
-    assert engine.fused([7, 5]) == [7, 5]
+    assert engine.fuse_rankings([1, 2, 3], [3, 1]) == [1, 3, 2]
+    assert engine.fuse_rankings([7, 5]) == [7, 5]

@@ -2,7 +2,7 @@
 
 import pytest
 
-from boucle.commons.search.lists import reading
+from boucle.commons.search.lists import parser
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import addresses, contributions, territories
@@ -19,7 +19,7 @@ def lyon() -> Territory:
 
 
 def test_a_list_is_measured_from_the_house(lyon: Territory) -> None:
-    asked, said = reading.read_filter({"ou": "3 r. de la republik"}, lyon)
+    asked, said = parser.parse_filter({"ou": "3 r. de la republik"}, lyon)
     assert said == []
     assert asked.point == (45.772, 4.882)
     assert asked.place is not None
@@ -27,7 +27,7 @@ def test_a_list_is_measured_from_the_house(lyon: Territory) -> None:
 
 
 def test_several_addresses_are_told_in_one_sentence(lyon: Territory) -> None:
-    asked, said = reading.read_filter({"ou": "10 rue gambetta"}, lyon)
+    asked, said = parser.parse_filter({"ou": "10 rue gambetta"}, lyon)
     assert (asked.point, asked.place) == (None, None)
     assert [sentence.replace("\xa0", " ") for sentence in said] == [
         "Plusieurs adresses ressemblent à « 10 rue gambetta » : 10 Rue Gambetta, 69003 Lyon;"
@@ -37,7 +37,7 @@ def test_several_addresses_are_told_in_one_sentence(lyon: Territory) -> None:
 
 @pytest.mark.parametrize("typed", ["Villeurbanne", "69100", "12 rue Inconnue, 69100 Villeurbanne"])
 def test_a_commune_is_still_a_commune(lyon: Territory, typed: str) -> None:
-    asked, said = reading.read_filter({"ou": typed}, lyon)
+    asked, said = parser.parse_filter({"ou": typed}, lyon)
     assert said == []
     assert asked.place is not None
     assert (asked.place.name, asked.point) == ("Villeurbanne", (45.7705, 4.8889))

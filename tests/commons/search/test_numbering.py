@@ -3,18 +3,18 @@
 import pytest
 from django.http import QueryDict
 
-from boucle.commons.search.lists import paging, reading
+from boucle.commons.search.lists import pagination, parser
 from tests.factories import contributions, search
 
 pytestmark = pytest.mark.django_db
 
 
-def opened(address: str) -> tuple[paging.ListPage, paging.NumberedPage]:
+def opened(address: str) -> tuple[pagination.ListPage, pagination.NumberedPage]:
     """A page of two rows, at an address that another one gave."""
     typed = QueryDict(address.removeprefix("?"))
-    asked, _sentences = reading.read_filter(typed, contributions.commune())
-    page = paging.list_page(asked.changed(size=2))
-    return page, paging.number_page(page, typed)
+    asked, _sentences = parser.parse_filter(typed, contributions.commune())
+    page = pagination.get_page(asked.changed(size=2))
+    return page, pagination.number_page(page, typed)
 
 
 def test_rows_are_numbered_on_from_page_to_page_and_back() -> None:
@@ -38,10 +38,10 @@ def test_a_number_that_no_page_wrote_begins_at_one(typed: str) -> None:
 
 def test_a_select_says_what_is_chosen_and_first_what_narrows_nothing() -> None:
     offered = [("a", "Un"), ("b", "Deux")]
-    assert [(each.value, each.is_chosen) for each in paging.list_choices("b", "Tout", offered)] == [
+    assert [(each.value, each.is_chosen) for each in pagination.list_choices("b", "Tout", offered)] == [
         ("", False),
         ("a", False),
         ("b", True),
     ]
-    assert paging.list_choices("", "Tout", offered)[0] == paging.Choice("", "Tout", True)
-    assert [each.label for each in paging.mark_chosen("a", offered)] == ["Un", "Deux"]
+    assert pagination.list_choices("", "Tout", offered)[0] == pagination.Choice("", "Tout", True)
+    assert [each.label for each in pagination.build_choices("a", offered)] == ["Un", "Deux"]

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from boucle.commons.search import engine
-from boucle.commons.search.lists import grids, paging
+from boucle.commons.search.lists import clusters, pagination
 from boucle.foundation.core import tiles
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory
@@ -41,7 +41,7 @@ def spread() -> dict[str, tuple[float, float]]:
 
 
 def metres(point: tuple[float, float]) -> float:
-    return tiles.distance(*HERE, *point)
+    return tiles.distance_metres(*HERE, *point)
 
 
 def is_nearest_first(titles: list[str], points: dict[str, tuple[float, float]]) -> bool:
@@ -54,7 +54,7 @@ def is_nearest_first(titles: list[str], points: dict[str, tuple[float, float]]) 
 def test_the_nearest_comes_first_page_after_page_and_back(
     place: Territory, spread: dict[str, tuple[float, float]]
 ) -> None:
-    first = paging.list_page(search.ask(place, lat=HERE[0], lon=HERE[1]))
+    first = pagination.get_page(search.ask(place, lat=HERE[0], lon=HERE[1]))
     pages = search.walk(first)
     assert is_nearest_first([title for titles in pages for title in titles], spread)
     assert [row.distance_m for row in first.rows] == [round(metres(spread[row.title])) for row in first.rows]
@@ -67,23 +67,23 @@ def test_a_circle_holds_what_is_in_it_in_every_order(place: Territory, spread: d
         expected = {title for title, point in spread.items() if metres(point) <= distance * 1000}
         for order in ("distance", "fraicheur"):
             asked = search.ask(place, lat=HERE[0], lon=HERE[1], distance=distance, tri=order)
-            assert {row.title for row in paging.list_every_row(asked)} == expected
-            assert paging.list_page(asked).total == len(expected)
+            assert {row.title for row in pagination.iter_all_rows(asked)} == expected
+            assert pagination.get_page(asked).total == len(expected)
 
 
 def test_a_box_holds_what_is_in_it_walked_or_sorted(
     spread: dict[str, tuple[float, float]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    from boucle.commons.search.lists import orders
+    from boucle.commons.search.lists import sorting
 
     west, south, east, north = 4.90, 45.72, 4.93, 45.75
     expected = {title for title, (lat, lon) in spread.items() if south <= lat <= north and west <= lon <= east}
     asked = search.ask(contributions.commune(), zone=f"{west},{south},{east},{north}")
-    sorted_ = [row.title for row in paging.list_every_row(asked)]
-    monkeypatch.setattr(orders, "FEW", 2)
-    walked = [row.title for row in paging.list_every_row(asked)]
+    sorted_ = [row.title for row in pagination.iter_all_rows(asked)]
+    monkeypatch.setattr(sorting, "MAX_SORTED_ROWS", 2)
+    walked = [row.title for row in pagination.iter_all_rows(asked)]
     assert (set(sorted_), walked) == (expected, sorted_)
-    assert paging.list_page(asked).total == len(expected) > 20
+    assert pagination.get_page(asked).total == len(expected) > 20
 
 
 def test_a_fiche_that_only_says_its_commune_is_near_its_middle_but_on_no_map() -> None:
@@ -93,9 +93,9 @@ def test_a_fiche_that_only_says_its_commune_is_near_its_middle_but_on_no_map() -
     search.published(title="Partout", territory=place)
     assert search.titles(place, lat=HERE[0], lon=HERE[1]) == ["Sans adresse", "Loin", "Partout"]
     assert search.titles(place, lat=HERE[0], lon=HERE[1], distance=1) == ["Sans adresse", "Partout"]
-    [row] = [row for row in paging.list_page(search.ask(place, ou="Bron")).rows if row.title == "Sans adresse"]
+    [row] = [row for row in pagination.get_page(search.ask(place, ou="Bron")).rows if row.title == "Sans adresse"]
     assert row.distance_m is None
-    assert [cluster.count for cluster in grids.list_clusters(search.ask(place))] == [1]
+    assert [cluster.count for cluster in clusters.list_clusters(search.ask(place))] == [1]
 
 
 def test_the_map_counts_what_the_list_counts(place: Territory, spread: dict[str, tuple[float, float]]) -> None:
@@ -103,9 +103,9 @@ def test_the_map_counts_what_the_list_counts(place: Territory, spread: dict[str,
     circles = ({**around, "distance": 1}, {**around, "distance": 2}, {**around, "distance": 5, "q": "fiche"})
     for typed in ({}, {"theme": "manger"}, {"q": "fiche"}, {"depuis": 7}, {"cote": "need"}, *circles):
         asked = search.ask(place, **typed, zone="4.6,45.4,5.3,46.0")
-        total = paging.list_page(asked).total
+        total = pagination.get_page(asked).total
         for zoom in (None, 6, 12, 18):
-            found = grids.list_clusters(asked, zoom)
+            found = clusters.list_clusters(asked, zoom)
             assert sum(cluster.count for cluster in found) == total
             assert len(found) <= 256
             for cluster in found:
@@ -116,34 +116,34 @@ def test_the_map_counts_what_the_list_counts(place: Territory, spread: dict[str,
 
 def test_a_fiche_alone_on_the_map_says_its_name() -> None:
     row = search.published(title="Seule", lat=HERE[0], lon=HERE[1])
-    [cluster] = grids.list_clusters(search.ask(contributions.commune()))
+    [cluster] = clusters.list_clusters(search.ask(contributions.commune()))
     assert cluster.row is not None
     assert (cluster.row.reference, cluster.count, cluster.is_more) == (row.reference, 1, False)
-    assert tiles.distance(cluster.lat, cluster.lon, *HERE) < 5
+    assert tiles.distance_metres(cluster.lat, cluster.lon, *HERE) < 5
 
 
 def test_a_crowded_place_is_read_in_bounded_steps(
     spread: dict[str, tuple[float, float]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    from boucle.commons.search.lists import orders
+    from boucle.commons.search.lists import sorting
 
-    monkeypatch.setattr(orders, "MOST_READ", 30)
+    monkeypatch.setattr(sorting, "MAX_CIRCLE_ROWS", 30)
     asked = search.ask(contributions.commune(), lat=HERE[0], lon=HERE[1])
-    assert is_nearest_first([row.title for row in paging.list_page(asked).rows], spread)
+    assert is_nearest_first([row.title for row in pagination.get_page(asked).rows], spread)
 
 
 def test_an_empty_territory_has_an_empty_map() -> None:
-    assert grids.list_clusters(search.ask(contributions.commune())) == []
+    assert clusters.list_clusters(search.ask(contributions.commune())) == []
 
 
 @pytest.mark.parametrize("seed", range(20))
 def test_masked_tiles_compare_like_columns_and_rows(seed: int) -> None:
     chance = random.Random(seed)
     lats, lons = sorted(chance.uniform(-80, 80) for _ in "ab"), sorted(chance.uniform(-179, 179) for _ in "ab")
-    left, right, top, bottom = engine.box_masks(tiles.Box(lats[0], lons[0], lats[1], lons[1]))
+    left, right, top, bottom = engine.compute_box_masks(tiles.Box(lats[0], lons[0], lats[1], lons[1]))
     for _ in range(200):
         lat, lon = chance.uniform(-85, 85), chance.uniform(-180, 180)
         tile = tiles.encode(lat, lon)
-        is_inside = left <= tile & engine.COLUMN_BITS <= right and top <= tile & engine.ROW_BITS <= bottom
+        is_inside = left <= tile & engine.COLUMN_MASK <= right and top <= tile & engine.ROW_MASK <= bottom
         expected: Any = lats[0] <= lat <= lats[1] and lons[0] <= lon <= lons[1]
         assert is_inside == expected

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from boucle.commons.search.words import closeness
+from boucle.commons.search.fulltext import related
 from boucle.foundation.territories.models import Territory
 from tests.factories import library, search
 
@@ -44,7 +44,7 @@ def recall(here: Territory, pairs: dict[str, str]) -> float:
     }
     search.work()
     found = [
-        row.pk in [each.id for each in closeness.list_close_texts(question, here, "sheet", limit=5)]
+        row.pk in [each.id for each in related.list_related(question, here, "sheet", limit=5)]
         for question, row in rows.items()
     ]
     return sum(found) / len(found)

@@ -2,14 +2,14 @@
 
 import pytest
 
-from boucle.commons.search.lists import grids, paging, reading
-from boucle.commons.search.words import matching
-from boucle.foundation.territories import actions as territories
+from boucle.commons.search.fulltext import matching
+from boucle.commons.search.lists import clusters, pagination, parser
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import contributions, search
-from tests.factories import territories as places
+from tests.factories import territories as territories_factories
 
 pytestmark = pytest.mark.django_db
 HOSTILE = [
@@ -66,11 +66,11 @@ def test_singular_and_plural_find_each_other(one: str, many: str) -> None:
 @pytest.mark.parametrize("q", HOSTILE)
 def test_no_typed_text_is_an_operator_or_an_error(q: str) -> None:
     search.published(title="Soupe chaude", text="Du riz aussi.")
-    asked, _ = reading.read_filter({"q": q}, contributions.commune())
-    page = paging.list_page(asked)
+    asked, _ = parser.parse_filter({"q": q}, contributions.commune())
+    page = pagination.get_page(asked)
     assert [row.title for row in page.rows] in ([], ["Soupe chaude"])
-    assert [row.title for row in paging.list_every_row(asked)] == [row.title for row in page.rows]
-    assert len(grids.list_clusters(asked)) <= 1
+    assert [row.title for row in pagination.iter_all_rows(asked)] == [row.title for row in page.rows]
+    assert len(clusters.list_clusters(asked)) <= 1
 
 
 def test_the_name_of_a_shelf_cannot_be_typed() -> None:
@@ -98,10 +98,10 @@ def test_the_organisation_the_theme_and_the_commune_are_found_too() -> None:
 def test_rows_that_say_every_word_come_first_and_those_that_come_close_follow() -> None:
     search.published(title="Prêt de vélos", text="Le samedi.")
     search.published(title="Vélo générateur", text="Pour recharger un téléphone.")
-    page = paging.list_page(search.ask(contributions.commune(), q="vélo générateur"))
+    page = pagination.get_page(search.ask(contributions.commune(), q="vélo générateur"))
     assert [row.title for row in page.rows] == ["Vélo générateur", "Prêt de vélos"]
     assert page.is_close
-    whole = paging.list_page(search.ask(contributions.commune(), q="vélo"))
+    whole = pagination.get_page(search.ask(contributions.commune(), q="vélo"))
     assert (len(whole.rows), whole.is_close) == (2, False)
 
 
@@ -126,17 +126,17 @@ def test_words_and_filters_meet() -> None:
 
 
 def test_a_changed_text_is_found_by_its_new_words_only() -> None:
-    from boucle.foundation.lifecycle import actions as lifecycle
+    from boucle.foundation.lifecycle import actions as lifecycle_actions
     from boucle.foundation.lifecycle import rules
     from tests.factories import accounts
 
     place = contributions.commune()
     row = search.published(title="Soupe")
-    by = rules.By(user=accounts.coordinator(place))
-    lifecycle.revise(contribution=row, content={"title": "Gratin", "text": "Au four."}, by=by)
+    by = rules.Principal(user=accounts.coordinator(place))
+    lifecycle_actions.revise(contribution=row, content={"title": "Gratin", "text": "Au four."}, by=by)
     row.refresh_from_db()
     if row.has_waiting_revision:
-        lifecycle.publish(contribution=row, by=by)
+        lifecycle_actions.publish(contribution=row, by=by)
     search.work()
     assert search.titles(place, q="gratin four") == ["Gratin"]
     assert search.titles(place, q="soupe") == []
@@ -149,7 +149,7 @@ def test_words_are_found_at_every_level_and_only_there() -> None:
     department = Place("69", "Rhône", "department", within=("84",))
     bron = Place("69029", "Bron", "commune", within=("69", "84"), lat=45.733, lon=4.913, radius=1800)
     rennes = Place("35238", "Rennes", "commune", within=("53",), lat=48.117, lon=-1.678, radius=4000)
-    territories.load(places=[region, elsewhere, department, bron, rennes])
+    territories_actions.load_territories(places=[region, elsewhere, department, bron, rennes])
     towns = [Territory.objects.get(code=code) for code in ("69029", "35238")]
     situation = contributions.situation(towns[0])
     search.published(territory=towns[0], title="Soupe de Bron", situation=situation)
@@ -169,10 +169,10 @@ def soups() -> list[str]:
 def test_a_first_page_looks_at_fewer_rows_and_the_next_ones_lose_none(
     soups: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(matching, "FIRST_READ", 21)
-    monkeypatch.setattr(matching, "NEWEST", 2)
+    monkeypatch.setattr(matching, "FIRST_PAGE_LIMIT", 21)
+    monkeypatch.setattr(matching, "MAX_FULL_SCORED", 2)
     place = contributions.commune()
-    first = paging.list_page(search.ask(place, q="soupe"))
+    first = pagination.get_page(search.ask(place, q="soupe"))
     assert (first.total, first.is_more) == (21, True)
     pages = search.walk(first)
     assert sorted(title for page in pages for title in page) == sorted(soups)
@@ -181,8 +181,8 @@ def test_a_first_page_looks_at_fewer_rows_and_the_next_ones_lose_none(
 def test_words_are_found_on_both_sides_of_an_intercommunality_that_lies_in_two_departments() -> None:
     """Its own place is one department only; what its communes bring is found all the same."""
     across = ("200046977", "FR-01", "FR-R84", "FR")
-    other = places.commune("01249", "Miribel", "01700", 10_000, 45.825, 4.953, within=across)
-    territories.load(places=[*places.WIDER, *places.COMMUNES, other])
+    other = territories_factories.commune("01249", "Miribel", "01700", 10_000, 45.825, 4.953, within=across)
+    territories_actions.load_territories(places=[*territories_factories.WIDER, *territories_factories.COMMUNES, other])
     metropole = Territory.objects.get(code="200046977")
     for code in ("69029", "01249"):
         search.published(title="Soupe du soir", territory=Territory.objects.get(code=code))
@@ -195,13 +195,13 @@ def test_a_common_word_gives_the_same_pages_of_a_country_when_the_newest_documen
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """PostgreSQL looks among them first."""
-    territories.load(places=[*places.WIDER, *places.COMMUNES])
+    territories_actions.load_territories(places=[*territories_factories.WIDER, *territories_factories.COMMUNES])
     bron, country = (Territory.objects.get(code=code) for code in ("69029", "FR"))
     for number in range(12):
         search.published(title=f"{'Tisane' if number % 3 else 'Lampe'} {number}", territory=bron)
-    monkeypatch.setattr(matching, "FIRST_READ", 2)
-    monkeypatch.setattr(matching, "COUNTED", 3)
-    quick = search.walk(paging.list_page(search.ask(country, q="tisane")))
-    monkeypatch.setattr(matching, "MOST_LOOKED_THROUGH", 0)
-    assert search.walk(paging.list_page(search.ask(country, q="tisane"))) == quick
+    monkeypatch.setattr(matching, "FIRST_PAGE_LIMIT", 2)
+    monkeypatch.setattr(matching, "COUNT_LIMIT", 3)
+    quick = search.walk(pagination.get_page(search.ask(country, q="tisane")))
+    monkeypatch.setattr(matching, "MAX_SCANNED_DOCUMENTS", 0)
+    assert search.walk(pagination.get_page(search.ask(country, q="tisane"))) == quick
     assert sorted(title for page in quick for title in page) == sorted(f"Tisane {n}" for n in range(12) if n % 3)

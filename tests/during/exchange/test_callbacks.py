@@ -6,15 +6,16 @@ import pytest
 from django.test import Client
 
 from boucle.during.exchange import queries
-from boucle.during.exchange.enums import Event, Stage, Trust
-from boucle.during.exchange.matching import actions, jobs, leaving, reports
+from boucle.during.exchange.enums import Event, Stage, TrustLevel
+from boucle.during.exchange.matching import jobs
+from boucle.during.exchange.matching.actions import reports, withdrawal, workflow
 from boucle.during.exchange.models import Match, Need, Note
-from boucle.during.exchange.volunteers import actions as volunteers
+from boucle.during.exchange.volunteers import actions as volunteers_actions
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
-from tests.factories import exchange as factory
+from tests.factories import exchange as exchange_factories
 from tests.factories.exchange import read, staff_path
 
 LANDLINE = "04 65 71 20 01"
@@ -22,7 +23,7 @@ LANDLINE = "04 65 71 20 01"
 
 @scenes.scene
 def place() -> Territory:
-    return factory.place()
+    return exchange_factories.place()
 
 
 @pytest.fixture
@@ -45,39 +46,42 @@ def list_pending(need: Need) -> list[str]:
 
 
 def propose(place: Territory, need: Need) -> Match:
-    return actions.propose_match(need=need, offer=factory.offer(place)[0], user=None)
+    return workflow.propose_match(need=need, offer=exchange_factories.offer(place)[0], user=None)
 
 
 def report_elsewhere(place: Territory, need: Need) -> tuple[Match, Match]:
     """The match of `need`, and the one in which another requester reports its volunteer."""
-    helper, _ = factory.offer(place, people=2)
-    match, other = factory.agreed(need, helper), factory.agreed(factory.need(place, "Du lait")[0], helper)
+    helper, _ = exchange_factories.offer(place, people=2)
+    match, other = (
+        exchange_factories.agreed(need, helper),
+        exchange_factories.agreed(exchange_factories.need(place, "Du lait")[0], helper),
+    )
     return match, reports.report_match(match=other, is_helper=False)
 
 
 @pytest.mark.parametrize("ending", ["expiry", "cancellation", "withdrawal"])
 def test_an_unreachable_requester_stays_urgent_after_the_match(place: Territory, staff: Client, ending: str) -> None:
-    need, _ = factory.need(place, email="", phone=LANDLINE)
+    need, _ = exchange_factories.need(place, email="", phone=LANDLINE)
     match = propose(place, need)
     call(staff, need, times=3)
     if ending == "expiry":
-        with clock.at(clock.now() + timedelta(days=3)):
-            jobs.look_after_matches()
+        with clock.freeze(clock.now() + timedelta(days=3)):
+            jobs.process_matches()
     elif ending == "cancellation":
         press(staff, need, "cancel")
     else:
-        leaving.end_matches(match.offer.contribution)
+        withdrawal.end_matches(match.offer.contribution)
     match.refresh_from_db()
-    assert match.ended_at and factory.items("need")[0].is_urgent
+    assert match.ended_at and exchange_factories.items("need")[0].is_urgent
     assert "une visite est nécessaire" in read(staff, staff_path(need))
     press(staff, need, "lower")
     propose(place, need)
-    assert not any(item.is_urgent for item in factory.items("need") + factory.items("callback"))
+    assert not any(item.is_urgent for item in exchange_factories.items("need") + exchange_factories.items("callback"))
 
 
 @pytest.mark.parametrize("is_reached", [False, True])
 def test_unanswered_calls_add_up_until_the_person_is_reached(place: Territory, staff: Client, is_reached: bool) -> None:
-    need, _ = factory.need(place, email="", phone=LANDLINE)
+    need, _ = exchange_factories.need(place, email="", phone=LANDLINE)
     propose(place, need)
     call(staff, need, times=2)
     if is_reached:
@@ -85,25 +89,28 @@ def test_unanswered_calls_add_up_until_the_person_is_reached(place: Territory, s
     press(staff, need, "cancel")
     propose(place, need)
     call(staff, need)
-    assert factory.items("need")[0].is_urgent != is_reached
+    assert exchange_factories.items("need")[0].is_urgent != is_reached
 
 
 def test_reopening_keeps_the_alarm_of_an_unanswered_closing_call(place: Territory, staff: Client) -> None:
-    need, _ = factory.need(place, email="", phone=LANDLINE)
-    actions.close_need(need, Stage.UNMET, outcome="Personne de libre")
+    need, _ = exchange_factories.need(place, email="", phone=LANDLINE)
+    workflow.close_need(need, Stage.UNMET, outcome="Personne de libre")
     call(staff, need, times=3)
-    assert factory.items("need") == []
+    assert exchange_factories.items("need") == []
     press(staff, need, "reopen")
-    assert factory.items("need")[0].is_urgent
+    assert exchange_factories.items("need")[0].is_urgent
 
 
 def test_a_warning_stays_until_it_is_delivered(place: Territory, staff: Client) -> None:
-    need, secret = factory.need(place, email="", phone=LANDLINE)
+    need, secret = exchange_factories.need(place, email="", phone=LANDLINE)
     report_elsewhere(place, need)
-    assert {item.status for item in factory.items("need")} == {"bénévole suspendu"}
+    assert {item.status for item in exchange_factories.items("need")} == {"bénévole suspendu"}
     press(staff, need, "cancel")
     propose(place, need)
-    assert list_pending(need) == [Event.PAUSED, Event.ENDED, Event.ASKED] and factory.items("callback")[0].is_urgent
+    assert (
+        list_pending(need) == [Event.PAUSED, Event.ENDED, Event.ASKED]
+        and exchange_factories.items("callback")[0].is_urgent
+    )
     assert "Ne faites pas entrer ce bénévole" in read(Client(), f"/neighbours/need/{secret}/")
     assert "a eu le prénom, l’adresse" in read(staff, f"/t/{place.slug}/neighbours/board/callbacks/")
     press(staff, need, "met")
@@ -113,21 +120,23 @@ def test_a_warning_stays_until_it_is_delivered(place: Territory, staff: Client) 
 
 
 def test_a_dismissed_report_lifts_the_warning(place: Territory) -> None:
-    need, _ = factory.need(place, email="", phone=LANDLINE)
+    need, _ = exchange_factories.need(place, email="", phone=LANDLINE)
     reports.decide_report(match=report_elsewhere(place, need)[1], keeps_apart=False)
     assert list_pending(need) == [Event.AGREED]
 
 
 def test_a_suspension_without_a_report_warns_too(place: Territory) -> None:
-    need, _ = factory.need(place, email="", phone=LANDLINE)
-    volunteers.suspend(offer=factory.agreed(need, factory.offer(place)[0]).offer, user=None, reason="Plainte")
+    need, _ = exchange_factories.need(place, email="", phone=LANDLINE)
+    volunteers_actions.suspend(
+        offer=exchange_factories.agreed(need, exchange_factories.offer(place)[0]).offer, user=None, reason="Plainte"
+    )
     assert "Ne faites pas entrer" in queries.select_callbacks().get(is_for_helper=False).text
 
 
 @pytest.mark.parametrize(("ending", "pending"), [("met", []), ("unmet", [Event.ENDED, Event.OVER])])
 def test_a_cancelled_visit_is_announced(place: Territory, staff: Client, ending: str, pending: list[Event]) -> None:
-    need, secret = factory.need(place, email="", phone=LANDLINE)
-    factory.agreed(need, factory.offer(place)[0])
+    need, secret = exchange_factories.need(place, email="", phone=LANDLINE)
+    exchange_factories.agreed(need, exchange_factories.offer(place)[0])
     press(staff, need, "cancel")
     propose(place, need)
     assert list_pending(need) == [Event.ENDED, Event.ASKED]
@@ -138,49 +147,49 @@ def test_a_cancelled_visit_is_announced(place: Territory, staff: Client, ending:
 
 @pytest.mark.parametrize(("calls", "stage"), [(0, Stage.GOING), (1, Stage.WAITING)])
 def test_a_follow_up_by_phone_expires_once_tried(place: Territory, staff: Client, calls: int, stage: Stage) -> None:
-    need, _ = factory.need(place, email="", phone=LANDLINE)
-    factory.agreed(need, factory.offer(place)[0])
-    with clock.at(clock.now() + timedelta(days=3)):
-        jobs.look_after_matches()
+    need, _ = exchange_factories.need(place, email="", phone=LANDLINE)
+    exchange_factories.agreed(need, exchange_factories.offer(place)[0])
+    with clock.freeze(clock.now() + timedelta(days=3)):
+        jobs.process_matches()
     call(staff, need, times=calls)
-    with clock.at(clock.now() + timedelta(days=7)):
-        jobs.look_after_matches()
+    with clock.freeze(clock.now() + timedelta(days=7)):
+        jobs.process_matches()
     need.refresh_from_db()
     assert need.stage == stage
 
 
 def test_the_callback_of_an_emergency_asks_who_is_answering(place: Territory, staff: Client) -> None:
-    need, _ = factory.need(place, "Il est inconscient et ne respire plus", email="", phone=LANDLINE)
+    need, _ = exchange_factories.need(place, "Il est inconscient et ne respire plus", email="", phone=LANDLINE)
     assert "peut parler librement" in press(staff, need, "refer", service="Police")
 
 
 @pytest.mark.parametrize(
     ("text", "level"),
     [
-        ("Le digicode est 4821B", Trust.REACHED),
-        ("Le code de ma carte est 4821", Trust.VOUCHED),
-        ("Pouvez-vous garder ma fille de 4 ans", Trust.CHECKED),
+        ("Le digicode est 4821B", TrustLevel.REACHED),
+        ("Le code de ma carte est 4821", TrustLevel.VOUCHED),
+        ("Pouvez-vous garder ma fille de 4 ans", TrustLevel.CHECKED),
     ],
 )
 def test_a_message_above_the_helpers_level_is_withheld(
-    place: Territory, staff: Client, text: str, level: Trust
+    place: Territory, staff: Client, text: str, level: TrustLevel
 ) -> None:
-    need, secret = factory.need(place)
-    match, user = factory.agreed(need, factory.offer(place)[0]), accounts.coordinator(place)
-    volunteers.give_trust(offer=match.offer, user=user, trust=Trust(level - 1))
+    need, secret = exchange_factories.need(place)
+    match, user = exchange_factories.agreed(need, exchange_factories.offer(place)[0]), accounts.coordinator(place)
+    volunteers_actions.set_trust(offer=match.offer, user=user, trust=TrustLevel(level - 1))
     path, data = f"/neighbours/need/{secret}/match/", {"match": match.pk, "do": "write", "text": text}
     for response in (Client().post(path, data), staff.post(f"{staff_path(need)}do/", data)):
         page = response.content.decode()
         assert response.status_code == 422 and f"{text}</textarea>" in page and "pas assez vérifié" in page
     assert not Note.objects.exists() and not need.notifications.filter(event=Event.NOTE).exists()
-    volunteers.give_trust(offer=match.offer, user=user, trust=level)
+    volunteers_actions.set_trust(offer=match.offer, user=user, trust=level)
     read(Client(), path, **data)
     assert Note.objects.get().text == text
 
 
 def test_a_withheld_emergency_reaches_staff(place: Territory) -> None:
-    need, secret = factory.need(place)
-    match = factory.agreed(need, factory.offer(place)[0])
+    need, secret = exchange_factories.need(place)
+    match = exchange_factories.agreed(need, exchange_factories.offer(place)[0])
     data = {"match": match.pk, "do": "write", "text": "Ma fille de 4 ans est inconsciente et ne respire plus"}
     page = Client().post(f"/neighbours/need/{secret}/match/", data).content.decode()
-    assert "112" in page and factory.items("need")[0].is_urgent and not Note.objects.exists()
+    assert "112" in page and exchange_factories.items("need")[0].is_urgent and not Note.objects.exists()

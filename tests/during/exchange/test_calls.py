@@ -11,7 +11,7 @@ from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
 from boucle.during.exchange.register.actions import purge_register
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import accounts, exchange, watch
 
@@ -50,19 +50,20 @@ def record(client, name, outcome, **data):
 def test_two_callers_never_get_the_same_person(crew, caller):
     campaign = Campaign.objects.get()
     taken = [
-        actions.take_next(campaign=campaign, user=user) for user in (crew.mayor, crew.phone, crew.mayor, crew.press)
+        actions.claim_next_callee(campaign=campaign, user=user)
+        for user in (crew.mayor, crew.phone, crew.mayor, crew.press)
     ]
     assert taken == [find("Odile"), find("Marie"), find("Odile"), None]
     record(caller, "Marie", "again")
-    assert actions.take_next(campaign=campaign, user=crew.press) is None
-    with clock.at(clock.now() + timedelta(minutes=61)):
+    assert actions.claim_next_callee(campaign=campaign, user=crew.press) is None
+    with clock.freeze(clock.now() + timedelta(minutes=61)):
         record(caller, "Odile", "fine")
-        assert actions.take_next(campaign=campaign, user=crew.press) == find("Marie")
+        assert actions.claim_next_callee(campaign=campaign, user=crew.press) == find("Marie")
 
 
 def test_somebody_without_a_phone_is_to_be_visited_and_escalates(caller):
     assert (find("Léon").outcome, exchange.items("welfare_call", unattended=True)) == (Outcome.VISIT, [])
-    with clock.at(clock.now() + timedelta(hours=3)):
+    with clock.freeze(clock.now() + timedelta(hours=3)):
         assert [item.key for item in exchange.items("welfare_call", unattended=True)] == [
             f"welfare_call:{find('Léon').pk}"
         ]
@@ -95,10 +96,10 @@ def test_only_somebody_who_saw_the_emergency_ends_it(caller):
 
 def test_a_campaign_ends_only_when_everybody_is_accounted_for(caller):
     campaign = Campaign.objects.get()
-    with pytest.raises(NotPossible, match="visite"):
+    with pytest.raises(NotAllowedError, match="visite"):
         actions.end_campaign(campaign=campaign, handed_to="CCAS")
     record(caller, "Léon", "fine")
-    with pytest.raises(NotPossible, match="relais"):
+    with pytest.raises(NotAllowedError, match="relais"):
         actions.end_campaign(campaign=campaign)
     assert "CCAS" in caller.post(f"/neighbours/calls/{campaign.pk}/end/", {"handed_to": "CCAS"}, follow=True).text
     assert exchange.items("welfare_call") == []
@@ -109,7 +110,7 @@ def test_a_campaign_ends_only_when_everybody_is_accounted_for(caller):
 def test_the_next_campaign_needs_no_file_and_old_calls_are_purged(caller):
     record(caller, "Léon", "fine")
     actions.end_campaign(campaign=Campaign.objects.get(), handed_to="CCAS")
-    with clock.at(clock.now() + timedelta(days=31)):
+    with clock.freeze(clock.now() + timedelta(days=31)):
         purge_register()
     assert (Callee.objects.count(), RegisteredPerson.objects.count()) == (0, 3)
     assert "Odile Dupont" in caller.post("/t/bron/neighbours/calls/", {"name": "Canicule"}, follow=True).text

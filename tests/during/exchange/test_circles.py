@@ -12,17 +12,17 @@ from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
-from tests.factories import exchange as factory
+from tests.factories import exchange as exchange_factories
 
 
 @scenes.scene
 def place() -> Territory:
-    return factory.place()
+    return exchange_factories.place()
 
 
 def fill(device: Client, path: str, /, **typed: str) -> str:
     """Sends the form of a page a minute after it was given out."""
-    with clock.at(clock.now() - timedelta(minutes=1)):
+    with clock.freeze(clock.now() - timedelta(minutes=1)):
         page = device.get(path).content.decode()
     hidden = {name: page.partition(f'name="{name}" value="')[2].partition('"')[0] for name in ("key", "stamp")}
     return device.post(path, {**hidden, **typed}, follow=True).content.decode().replace("\xa0", " ")
@@ -41,7 +41,9 @@ def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territo
     assert sami.post("/circle/", {"code": f" {circle.code.lower()}"}).url == address  # type: ignore[attr-defined]  # a redirection
     fill(sami, address, nickname="Sami, rez-de-chaussée")
     odile.post(f"{address}write/", {"text": "Qui a une échelle ?"})
-    assert "échelle" in factory.read(sami, address) and "échelle" not in factory.read(Client(), address)
+    assert "échelle" in exchange_factories.read(sami, address) and "échelle" not in exchange_factories.read(
+        Client(), address
+    )
     note = CircleNote.objects.get()
     sami.post(f"{address}write/", {"text": "Moi, dans la cave", "answers": note.pk})
     sami.post(f"{address}note/{note.pk}/")
@@ -51,8 +53,8 @@ def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territo
     assert "C’est réglé" in sami.get(address).content.decode()
     sami.post(f"{address}leave/")
     assert Member.objects.count() == 1 and CircleNote.objects.count() == 1
-    with clock.at(clock.now() + timedelta(days=61)):
-        jobs.look_after_matches()
+    with clock.freeze(clock.now() + timedelta(days=61)):
+        jobs.process_matches()
     assert not CircleNote.objects.exists()
 
 
@@ -75,32 +77,36 @@ def open_with_sami(place: Territory) -> tuple[Client, Client, str]:
 def test_a_newcomer_reads_no_older_note(place: Territory) -> None:
     odile, sami, address = open_with_sami(place)
     odile.post(f"{address}write/", {"text": "Bienvenue"})
-    page = factory.read(sami, address)
-    assert "Bienvenue" in page and "vacances" not in page and "vacances" in factory.read(odile, address)
+    page = exchange_factories.read(sami, address)
+    assert "Bienvenue" in page and "vacances" not in page and "vacances" in exchange_factories.read(odile, address)
 
 
 def test_a_removed_member_comes_back_only_with_approval(place: Territory) -> None:
     odile, sami, address = open_with_sami(place)
     keeper, member = Member.objects.all()
-    assert "Seule la personne responsable" in factory.read(sami, f"{address}member/{keeper.pk}/", do="remove")
-    factory.read(odile, f"{address}member/{member.pk}/", do="remove")
+    assert "Seule la personne responsable" in exchange_factories.read(
+        sami, f"{address}member/{keeper.pk}/", do="remove"
+    )
+    exchange_factories.read(odile, f"{address}member/{member.pk}/", do="remove")
     assert "doit vous accepter" in fill(sami, address, nickname="Autre")
     assert sami.post(f"{address}write/", {"text": "Me revoilà"}).status_code == 404
-    factory.read(odile, f"{address}member/{Member.objects.get(is_pending=True).pk}/", do="approve")
-    assert "Me revoilà" in factory.read(sami, f"{address}write/", text="Me revoilà")
+    exchange_factories.read(odile, f"{address}member/{Member.objects.get(is_pending=True).pk}/", do="approve")
+    assert "Me revoilà" in exchange_factories.read(sami, f"{address}write/", text="Me revoilà")
     odile.post(f"{address}leave/")
     assert Member.objects.get().keeps
 
 
 def test_an_alarming_note_reaches_staff(place: Territory, alarms: list[str]) -> None:
     odile, _sami, address = open_with_sami(place)
-    assert factory.items("need") == []
-    assert "tel:112" in factory.read(odile, f"{address}write/", text="Mon mari est inconscient, il ne respire plus")
-    [item] = factory.items("need", unattended=True)
+    assert exchange_factories.items("need") == []
+    assert "tel:112" in exchange_factories.read(
+        odile, f"{address}write/", text="Mon mari est inconscient, il ne respire plus"
+    )
+    [item] = exchange_factories.items("need", unattended=True)
     assert item.is_urgent and "inconscient" in item.title and len(alarms) == 1
     [(key, _text)] = queries.list_recent_texts(clock.now() - timedelta(days=1))
     actions.flag_danger(key)
-    assert len(factory.items("need")) == 2
+    assert len(exchange_factories.items("need")) == 2
 
 
 def test_staff_read_the_whole_thread_of_an_emergency_and_the_circle_reads_their_answer(place: Territory) -> None:
@@ -111,18 +117,18 @@ def test_staff_read_the_whole_thread_of_an_emergency_and_the_circle_reads_their_
         sami.post(f"{address}write/", {"text": text, "answers": first.pk})
     need, staff = Need.objects.get(), Client()
     staff.force_login(accounts.coordinator(place))
-    page = factory.read(staff, factory.staff_path(need))
+    page = exchange_factories.read(staff, exchange_factories.staff_path(need))
     assert "22 rue du Bief" in page and "06 39 98 00 02" in page and "vacances" not in page
     assert "membres du cercle" in page
     answer = {"do": "refer", "service": "SAMU", "outcome": "Ouvrez la porte du hall"}
-    factory.read(staff, f"{factory.staff_path(need)}do/?seen={len(need.danger_text)}", **answer)
-    assert "Ouvrez la porte du hall" in factory.read(odile, address)
+    exchange_factories.read(staff, f"{exchange_factories.staff_path(need)}do/?seen={len(need.danger_text)}", **answer)
+    assert "Ouvrez la porte du hall" in exchange_factories.read(odile, address)
     odile.post(f"{address}write/", {"text": "Merci à tous", "answers": first.pk})
-    assert factory.items("need") == []
+    assert exchange_factories.items("need") == []
 
 
 def test_a_note_is_carried_into_the_request_form(place: Territory) -> None:
     odile, _sami, address = open_with_sami(place)
-    assert 'name="draft" value="Je pars en vacances en août"' in factory.read(odile, address)
-    page = factory.read(odile, f"/t/{place.slug}/neighbours/ask/", draft="Qui a une échelle ?")
+    assert 'name="draft" value="Je pars en vacances en août"' in exchange_factories.read(odile, address)
+    page = exchange_factories.read(odile, f"/t/{place.slug}/neighbours/ask/", draft="Qui a une échelle ?")
     assert "Qui a une échelle ?</textarea>" in page and not Need.objects.exists()

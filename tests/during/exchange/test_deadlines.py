@@ -9,18 +9,19 @@ from django.test import Client
 from django.utils import timezone
 
 from boucle.commons.moderation.actions import close
-from boucle.during.exchange.board import listing
-from boucle.during.exchange.enums import Event, Stage, Standing
-from boucle.during.exchange.matching import actions, jobs, people
+from boucle.during.exchange.board import queries as board_queries
+from boucle.during.exchange.enums import Event, MatchStatus, Stage
+from boucle.during.exchange.matching import identity, jobs
+from boucle.during.exchange.matching.actions import workflow
 from boucle.during.exchange.models import Notification
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import jobs as lifecycle
+from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.lifecycle.actions.contact import purge_contacts
-from boucle.foundation.messages import jobs as emails
+from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions
-from tests.factories import exchange as factory
+from tests.factories import exchange as exchange_factories
 from tests.factories.exchange import read, staff_path
 
 LANDLINE = "04 65 71 20 01"
@@ -28,12 +29,12 @@ LANDLINE = "04 65 71 20 01"
 
 @scenes.scene
 def place() -> Territory:
-    return factory.place()
+    return exchange_factories.place()
 
 
 @pytest.fixture(autouse=True)
 def morning() -> Iterator[None]:
-    with clock.at(timezone.localtime().replace(hour=10, minute=0)):
+    with clock.freeze(timezone.localtime().replace(hour=10, minute=0)):
         yield
 
 
@@ -46,73 +47,76 @@ def staff(place: Territory, client: Client) -> Client:
 def work_after(**delay: float) -> datetime:
     """Run the worker after that delay."""
     later = clock.now() + timedelta(**delay)
-    with clock.at(later):
-        emails.send_due()
-        jobs.look_after_matches()
-        emails.send_due()
+    with clock.freeze(later):
+        messages_jobs.send_due()
+        jobs.process_matches()
+        messages_jobs.send_due()
     return later
 
 
 def test_a_need_due_today_is_late_the_same_day_when_the_helper_is_silent(place: Territory, staff: Client) -> None:
-    need, secret = factory.need(place, "Du pain pour ce soir")
-    actions.propose_match(need=need, offer=factory.offer(place)[0], user=None)
+    need, secret = exchange_factories.need(place, "Du pain pour ce soir")
+    workflow.propose_match(need=need, offer=exchange_factories.offer(place)[0], user=None)
     work_after(hours=2.5)
     assert sum("Rappel" in each.subject for each in mail.outbox) == 2
-    with clock.at(work_after(hours=4.5)):
+    with clock.freeze(work_after(hours=4.5)):
         need.refresh_from_db()
-        assert need.stage == Stage.WAITING and not need.is_late and factory.items("need", unattended=True)
-    with clock.at(work_after(hours=9)):
+        assert need.stage == Stage.WAITING and not need.is_late and exchange_factories.items("need", unattended=True)
+    with clock.freeze(work_after(hours=9)):
         assert "En retard de 1 h" in read(staff, f"/t/{place.slug}/neighbours/board/")
         assert "L’échéance est passée" in read(Client(), f"/neighbours/need/{secret}/")
 
 
 def test_taking_a_need_on_silences_it_until_its_deadline_nears(place: Territory, staff: Client) -> None:
-    need, _ = factory.need(place)
-    assert "Non prise en charge" in read(staff, staff_path(need)) and factory.items("need", unattended=True)
+    need, _ = exchange_factories.need(place)
+    assert "Non prise en charge" in read(staff, staff_path(need)) and exchange_factories.items("need", unattended=True)
     assert "Suivie par Nadia" in read(staff, f"{staff_path(need)}do/", do="claim")
     read(staff, f"{staff_path(need)}do/", do="deadline", due_on=clock.today() + timedelta(days=5), due_time="12:00")
     for days, is_unattended in ((4, False), (4.2, True)):
-        with clock.at(clock.now() + timedelta(days=days)):
-            assert bool(factory.items("need", unattended=True)) == is_unattended
+        with clock.freeze(clock.now() + timedelta(days=days)):
+            assert bool(exchange_factories.items("need", unattended=True)) == is_unattended
 
 
 def test_a_match_due_in_three_weeks_stands_until_that_day(place: Territory) -> None:
-    need, _ = factory.need(place, due_on=str(clock.today() + timedelta(days=21)))
-    match = factory.agreed(need, factory.offer(place)[0])
+    need, _ = exchange_factories.need(place, due_on=str(clock.today() + timedelta(days=21)))
+    match = exchange_factories.agreed(need, exchange_factories.offer(place)[0])
     for days, events in ((7, []), (20.5, [Event.UPCOMING]), (21.5, [Event.UPCOMING])):
         work_after(days=days)
         assert [each.event for each in need.notifications.all()][4:] == events
     work_after(days=22)
     match.refresh_from_db()
-    assert match.standing == Standing.AGREED and need.notifications.filter(event=Event.CHECK).count() == 2
+    assert match.standing == MatchStatus.AGREED and need.notifications.filter(event=Event.CHECK).count() == 2
 
 
 def test_the_helpers_word_alone_closes_nothing(place: Territory) -> None:
-    match = factory.agreed(factory.need(place)[0], factory.offer(place)[0])
-    actions.say_outcome(match=match, is_helper=True, happened=True)
+    match = exchange_factories.agreed(exchange_factories.need(place)[0], exchange_factories.offer(place)[0])
+    workflow.record_outcome(match=match, is_helper=True, happened=True)
     work_after(days=3)
-    with clock.at(work_after(days=10)):
-        assert factory.items("need", unattended=True)[0].status == "en retard, aide non confirmée par le demandeur"
+    with clock.freeze(work_after(days=10)):
+        assert (
+            exchange_factories.items("need", unattended=True)[0].status
+            == "en retard, aide non confirmée par le demandeur"
+        )
 
 
 def test_a_landline_user_is_called_and_keeps_the_volunteer_meanwhile(place: Territory, staff: Client) -> None:
-    need, _ = factory.need(place, email="", phone=LANDLINE)
-    helper, secret = factory.offer(place)
-    match = actions.propose_match(need=need, offer=helper, user=None)
-    actions.answer_match(match=match, is_helper=True, agrees=True)
+    need, _ = exchange_factories.need(place, email="", phone=LANDLINE)
+    helper, secret = exchange_factories.offer(place)
+    match = workflow.propose_match(need=need, offer=helper, user=None)
+    workflow.answer_match(match=match, is_helper=True, agrees=True)
     work_after(days=3)
     callbacks, press = f"/t/{place.slug}/neighbours/board/callbacks/", f"{staff_path(need)}do/"
     page = read(staff, callbacks)
-    assert LANDLINE in page and "Vérification : non vérifié" in page and len(factory.items("callback")) == 1
+    assert LANDLINE in page and "Vérification : non vérifié" in page and len(exchange_factories.items("callback")) == 1
     asked = Notification.objects.get(is_for_helper=False)
     answer = {"do": "yes", "side": "needy", "match": match.pk, "notification": asked.pk, "callbacks": place.slug}
     assert "Prénom : Sami" in read(staff, press, **answer)
     asked.refresh_from_db()
-    assert asked.called_at and factory.items("need", unattended=True)
+    assert asked.called_at and exchange_factories.items("need", unattended=True)
     own = f"/neighbours/offer/{secret}/"
     assert "un agent doit appeler" in read(Client(), f"{own}match/", match=match.pk, do="write", text="Je viens à 18 h")
     assert "Je viens à 18 h" in read(staff, f"/t/{place.slug}/neighbours/board/")
-    emails.send_due()
+    messages_jobs.send_due()
     for each in Notification.objects.filter(is_for_helper=False):
         assert each.letter is None
         read(staff, press, do="called", notification=each.pk)
@@ -120,22 +124,22 @@ def test_a_landline_user_is_called_and_keeps_the_volunteer_meanwhile(place: Terr
 
 
 def test_three_unanswered_callbacks_ask_for_a_visit(place: Territory, staff: Client) -> None:
-    need, _ = factory.need(place, email="", phone=LANDLINE)
-    actions.close_need(need, Stage.UNMET, outcome="Personne de libre")
+    need, _ = exchange_factories.need(place, email="", phone=LANDLINE)
+    workflow.close_need(need, Stage.UNMET, outcome="Personne de libre")
     for _attempt in range(3):
         page = read(staff, f"{staff_path(need)}do/", do="unanswered", notification=need.notifications.get().pk)
-    assert "Prévoyez une visite" in page and factory.items("callback")[0].is_urgent
+    assert "Prévoyez une visite" in page and exchange_factories.items("callback")[0].is_urgent
 
 
 def test_an_email_that_does_not_leave_becomes_a_callback(place: Territory, staff: Client) -> None:
-    need, _ = factory.need(place)
-    actions.propose_match(need=need, offer=factory.offer(place, phone="06 39 98 00 01")[0], user=None)
-    assert factory.items("callback") == []
-    with clock.at(clock.now() + timedelta(minutes=3)):
+    need, _ = exchange_factories.need(place)
+    workflow.propose_match(need=need, offer=exchange_factories.offer(place, phone="06 39 98 00 01")[0], user=None)
+    assert exchange_factories.items("callback") == []
+    with clock.freeze(clock.now() + timedelta(minutes=3)):
         page = read(staff, staff_path(need))
-        assert "tel:0639980001" in page and "tel:0400000007" in page and len(factory.items("callback")) == 2
-        emails.send_due()
-        assert factory.items("callback") == []
+        assert "tel:0639980001" in page and "tel:0400000007" in page and len(exchange_factories.items("callback")) == 2
+        messages_jobs.send_due()
+        assert exchange_factories.items("callback") == []
 
 
 @pytest.mark.parametrize(
@@ -152,15 +156,15 @@ def test_an_email_that_does_not_leave_becomes_a_callback(place: Territory, staff
     ],
 )
 def test_mobiles_are_told_from_landlines(phone: str, country: str, is_mobile: bool) -> None:
-    assert people.is_mobile(phone, country) == is_mobile
+    assert identity.is_mobile(phone, country) == is_mobile
 
 
 def test_the_board_puts_emergencies_first_and_pages_the_rest(
     place: Territory, staff: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(listing, "PAGE_SIZE", 2)
+    monkeypatch.setattr(board_queries, "PAGE_SIZE", 2)
     for text in ("Du pain pour ce soir", "Du lait", "Il est inconscient et ne respire plus"):
-        factory.need(place, text)
+        exchange_factories.need(place, text)
     board = f"/t/{place.slug}/neighbours/board/"
     page = read(staff, board)
     assert page.index("inconscient") < page.index("Du pain") and "1–2 / 3" in page
@@ -171,32 +175,32 @@ def test_pages_and_emails_give_the_number_of_the_town(place: Territory, staff: C
     board, levels = f"/t/{place.slug}/neighbours/board/", {"home": 1, "children": 3, "money": 2, "medicine": 2}
     assert "aucun numéro" in read(staff, board) and "votre commune" in read(Client(), f"/t/{place.slug}/neighbours/")
     read(staff, f"{board}rules/", **levels, phone="04 65 71 00 00")
-    _need, secret = factory.need(place)
+    _need, secret = exchange_factories.need(place)
     for path in (f"/t/{place.slug}/neighbours/", f"/t/{place.slug}/neighbours/ask/", f"/neighbours/need/{secret}/"):
         assert "tel:0465710000" in read(Client(), path)
-    emails.send_due()
+    messages_jobs.send_due()
     assert "04 65 71 00 00" in mail.outbox[0].body
 
 
 def test_open_needs_outlive_their_situation_and_the_purge(place: Territory, staff: Client) -> None:
     situation = contributions.situation(place)
-    match = factory.agreed(factory.need(place)[0], factory.offer(place)[0])
-    waiting, secret = factory.need(place, "Du lait")
-    spare, _ = factory.offer(place)
-    close.finish_situation(situation=close.close_situation(situation=situation, by=accounts.coordinator(place)))
-    while lifecycle.work():
+    match = exchange_factories.agreed(exchange_factories.need(place)[0], exchange_factories.offer(place)[0])
+    waiting, secret = exchange_factories.need(place, "Du lait")
+    spare, _ = exchange_factories.offer(place)
+    close.process_closing(situation=close.close_situation(situation=situation, by=accounts.coordinator(place)))
+    while lifecycle_jobs.process_outbox():
         pass
     match.refresh_from_db()
-    assert match.standing == Standing.AGREED and len(factory.items("need")) == 2
+    assert match.standing == MatchStatus.AGREED and len(exchange_factories.items("need")) == 2
     assert "Du beurre" in read(
         Client(), f"/neighbours/need/{secret}/revise/", text="Du beurre", theme="manger", cares="none"
     )
     assert "Bénévole sollicité" in read(staff, f"{staff_path(waiting)}do/", do="propose", offer=spare.pk)
-    with clock.at(work_after(days=500)):
+    with clock.freeze(work_after(days=500)):
         purge_contacts()
         assert waiting.contribution.contacts.exists()
     read(staff, f"{staff_path(waiting)}do/", do="met")
-    jobs.look_after_matches()
-    with clock.at(clock.now() + timedelta(days=500)):
+    jobs.process_matches()
+    with clock.freeze(clock.now() + timedelta(days=500)):
         purge_contacts()
     assert not waiting.contribution.contacts.exists()

@@ -7,19 +7,20 @@ import pytest
 from django.core import mail
 from django.test import Client
 
-from boucle.during.exchange.engine import wording
+from boucle.during.exchange.engine import text_rules
 from boucle.during.exchange.enums import Stage
-from boucle.during.exchange.matching import actions, jobs, notes
+from boucle.during.exchange.matching import jobs
+from boucle.during.exchange.matching.actions import notes, workflow
 from boucle.during.exchange.models import HelpRules, Match, Need, Note
 from boucle.foundation.core.text import fold
-from boucle.foundation.guard.forms import stamp
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.messages import jobs as emails
+from boucle.foundation.guard.forms import sign_timestamp
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.conftest import SHARED
 from tests.factories import accounts, contributions
-from tests.factories import exchange as factory
+from tests.factories import exchange as exchange_factories
 from tests.factories.exchange import read, staff_path
 
 GRAVE = "Mon mari est inconscient, il ne respire plus"
@@ -29,11 +30,11 @@ CALL_NOW = "appelez le 112 maintenant"
 
 @scenes.scene
 def place() -> Territory:
-    return factory.place()
+    return exchange_factories.place()
 
 
 def ask(place: Territory, **data: Any) -> str:
-    return read(Client(), f"/t/{place.slug}/neighbours/ask/", stamp=stamp(), **data)
+    return read(Client(), f"/t/{place.slug}/neighbours/ask/", stamp=sign_timestamp(), **data)
 
 
 @pytest.mark.parametrize(
@@ -50,7 +51,7 @@ def test_an_emergency_is_accepted_whatever_else_is_wrong(place: Territory, data:
     receipt = ask(place, **data)
     assert CALL_NOW in receipt and "aucun agent ne l’a encore pris" in receipt and "cherchons un voisin" not in receipt
     assert "nous ne pourrons pas vous recontacter" in receipt
-    assert factory.items("need", unattended=True)[0].is_urgent and len(alarms) == 1
+    assert exchange_factories.items("need", unattended=True)[0].is_urgent and len(alarms) == 1
 
 
 def test_staff_see_the_invalid_details_of_an_emergency(place: Territory, client: Client) -> None:
@@ -68,15 +69,15 @@ def test_an_agent_can_enter_an_incomplete_emergency(place: Territory, client: Cl
 @pytest.mark.parametrize(("country", "shown", "hidden"), [("FR", "tel:15", "tel:101"), ("BE", "tel:101", "tel:15")])
 def test_forms_show_the_numbers_of_the_country(place: Territory, country: str, shown: str, hidden: str) -> None:
     Territory.objects.update(country=country)
-    _need, secret = factory.need(place)
+    _need, secret = exchange_factories.need(place)
     for path in (f"/t/{place.slug}/neighbours/ask/", f"/neighbours/need/{secret}/revise/"):
         page = read(Client(), path)
         assert 'name="in_danger"' in page and shown in page and hidden not in page
 
 
 def test_a_revision_raises_urgency_and_never_lowers_it(place: Territory, client: Client) -> None:
-    need, secret = factory.need(place)
-    actions.close_need(need, Stage.MET)
+    need, secret = exchange_factories.need(place)
+    workflow.close_need(need, Stage.MET)
     revise = f"/neighbours/need/{secret}/revise/"
     assert CALL_NOW in read(Client(enforce_csrf_checks=True), revise, text=GRAVE, due_on="?", seen=0)
     assert CALL_NOW in read(Client(), revise, **CALM, in_danger="no")
@@ -101,40 +102,40 @@ def test_a_form_sent_again_with_new_information_is_not_dropped(place: Territory)
 
 def test_emergencies_and_possible_spam_are_never_matched_automatically(place: Territory) -> None:
     HelpRules.objects.create(territory=place).themes.add(contributions.theme())
-    helper, _ = factory.offer(place)
+    helper, _ = exchange_factories.offer(place)
     ask(place, **{**CALM, "text": GRAVE})
     ask(place, **CALM, website="spam")
-    jobs.look_after_matches()
+    jobs.process_matches()
     assert not Match.objects.exists()
-    assert [item.status for item in factory.items("need")] == ["danger possible", "à vérifier"]
+    assert [item.status for item in exchange_factories.items("need")] == ["danger possible", "à vérifier"]
     for need in Need.objects.all():
-        with pytest.raises(NotPossible, match="d’abord lire"):
-            actions.propose_match(need=need, offer=helper, user=None)
+        with pytest.raises(NotAllowedError, match="d’abord lire"):
+            workflow.propose_match(need=need, offer=helper, user=None)
 
 
 @pytest.mark.parametrize("do", ["write", "report"])
 @pytest.mark.parametrize("is_over", [False, True])
 def test_an_alarming_message_reaches_staff_even_after_the_match(place: Territory, do: str, is_over: bool) -> None:
-    need, _ = factory.need(place)
-    helper, secret = factory.offer(place)
-    match = factory.agreed(need, helper)
+    need, _ = exchange_factories.need(place)
+    helper, secret = exchange_factories.offer(place)
+    match = exchange_factories.agreed(need, helper)
     if is_over:
-        actions.say_outcome(match=match, is_helper=False, happened=True)
+        workflow.record_outcome(match=match, is_helper=False, happened=True)
     assert CALL_NOW in read(Client(), f"/neighbours/offer/{secret}/match/", match=match.pk, do=do, text=GRAVE)
-    assert factory.items("need", unattended=True)[0].is_urgent
+    assert exchange_factories.items("need", unattended=True)[0].is_urgent
     assert Note.objects.exists() == (do == "write" and not is_over)
 
 
 def test_neighbours_cannot_close_an_urgent_need(place: Territory) -> None:
-    match = factory.agreed(factory.need(place)[0], factory.offer(place)[0])
-    notes.write_note(match=match, is_helper=False, text=GRAVE)
-    actions.say_outcome(match=match, is_helper=False, happened=True)
-    assert factory.items("need", unattended=True)[0].is_urgent
+    match = exchange_factories.agreed(exchange_factories.need(place)[0], exchange_factories.offer(place)[0])
+    notes.send_note(match=match, is_helper=False, text=GRAVE)
+    workflow.record_outcome(match=match, is_helper=False, happened=True)
+    assert exchange_factories.items("need", unattended=True)[0].is_urgent
 
 
 def test_the_emailed_receipt_announces_no_publication(place: Territory) -> None:
     ask(place, **CALM, email="odile@exemple.fr")
-    emails.send_due()
+    messages_jobs.send_due()
     [receipt] = mail.outbox
     assert "112" in receipt.body and "/neighbours/need/" in receipt.body and "référent" not in receipt.body
 
@@ -154,7 +155,7 @@ def test_the_emailed_receipt_announces_no_publication(place: Territory) -> None:
     ],
 )
 def test_only_a_price_makes_an_offer_paid(text: str, is_paid: bool) -> None:
-    assert wording.asks_for_payment(fold(text)) == is_paid
+    assert text_rules.asks_for_payment(fold(text)) == is_paid
 
 
 @pytest.mark.shared
@@ -162,6 +163,6 @@ def test_the_shared_words(place: Territory) -> None:
     with (SHARED / "data/cases/neighbours/words.csv").open(encoding="utf-8") as file:
         for form, words, expected in list(csv.reader(file, delimiter=";"))[1:]:
             if form == "offer":
-                assert wording.asks_for_payment(fold(words)) == (expected != "accepted"), words
+                assert text_rules.asks_for_payment(fold(words)) == (expected != "accepted"), words
             else:
                 assert (CALL_NOW in ask(place, **{**CALM, "text": words})) == (expected != "sent at once"), words

@@ -13,12 +13,12 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.during.exchange.test_circles import fill
 from tests.factories import accounts
-from tests.factories import exchange as factory
+from tests.factories import exchange as exchange_factories
 
 
 @scenes.scene
 def place() -> Territory:
-    return factory.place()
+    return exchange_factories.place()
 
 
 def test_a_call_is_answered_compared_and_decided(place: Territory, client: Client) -> None:

@@ -11,18 +11,19 @@ from django.core import mail
 from django.core.management import call_command
 from django.test import Client
 
-from boucle.during.exchange.enums import Stage, Standing, Trust
-from boucle.during.exchange.matching import actions, jobs, notes, reports, searching
+from boucle.during.exchange.enums import MatchStatus, Stage, TrustLevel
+from boucle.during.exchange.matching import candidates, jobs
+from boucle.during.exchange.matching.actions import notes, reports, workflow
 from boucle.during.exchange.models import Match, Need, Note, Offer
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import jobs as lifecycle
+from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.lifecycle.models import Contact, ContactReading
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.messages import jobs as letters
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
-from tests.factories import exchange as factory
+from tests.factories import exchange as exchange_factories
 from tests.factories.exchange import read
 
 CANARIES = ("Odile", "odile@exemple.fr", "04 00 00 00 07", "rue des Canaris", "Monter mes courses")
@@ -38,13 +39,13 @@ ASKED = {
 
 @scenes.scene
 def place() -> Territory:
-    return factory.place()
+    return exchange_factories.place()
 
 
 def test_an_agent_types_a_need_and_two_neighbours_meet(place: Territory, client: Client) -> None:
     agent = accounts.coordinator(place)
     client.force_login(agent)
-    helper, secret = factory.offer(place)
+    helper, secret = exchange_factories.offer(place)
     board = f"/t/{place.slug}/neighbours/board/"
     refused = client.post(f"{board}new/", ASKED)
     assert refused.status_code == 422 and "Demandez à la personne" in refused.content.decode()
@@ -72,7 +73,7 @@ def test_an_agent_types_a_need_and_two_neighbours_meet(place: Territory, client:
     read(client, f"{follow}do/", do="met")
     need.refresh_from_db()
     assert (need.stage, Note.objects.count()) == (Stage.MET, 1)
-    letters.send_due()
+    messages_jobs.send_due()
     assert {each.to[0] for each in mail.outbox} == {"odile@exemple.fr", helper.contribution.contacts.get().email}
     for each in mail.outbox:
         other = CANARIES[:4] if each.to[0] != "odile@exemple.fr" else ("Sami", "06 39 98")
@@ -80,8 +81,8 @@ def test_an_agent_types_a_need_and_two_neighbours_meet(place: Territory, client:
 
 
 def test_nothing_of_a_need_is_public(place: Territory, client: Client) -> None:
-    need, _secret = factory.need(place)
-    factory.offer(place)
+    need, _secret = exchange_factories.need(place)
+    exchange_factories.offer(place)
     reference = need.contribution.reference
     for address in (
         f"/t/{place.slug}/", f"/t/{place.slug}/list/", f"/t/{place.slug}/list/?format=csv", "/everywhere/?q=courses",
@@ -114,103 +115,103 @@ def test_a_request_that_cannot_go_on_says_why(
 
 
 def test_the_same_request_is_one_need(place: Territory) -> None:
-    first, _ = factory.need(place)
-    again, secret = factory.need(place)
+    first, _ = exchange_factories.need(place)
+    again, secret = exchange_factories.need(place)
     assert (again.pk, secret, Contact.objects.count()) == (first.pk, "", 1)
 
 
 def test_a_request_and_an_offer_are_corrected_by_their_private_links(place: Territory) -> None:
-    need, secret = factory.need(place)
+    need, secret = exchange_factories.need(place)
     address = f"/neighbours/need/{secret}/revise/"
     assert "Monter mes courses" in read(Client(), address)
     read(Client(), address, text="Deux packs d’eau", theme="manger", moments=["8"])
     need.refresh_from_db()
     assert (need.contribution.text, need.moments) == ("Deux packs d’eau", 8)
-    helper, secret = factory.offer(place)
+    helper, secret = exchange_factories.offer(place)
     read(Client(), f"/neighbours/offer/{secret}/revise/", themes=["manger"], means="car", people=3)
     helper.refresh_from_db()
     assert (helper.people, helper.reach) == (3, 15)
 
 
 def test_silence_puts_the_need_back_on_the_board(place: Territory) -> None:
-    need, _ = factory.need(place)
-    helper, _ = factory.offer(place)
-    match = actions.propose_match(need=need, offer=helper, user=None)
-    with pytest.raises(NotPossible, match="entre-temps"):
-        actions.propose_match(need=need, offer=factory.offer(place)[0], user=None)
-    with clock.at(clock.now() + timedelta(days=2, hours=1)):
-        jobs.look_after_matches()
+    need, _ = exchange_factories.need(place)
+    helper, _ = exchange_factories.offer(place)
+    match = workflow.propose_match(need=need, offer=helper, user=None)
+    with pytest.raises(NotAllowedError, match="entre-temps"):
+        workflow.propose_match(need=need, offer=exchange_factories.offer(place)[0], user=None)
+    with clock.freeze(clock.now() + timedelta(days=2, hours=1)):
+        jobs.process_matches()
     need.refresh_from_db()
     assert need.stage == Stage.WAITING
-    assert helper.pk not in [each.offer.pk for each in searching.find_candidates(need)]
-    other, _ = factory.offer(place)
-    match = actions.propose_match(need=need, offer=other, user=None)
+    assert helper.pk not in [each.offer.pk for each in candidates.find_candidates(need)]
+    other, _ = exchange_factories.offer(place)
+    match = workflow.propose_match(need=need, offer=other, user=None)
     for is_helper in (True, False):
-        actions.answer_match(match=match, is_helper=is_helper, agrees=True)
+        workflow.answer_match(match=match, is_helper=is_helper, agrees=True)
     for days in (3, 7):
-        with clock.at(clock.now() + timedelta(days=days, hours=1)):
-            jobs.look_after_matches()
-            letters.send_due()
+        with clock.freeze(clock.now() + timedelta(days=days, hours=1)):
+            jobs.process_matches()
+            messages_jobs.send_due()
     match.refresh_from_db()
     need.refresh_from_db()
-    assert (match.standing, need.stage) == (Standing.ENDED, Stage.WAITING)
-    letters.send_due()
+    assert (match.standing, need.stage) == (MatchStatus.ENDED, Stage.WAITING)
+    messages_jobs.send_due()
     assert sum("a-t-elle été apportée" in each.subject for each in mail.outbox) == 2
 
 
 def test_a_report_stops_everything_and_keeps_two_people_apart(place: Territory) -> None:
-    need, secret = factory.need(place)
-    helper, _ = factory.offer(place)
-    match = factory.agreed(need, helper)
+    need, secret = exchange_factories.need(place)
+    helper, _ = exchange_factories.offer(place)
+    match = exchange_factories.agreed(need, helper)
     read(Client(), f"/neighbours/need/{secret}/match/", match=match.pk, do="report")
-    with pytest.raises(NotPossible):
-        notes.write_note(match=match, is_helper=True, text="Bonjour")
+    with pytest.raises(NotAllowedError):
+        notes.send_note(match=match, is_helper=True, text="Bonjour")
     reports.decide_report(match=match, keeps_apart=True)
-    with pytest.raises(NotPossible, match="plus mises en contact"):
-        actions.propose_match(need=need, offer=helper, user=None)
+    with pytest.raises(NotAllowedError, match="plus mises en contact"):
+        workflow.propose_match(need=need, offer=helper, user=None)
 
 
 def test_whoever_takes_back_their_offer_or_need_leaves_nobody_waiting(place: Territory) -> None:
-    need, need_secret = factory.need(place)
-    helper, helper_secret = factory.offer(place)
-    match = actions.propose_match(need=need, offer=helper, user=None)
+    need, need_secret = exchange_factories.need(place)
+    helper, helper_secret = exchange_factories.offer(place)
+    match = workflow.propose_match(need=need, offer=helper, user=None)
     for is_helper in (True, False):
-        actions.answer_match(match=match, is_helper=is_helper, agrees=True)
+        workflow.answer_match(match=match, is_helper=is_helper, agrees=True)
     read(Client(), f"/neighbours/offer/{helper_secret}/erase/", sure="1")
     need.refresh_from_db()
     assert need.stage == Stage.WAITING and Offer.objects.get().erasure_requested_at
-    letters.send_due()
-    other, _ = factory.offer(place)
-    match = actions.propose_match(need=need, offer=other, user=None)
-    actions.answer_match(match=match, is_helper=True, agrees=True)
+    messages_jobs.send_due()
+    other, _ = exchange_factories.offer(place)
+    match = workflow.propose_match(need=need, offer=other, user=None)
+    workflow.answer_match(match=match, is_helper=True, agrees=True)
     read(Client(), f"/neighbours/need/{need_secret}/withdraw/", sure="1")
-    while lifecycle.work():
+    while lifecycle_jobs.process_outbox():
         pass
     match.refresh_from_db()
-    assert match.standing == Standing.ENDED
-    letters.send_due()
+    assert match.standing == MatchStatus.ENDED
+    messages_jobs.send_due()
     assert {"Nous cherchons quelqu’un d’autre", "Mise en relation terminée : ne vous déplacez pas"} <= {
         each.subject for each in mail.outbox
     }
-    again, secret = factory.need(place)
+    again, secret = exchange_factories.need(place)
     assert again != need and secret
 
 
 def test_two_people_who_are_kept_apart_stay_so_under_other_needs(place: Territory) -> None:
-    need, _ = factory.need(place)
-    helper, _ = factory.offer(place, email="sami@exemple.fr")
-    match = factory.agreed(need, helper)
+    need, _ = exchange_factories.need(place)
+    helper, _ = exchange_factories.offer(place, email="sami@exemple.fr")
+    match = exchange_factories.agreed(need, helper)
     reports.report_match(match=match, is_helper=False)
     reports.decide_report(match=match, keeps_apart=True)
-    second, _ = factory.need(place, text="Une autre demande")
-    factory.offer(place, email="sami@exemple.fr")
-    assert searching.find_candidates(second) == []
+    second, _ = exchange_factories.need(place, text="Une autre demande")
+    exchange_factories.offer(place, email="sami@exemple.fr")
+    assert candidates.find_candidates(second) == []
 
 
 def test_somebody_is_trusted_from_the_page_of_the_need(place: Territory, client: Client) -> None:
     client.force_login(accounts.coordinator(place))
-    need, _ = factory.need(place, cares=["children"])
-    helper, _ = factory.offer(place)
+    need, _ = exchange_factories.need(place, cares=["children"])
+    helper, _ = exchange_factories.offer(place)
     follow = f"/neighbours/{need.contribution.reference}/follow/"
     assert "À proximité, mais à vérifier" in read(client, follow)
     page = read(client, f"{follow}do/", do="trust", offer=helper.pk, trust=3)
@@ -218,29 +219,29 @@ def test_somebody_is_trusted_from_the_page_of_the_need(place: Territory, client:
 
 
 def test_help_of_every_week_is_asked_about_again(place: Territory) -> None:
-    need, _ = factory.need(place, is_weekly=True)
-    match = actions.propose_match(need=need, offer=factory.offer(place)[0], user=None)
+    need, _ = exchange_factories.need(place, is_weekly=True)
+    match = workflow.propose_match(need=need, offer=exchange_factories.offer(place)[0], user=None)
     for is_helper in (True, False):
-        actions.answer_match(match=match, is_helper=is_helper, agrees=True)
-    actions.say_outcome(match=match, is_helper=False, happened=True)
+        workflow.answer_match(match=match, is_helper=is_helper, agrees=True)
+    workflow.record_outcome(match=match, is_helper=False, happened=True)
     match.refresh_from_db()
-    assert (match.standing, match.needy_says) == (Standing.AGREED, None)
-    with clock.at(clock.now() + timedelta(days=29)):
-        jobs.look_after_matches()
-    actions.say_outcome(match=match, is_helper=True, happened=False)
+    assert (match.standing, match.needy_says) == (MatchStatus.AGREED, None)
+    with clock.freeze(clock.now() + timedelta(days=29)):
+        jobs.process_matches()
+    workflow.record_outcome(match=match, is_helper=True, happened=False)
     need.refresh_from_db()
     assert need.stage == Stage.WAITING
 
 
 def test_a_home_or_children_ask_for_somebody_who_is_known(place: Territory) -> None:
-    need, _ = factory.need(place, cares=["children"])
-    helper, _ = factory.offer(place)
-    far, _ = factory.offer(place, lat=45.9)
-    assert searching.find_candidates(need) == []
-    Offer.objects.filter(pk__in=[helper.pk, far.pk]).update(trust=Trust.CHECKED, trusted_at=clock.now())
-    assert [each.offer.pk for each in searching.find_candidates(need)] == [helper.pk]
+    need, _ = exchange_factories.need(place, cares=["children"])
+    helper, _ = exchange_factories.offer(place)
+    far, _ = exchange_factories.offer(place, lat=45.9)
+    assert candidates.find_candidates(need) == []
+    Offer.objects.filter(pk__in=[helper.pk, far.pk]).update(trust=TrustLevel.CHECKED, trusted_at=clock.now())
+    assert [each.offer.pk for each in candidates.find_candidates(need)] == [helper.pk]
     Offer.objects.filter(pk=helper.pk).update(rests_until=clock.today() + timedelta(days=1))
-    assert searching.find_candidates(need) == []
+    assert candidates.find_candidates(need) == []
 
 
 def test_a_helper_offers_rests_and_comes_back(place: Territory, client: Client) -> None:
@@ -250,7 +251,7 @@ def test_a_helper_offers_rests_and_comes_back(place: Territory, client: Client) 
         **{name: page.partition(f'name="{name}" value="')[2].partition('"')[0] for name in ("key", "stamp")},
         "themes": ["manger"], "means": "foot", "people": 1, "phone": "04 00 00 00 08", "is_adult": "on",
     }  # fmt: skip
-    with clock.at(clock.now() + timedelta(minutes=1)):
+    with clock.freeze(clock.now() + timedelta(minutes=1)):
         paid = client.post(address, {**typed, "text": "20 € de l’heure"})
         assert paid.status_code == 422 and "est gratuite" in paid.content.decode()
         receipt = read(client, address, **typed)
@@ -284,44 +285,44 @@ def test_a_territory_says_how_well_helpers_are_known_and_where_nobody_follows(pl
     page = f"/t/{place.slug}/neighbours/board/rules/"
     assert "Règles de l’entraide" in read(client, f"/t/{place.slug}/neighbours/board/")
     assert 'value="3" selected' in read(client, page)
-    first, _secret = factory.offer(place)
-    second, _secret = factory.offer(place, lat=45.737)
-    careful, _secret = factory.need(place, "Garder mon fils une heure", cares=["children"])
-    assert not searching.find_candidates(careful) and len(searching.find_strangers(careful)) == 2
+    first, _secret = exchange_factories.offer(place)
+    second, _secret = exchange_factories.offer(place, lat=45.737)
+    careful, _secret = exchange_factories.need(place, "Garder mon fils une heure", cares=["children"])
+    assert not candidates.find_candidates(careful) and len(candidates.find_unverified_candidates(careful)) == 2
     typed = {"home": 0, "children": 0, "money": 2, "medicine": 2}
     assert client.post(page, {**typed, "children": 9}).status_code == 422
     assert "C’est enregistré" in read(client, page, **typed, themes=["manger"])
-    assert len(searching.find_candidates(careful)) == 2
-    actions.close_need(careful, Stage.MET)
-    need, _secret = factory.need(place, "Un repas pour ce soir")
+    assert len(candidates.find_candidates(careful)) == 2
+    workflow.close_need(careful, Stage.MET)
+    need, _secret = exchange_factories.need(place, "Un repas pour ce soir")
     match = need.matches.get()
     assert (match.offer, match.proposed_by) == (first, None)
-    actions.answer_match(match=match, is_helper=True, agrees=False)
-    jobs.look_after_matches()
-    assert need.matches.get(standing=Standing.ASKED).offer == second
+    workflow.answer_match(match=match, is_helper=True, agrees=False)
+    jobs.process_matches()
+    assert need.matches.get(standing=MatchStatus.ASKED).offer == second
 
 
 def test_where_a_problem_was_reported_nobody_is_asked_without_a_dispatcher(place: Territory, client: Client) -> None:
     client.force_login(accounts.coordinator(place))
     typed = {"home": 0, "children": 0, "money": 2, "medicine": 2, "themes": ["manger"]}
     read(client, f"/t/{place.slug}/neighbours/board/rules/", **typed)
-    factory.offer(place)
-    need, _secret = factory.need(place)
+    exchange_factories.offer(place)
+    need, _secret = exchange_factories.need(place)
     match = need.matches.get()
     for is_helper in (True, False):
-        actions.answer_match(match=match, is_helper=is_helper, agrees=True)
+        workflow.answer_match(match=match, is_helper=is_helper, agrees=True)
     reports.report_match(match=match, is_helper=False)
-    actions.end_match(actions.lock_match(match), "décliné")
-    factory.offer(place, lat=45.737)
-    jobs.look_after_matches()
-    assert not Match.objects.filter(standing=Standing.ASKED).exists()
+    workflow.end_match(workflow.lock_match(match), "décliné")
+    exchange_factories.offer(place, lat=45.737)
+    jobs.process_matches()
+    assert not Match.objects.filter(standing=MatchStatus.ASKED).exists()
 
 
 def test_the_dashboard_says_where_helpers_are_missing(place: Territory, client: Client) -> None:
     client.force_login(accounts.coordinator(place))
     dashboard = f"/t/{place.slug}/dashboard/"
     assert "Voisins que personne" not in read(client, dashboard)
-    factory.need(place)
+    exchange_factories.need(place)
     shown = read(client, dashboard)
     assert "Voisins que personne n’aide encore" in shown and f"/t/{place.slug}/neighbours/board/" in shown
     assert not any(word in shown for word in CANARIES)

@@ -37,9 +37,9 @@ def make(count: int, helpers: int, seed: int) -> tuple[pairing.Needs, pairing.Of
 def test_the_pairs_cost_at_most_one_per_cent_more_than_the_best(count: int, helpers: int) -> None:
     needs, offers = make(count, helpers, seed=count)
     pairs = pairing.match_all(needs, offers, nearest=helpers)
-    leaving = pairing.UNMET + pairing.EACH_DAY * needs.waited
+    leaving = pairing.UNMET_COST + pairing.UNMET_COST_PER_DAY * needs.waited
     need, offer = np.divmod(np.arange(count * helpers), helpers)
-    costs = pairing.measure_costs(needs, offers, need, offer).reshape(count, helpers)
+    costs = pairing.compute_costs(needs, offers, need, offer).reshape(count, helpers)
     costs = np.minimum(costs, 1e6)
     whole = np.hstack((costs, np.repeat(leaving[:, None], count, axis=1)))
     rows, columns = linear_sum_assignment(whole)

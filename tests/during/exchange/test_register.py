@@ -9,11 +9,11 @@ from odfdo import Document, Element, Table
 
 from boucle.during.exchange.enums import Access
 from boucle.during.exchange.models import RegisterAccess, RegisteredPerson
-from boucle.during.exchange.register import actions, parsing
+from boucle.during.exchange.register import actions, parser
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.conftest import SHARED
 from tests.factories import accounts, exchange
@@ -42,7 +42,7 @@ def upload(client, content, name="registre.csv"):
 
 
 def parse(text, country="FR"):
-    return parsing.parse_register(io.BytesIO(text.encode()), "a.csv", country).people
+    return parser.parse_register(io.BytesIO(text.encode()), "a.csv", country).people
 
 
 @pytest.mark.parametrize(
@@ -57,7 +57,7 @@ def parse(text, country="FR"):
     ],
 )
 def test_each_number_of_a_cell_can_be_dialled(cell, country, phones):
-    assert parsing.parse_phones(cell, country) == phones
+    assert parser.parse_phones(cell, country) == phones
 
 
 def test_columns_are_recognised_by_their_words_and_no_cell_is_lost():
@@ -73,7 +73,7 @@ def test_a_list_without_headers_or_phones_loses_nobody():
     headless = parse("Roux;Ida;4 rue Basse;04 65 71 20 01\nBlanc;Léo;5 rue Basse;\n")
     assert [(person.name, len(person.phones)) for person in headless] == [("Roux Ida", 1), ("Blanc Léo", 0)]
     assert [person.name for person in parse("nom;rue\nMorel;Haute\n")] == ["Morel"]
-    with pytest.raises(NotPossible, match="Aucune personne"):
+    with pytest.raises(NotAllowedError, match="Aucune personne"):
         parse("article;prix\npain;1\n")
 
 
@@ -84,7 +84,7 @@ def test_a_relatives_number_is_not_the_residents_and_doubts_are_reported():
         "Rose Blanc;1 rue Basse;pas de téléphone;son fils;06 39 98 20 11;\n"
         "Max Gris;2 rue Basse;04 65 71 20 1;;;DCD le 12/11\n"
     )
-    parsed = parsing.parse_register(io.BytesIO(text.encode()), "a.csv")
+    parsed = parser.parse_register(io.BytesIO(text.encode()), "a.csv")
     rose, _max = parsed.people
     assert (rose.phones, "06 39 98 20 11" in rose.remarks) == ((), True)
     assert [word in line for word, line in zip(("titre", "décès", "chiffre"), parsed.warnings, strict=True)] == [
@@ -115,7 +115,7 @@ def test_comments_on_cells_are_reported_as_not_imported():
     workbook.body.clear()
     workbook.body.append(table)
     workbook.save(saved)
-    assert ["commentaires" in each for each in parsing.parse_register(saved, "a.ods").warnings] == [True]
+    assert ["commentaires" in each for each in parser.parse_register(saved, "a.ods").warnings] == [True]
 
 
 def test_every_sheet_is_imported_or_reported(staff):
@@ -173,8 +173,8 @@ def test_each_access_is_logged_and_strangers_are_refused(staff, coordinator):
 
 def test_an_entry_is_announced_as_expiring_then_deleted(staff):
     upload(staff, "Nom;Adresse\nIda Roux;4 rue Basse\n")
-    with clock.at(clock.now() + timedelta(days=700)):
+    with clock.freeze(clock.now() + timedelta(days=700)):
         assert (actions.purge_register(), staff.get(URL).context["expiring"]) == (0, 1)
-    with clock.at(clock.now() + timedelta(days=732)):
+    with clock.freeze(clock.now() + timedelta(days=732)):
         assert (actions.purge_register(), Contact.objects.count()) == (1, 0)
     assert RegisterAccess.objects.first().action == Access.EXPIRE

@@ -5,20 +5,21 @@ from datetime import timedelta
 import pytest
 from django.test import Client
 
-from boucle.during.exchange.asking import actions as asking
-from boucle.during.exchange.deciding.queries import find_least_trust
-from boucle.during.exchange.engine import access, scams, wording
-from boucle.during.exchange.enums import Event, Stage, Standing, Trust
-from boucle.during.exchange.matching import actions, jobs, reports
+from boucle.during.exchange.engine import access, scams, text_rules
+from boucle.during.exchange.enums import Event, MatchStatus, Stage, TrustLevel
+from boucle.during.exchange.matching import jobs
+from boucle.during.exchange.matching.actions import reports, workflow
 from boucle.during.exchange.models import Match, Need, Note, Notification
-from boucle.during.exchange.volunteers import actions as volunteers
+from boucle.during.exchange.needs import actions as needs_actions
+from boucle.during.exchange.policy.queries import get_required_trust
+from boucle.during.exchange.volunteers import actions as volunteers_actions
 from boucle.foundation.core import clock
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
-from tests.factories import exchange as factory
+from tests.factories import exchange as exchange_factories
 from tests.factories.exchange import read, staff_path
 
 CALM = {"text": "Un pack d'eau", "theme": "manger", "cares": "none"}
@@ -26,7 +27,7 @@ CALM = {"text": "Un pack d'eau", "theme": "manger", "cares": "none"}
 
 @scenes.scene
 def place() -> Territory:
-    return factory.place()
+    return exchange_factories.place()
 
 
 def test_codes_are_told_from_other_numbers() -> None:
@@ -36,37 +37,40 @@ def test_codes_are_told_from_other_numbers() -> None:
         *("à 17h30 le 12/01/2027", "par la D12, la D906, l'A432 ou la E411", "composez le 0465 71 20 01"),
         "faire le 112",
     )
-    assert [text for text in codes if "home" not in wording.infer_cares(fold(text))] == []
+    assert [text for text in codes if "home" not in text_rules.infer_cares(fold(text))] == []
     assert [text for text in others if access.find_access_detail(fold(text))] == []
 
 
 @pytest.mark.parametrize(
     ("field", "value", "level"),
     [
-        ("street", "6 rue Verte, digicode 2580B, clé sous le paillasson", Trust.REACHED),
-        ("street", "6 rue Verte, ma fille de 8 ans ouvrira", Trust.CHECKED),
-        ("name", "Odile (code porte 3344)", Trust.REACHED),
-        ("street", "112B rue de l’École", Trust.NEW),
+        ("street", "6 rue Verte, digicode 2580B, clé sous le paillasson", TrustLevel.REACHED),
+        ("street", "6 rue Verte, ma fille de 8 ans ouvrira", TrustLevel.CHECKED),
+        ("name", "Odile (code porte 3344)", TrustLevel.REACHED),
+        ("street", "112B rue de l’École", TrustLevel.NEW),
     ],
 )
-def test_contact_details_set_the_level(place: Territory, field: str, value: str, level: Trust) -> None:
-    need, _ = factory.need(place)
+def test_contact_details_set_the_level(place: Territory, field: str, value: str, level: TrustLevel) -> None:
+    need, _ = exchange_factories.need(place)
     Contact.objects.filter(contribution=need.pk).update(**{field: value})
-    assert find_least_trust(need) == level
+    assert get_required_trust(need) == level
 
 
 def test_a_summary_needs_the_level_of_its_words(place: Territory) -> None:
-    (need, _), (offer, _) = factory.need(place), factory.offer(place)
-    with pytest.raises(actions.PrivateSummary):
-        actions.propose_match(need=need, offer=offer, user=None, summary="Garder deux enfants")
+    (need, _), (offer, _) = exchange_factories.need(place), exchange_factories.offer(place)
+    with pytest.raises(workflow.PrivateSummaryError):
+        workflow.propose_match(need=need, offer=offer, user=None, summary="Garder deux enfants")
 
 
 def test_a_code_added_to_a_reviewed_address_ends_the_match(place: Territory) -> None:
-    (need, secret), (offer, helper_secret) = factory.need(place, CALM["text"]), factory.offer(place)
-    asking.review_cares(need=need, cares=["none"], user=accounts.coordinator(place))
-    factory.agreed(need, offer)
+    (need, secret), (offer, helper_secret) = (
+        exchange_factories.need(place, CALM["text"]),
+        exchange_factories.offer(place),
+    )
+    needs_actions.review_sensitivities(need=need, cares=["none"], user=accounts.coordinator(place))
+    exchange_factories.agreed(need, offer)
     read(Client(), f"/neighbours/need/{secret}/revise/", **CALM, address="7 rue des Canaris, 27B46")
-    assert Match.objects.get().standing == Standing.ENDED
+    assert Match.objects.get().standing == MatchStatus.ENDED
     assert "27B46" not in read(Client(), f"/neighbours/offer/{helper_secret}/")
 
 
@@ -86,8 +90,8 @@ def test_scams_are_told_from_refunds() -> None:
 
 
 def test_a_scam_goes_to_staff_and_the_requester_is_warned(place: Territory, client: Client) -> None:
-    (need, secret), (offer, helper_secret) = factory.need(place, email=""), factory.offer(place)
-    match, path = factory.agreed(need, offer), f"/neighbours/offer/{helper_secret}/match/"
+    (need, secret), (offer, helper_secret) = exchange_factories.need(place, email=""), exchange_factories.offer(place)
+    match, path = exchange_factories.agreed(need, offer), f"/neighbours/offer/{helper_secret}/match/"
     assert "pas été transmis" in read(Client(), path, match=match.pk, do="write", text="Préparez votre carte bleue")
     assert not Note.objects.exists() and not Notification.objects.filter(text__contains="carte").exists()
     assert Notification.objects.get(event=Event.PAUSED, is_for_helper=False).is_callback
@@ -99,8 +103,8 @@ def test_a_scam_goes_to_staff_and_the_requester_is_warned(place: Territory, clie
 
 @pytest.mark.parametrize("change", [{"due_on": "2099-01-15"}, {"due_time": "07:13"}, {"address": "9 rue des Essais"}])
 def test_a_new_time_or_place_needs_consent_again(place: Territory, change: dict[str, str]) -> None:
-    (need, secret), (offer, helper_secret) = factory.need(place), factory.offer(place)
-    match, path = factory.agreed(need, offer), f"/neighbours/offer/{helper_secret}/"
+    (need, secret), (offer, helper_secret) = exchange_factories.need(place), exchange_factories.offer(place)
+    match, path = exchange_factories.agreed(need, offer), f"/neighbours/offer/{helper_secret}/"
     assert "pas encore accepté" in read(Client(), f"/neighbours/need/{secret}/revise/", **CALM, **change)
     page = read(Client(), path)
     assert "accepté à nouveau" in page and "rue des" not in page and Need.objects.get().stage == Stage.PROPOSED
@@ -109,24 +113,28 @@ def test_a_new_time_or_place_needs_consent_again(place: Territory, change: dict[
 
 
 def test_a_change_during_a_hold_is_asked_afterwards_and_silence_ends_it(place: Territory) -> None:
-    need, secret = factory.need(place)
-    match = reports.report_match(match=factory.agreed(need, factory.offer(place)[0]), is_helper=True)
-    asking.change_deadline(need=need, day=clock.today() + timedelta(days=9), at=None)
+    need, secret = exchange_factories.need(place)
+    match = reports.report_match(
+        match=exchange_factories.agreed(need, exchange_factories.offer(place)[0]), is_helper=True
+    )
+    needs_actions.change_deadline(need=need, day=clock.today() + timedelta(days=9), time_of_day=None)
     questions = Notification.objects.filter(event=Event.ASKED, is_for_helper=True, is_obsolete=False)
     assert not questions.exists()
     reports.decide_report(match=match, keeps_apart=False)
     assert questions.exists()
-    with clock.at(clock.now() + timedelta(days=3)):
-        jobs.look_after_matches()
+    with clock.freeze(clock.now() + timedelta(days=3)):
+        jobs.process_matches()
     assert Need.objects.get().stage == Stage.WAITING and Notification.objects.filter(event=Event.ENDED).count() == 2
     assert "aide non confirmée" in read(Client(), f"/neighbours/need/{secret}/")
 
 
 def test_a_suspended_volunteer_who_signs_up_again_is_promised_nothing(place: Territory, client: Client) -> None:
-    volunteers.suspend(offer=factory.offer(place, phone="04 00 00 00 08")[0], user=None, reason="Menaces")
+    volunteers_actions.suspend(
+        offer=exchange_factories.offer(place, phone="04 00 00 00 08")[0], user=None, reason="Menaces"
+    )
     path = f"/t/{place.slug}/neighbours/offer/"
     page = read(client, path)
     hidden = {name: page.partition(f'name="{name}" value="')[2].partition('"')[0] for name in ("key", "stamp")}
-    with clock.at(clock.now() + timedelta(minutes=1)):
+    with clock.freeze(clock.now() + timedelta(minutes=1)):
         page = read(client, path, **hidden, themes="manger", means="foot", people=1, phone="0400000008", is_adult="on")
     assert "solliciterons" not in page and "aucune demande" in page

@@ -4,21 +4,25 @@ from boucle.during.exchange import actions, queries
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
-from tests.factories import exchange as factory
+from tests.factories import exchange as exchange_factories
 
 
 @scenes.scene
 def place() -> Territory:
-    return factory.place()
+    return exchange_factories.place()
 
 
 def test_a_second_detector_raises_urgency_but_never_overrules_a_person(place: Territory, alarms: list[str]) -> None:
-    need, _ = factory.need(place)
+    need, _ = exchange_factories.need(place)
     since = need.contribution.created_at
     [(key, text)] = queries.list_recent_texts(since)
     actions.flag_danger(key)
     assert [len(source.rows) for source in queries.list_item_sources()] == [1, 0, 0, 0, 0]
-    assert factory.items("need", unattended=True)[0].is_urgent and text not in alarms[0]
+    assert exchange_factories.items("need", unattended=True)[0].is_urgent and text not in alarms[0]
     actions.lower_urgency(need=need, user=accounts.coordinator(place))
     actions.flag_danger(key)
-    assert (queries.list_recent_texts(since), len(alarms), factory.items("need")[0].is_urgent) == ([], 1, False)
+    assert (queries.list_recent_texts(since), len(alarms), exchange_factories.items("need")[0].is_urgent) == (
+        [],
+        1,
+        False,
+    )

@@ -10,7 +10,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, addresses
-from tests.factories import initiatives as factory
+from tests.factories import initiatives as initiatives_factories
 
 pytestmark = pytest.mark.django_db
 PROPOSE = "/t/metropole-de-lyon/propose/"
@@ -19,13 +19,13 @@ REPUBLIQUE = (45.772, 4.882)
 
 @scenes.scene
 def lyon() -> Territory:
-    home = factory.metropole()
+    home = initiatives_factories.metropole()
     addresses.load()
     return Territory.objects.get(pk=home.pk)
 
 
 def send(client: Client, **changes: Any) -> tuple[int, str]:
-    typed = factory.typed(**{"commune": "", "point": "", **changes})
+    typed = initiatives_factories.typed(**{"commune": "", "point": "", **changes})
     answer = client.post(PROPOSE, typed, headers={"accept-language": "fr"})
     return answer.status_code, answer.content.decode()
 
@@ -70,21 +70,28 @@ def test_a_pin_put_by_hand_wins(lyon: Territory, client: Client) -> None:
 
 def test_an_import_takes_what_is_sure_and_refuses_nothing(lyon: Territory) -> None:
     for address, point in (("3 rue de la République", REPUBLIQUE), ("10 rue gambetta", (None, None))):
-        form = InitiativeForm({**factory.typed(), "commune": "", "point": "", "address": address}, territory=lyon)
+        form = InitiativeForm(
+            {**initiatives_factories.typed(), "commune": "", "point": "", "address": address}, territory=lyon
+        )
         assert form.is_valid(), form.errors
         assert (form.content()["lat"], form.content()["lon"]) == point
 
 
 def test_a_corrected_address_moves_its_point(lyon: Territory) -> None:
     before = {"address": "10 rue Gambetta", "point": "45.778, 4.888"}
-    typed = {**factory.typed(), "commune": "", "point": before["point"], "address": "3 rue de la République"}
+    typed = {
+        **initiatives_factories.typed(),
+        "commune": "",
+        "point": before["point"],
+        "address": "3 rue de la République",
+    }
     form = InitiativeForm(typed, territory=lyon, initial=before)
     assert form.is_valid(), form.errors
     assert (form.content()["lat"], form.content()["lon"]) == REPUBLIQUE
 
 
 def test_only_who_runs_the_site_reads_that_addresses_are_missing(client: Client) -> None:
-    place = factory.metropole()
+    place = initiatives_factories.metropole()
     said, page = "boucle addresses load", PROPOSE
     assert said not in client.get(page).content.decode()
     client.force_login(accounts.stranger())

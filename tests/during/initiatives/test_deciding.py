@@ -6,8 +6,8 @@ from django.test import Client
 
 from boucle.during.initiatives import actions
 from boucle.during.initiatives.models import Report
-from boucle.during.initiatives.queries import deciding
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.during.initiatives.queries import moderation
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from tests.factories import accounts, contributions
 
@@ -24,8 +24,8 @@ def test_fields_of_its_own_are_said_in_words(db: None) -> None:
 
 def test_what_visitors_reported_is_shown_beside_the_decision(db: None) -> None:
     row = contributions.contribution(contributions.State.PUBLISHED)
-    assert deciding.make_visitors_panel(row) is None
-    actions.report(contribution=row, text="Fermé depuis lundi.", form_key=uuid.uuid4())
+    assert moderation.build_requests_panel(row) is None
+    actions.create_report(contribution=row, text="Fermé depuis lundi.", form_key=uuid.uuid4())
     client = Client(headers={"accept-language": "en"})
     client.force_login(accounts.coordinator(row.territory))
     page = client.get(f"/moderation/{row.reference}/").content.decode()
@@ -44,7 +44,7 @@ def test_its_form_opens_again_with_everything_that_was_written(db: None) -> None
 
 def test_erasing_takes_what_visitors_wrote_with_it(db: None) -> None:
     made = contributions.proposed()
-    row = contributions.walk(made.contribution, contributions.State.PUBLISHED, rules.By(secret=made.secret))
-    actions.report(contribution=row, text="Fermé depuis lundi.", form_key=uuid.uuid4())
-    lifecycle.erase(contribution=row, by=rules.By(secret=made.secret))
+    row = contributions.walk(made.contribution, contributions.State.PUBLISHED, rules.Principal(secret=made.secret))
+    actions.create_report(contribution=row, text="Fermé depuis lundi.", form_key=uuid.uuid4())
+    lifecycle_actions.erase(contribution=row, by=rules.Principal(secret=made.secret))
     assert not Report.objects.exists()

@@ -8,10 +8,9 @@ from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.during.initiatives import actions
-from boucle.during.initiatives.actions import propose as actions_propose
-from boucle.foundation.core import ids
-from boucle.foundation.core import pictures as photos
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.during.initiatives.actions import proposals
+from boucle.foundation.core import ids, images
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.lifecycle.models import Contribution
@@ -19,14 +18,14 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions
-from tests.factories import initiatives as factory
+from tests.factories import initiatives as initiatives_factories
 
 pytestmark = pytest.mark.django_db
 
 
 @scenes.scene
 def lyon() -> Territory:
-    return factory.metropole()
+    return initiatives_factories.metropole()
 
 
 def page(client: Client, row: Contribution, status: int = 200) -> str:
@@ -36,7 +35,7 @@ def page(client: Client, row: Contribution, status: int = 200) -> str:
 
 
 def test_a_fiche_says_everything_that_is_public(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon, hours="Mo-Su 08:00-12:00,14:00-19:00", audiences=["families"])
+    row = initiatives_factories.published(lyon, hours="Mo-Su 08:00-12:00,14:00-19:00", audiences=["families"])
     html = page(client, row)
     for said in (
         row.title,
@@ -57,19 +56,19 @@ def test_a_fiche_says_everything_that_is_public(lyon: Territory, client: Client)
 
 
 def test_the_card_of_a_pin_says_what_counts(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon, hours="24/7")
+    row = initiatives_factories.published(lyon, hours="24/7")
     card = client.get(f"/f/{row.reference}/card/").content.decode().replace("\xa0", " ")
     for said in (row.title, "04 65 71 08 21", 'href="geo:45.', "Itinéraire, sur OpenStreetMap", 'class="mark open"'):
         assert said in card
     assert "<html" not in card
-    waiting = factory.proposed(lyon).contribution
+    waiting = initiatives_factories.proposed(lyon).contribution
     assert client.get(f"/f/{waiting.reference}/card/").status_code == 404
 
 
 def test_the_history_names_roles_and_places_never_people(lyon: Territory, client: Client) -> None:
     decider = accounts.referent(Territory.objects.get(code="69029"), contributions.theme("recharge"), name="Zoé Untel")
-    row = factory.published(lyon, decider=decider)
-    lifecycle.verify(contribution=row, by=rules.By(user=decider))
+    row = initiatives_factories.published(lyon, decider=decider)
+    lifecycle_actions.verify(contribution=row, by=rules.Principal(user=decider))
     html = page(client, row)
     assert "référents de Bron" in html
     assert "Zoé Untel" not in html
@@ -78,7 +77,7 @@ def test_the_history_names_roles_and_places_never_people(lyon: Territory, client
 
 
 def test_small_letters_and_confused_signs_lead_to_the_reference(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     answer = client.get(f"/f/{row.reference.lower()}/")
     if row.reference.lower() != row.reference:
         assert (answer.status_code, answer["Location"]) == (301, f"/f/{row.reference}/")
@@ -90,7 +89,7 @@ def test_an_unknown_reference_is_not_found(lyon: Territory, client: Client, refe
 
 
 def test_a_stranger_does_not_see_what_is_proposed_while_a_referent_does(lyon: Territory, client: Client) -> None:
-    row = factory.proposed(lyon).contribution
+    row = initiatives_factories.proposed(lyon).contribution
     page(client, row, 404)
     client.force_login(accounts.stranger())
     page(client, row, 404)
@@ -101,25 +100,25 @@ def test_a_stranger_does_not_see_what_is_proposed_while_a_referent_does(lyon: Te
 
 
 def test_a_rejected_fiche_is_not_found(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
-    lifecycle.reject(
+    made = initiatives_factories.proposed(lyon)
+    lifecycle_actions.reject(
         contribution=made.contribution,
-        by=rules.By(user=accounts.coordinator(lyon)),
+        by=rules.Principal(user=accounts.coordinator(lyon)),
         reason=Reason.UNVERIFIABLE,
     )
     page(client, made.contribution, 404)
 
 
 def test_a_merged_fiche_leads_to_the_one_that_stays(lyon: Territory, client: Client) -> None:
-    row, other = factory.several(lyon, 2)
-    lifecycle.merge(contribution=row, into=other, by=rules.By(user=accounts.coordinator(lyon)))
+    row, other = initiatives_factories.several(lyon, 2)
+    lifecycle_actions.merge(contribution=row, into=other, by=rules.Principal(user=accounts.coordinator(lyon)))
     answer = client.get(f"/f/{row.reference}/")
     assert (answer.status_code, answer["Location"]) == (301, f"/f/{other.reference}/")
 
 
 def test_an_archived_fiche_stays_and_says_why(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
-    lifecycle.archive(contribution=row, by=rules.SYSTEM, reason=Reason.OUTDATED)
+    row = initiatives_factories.published(lyon)
+    lifecycle_actions.archive(contribution=row, by=rules.SYSTEM, reason=Reason.OUTDATED)
     html = page(client, row)
     assert "Archivée le" in html
     assert "ne comptez pas sur ce qu’elle dit" in html
@@ -127,39 +126,39 @@ def test_an_archived_fiche_stays_and_says_why(lyon: Territory, client: Client) -
 
 
 def test_a_fiche_archived_for_its_content_shows_none_of_it(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
-    lifecycle.archive(contribution=row, by=rules.SYSTEM, reason=Reason.PERSONAL)
+    row = initiatives_factories.published(lyon)
+    lifecycle_actions.archive(contribution=row, by=rules.SYSTEM, reason=Reason.PERSONAL)
     html = page(client, row, 410)
     assert row.title not in html
     assert "04 65 71 08 21" not in html
 
 
 def test_a_withdrawn_fiche_is_gone(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
-    row = factory.publish(made, lyon)
-    lifecycle.withdraw(contribution=row, by=rules.By(secret=made.secret))
+    made = initiatives_factories.proposed(lyon)
+    row = initiatives_factories.publish(made, lyon)
+    lifecycle_actions.withdraw(contribution=row, by=rules.Principal(secret=made.secret))
     html = page(client, row, 410)
     assert "Son auteur l’a retirée le" in html
     assert row.title not in html
 
 
 def test_an_erased_fiche_is_gone_with_its_photo_its_reports_and_its_claims(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
-    row = factory.publish(made, lyon)
-    actions.report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
-    by = rules.By(secret=made.secret)
-    picture = photos.reencode(factory.picture())
-    actions_propose.revise_initiative(
-        contribution=row, content=factory.content(), by=by, photo=picture, description="Une porte"
+    made = initiatives_factories.proposed(lyon)
+    row = initiatives_factories.publish(made, lyon)
+    actions.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
+    by = rules.Principal(secret=made.secret)
+    picture = images.reencode(initiatives_factories.picture())
+    proposals.revise_initiative(
+        contribution=row, content=initiatives_factories.content(), by=by, photo=picture, description="Une porte"
     )
-    actions.erase(contribution=row, by=by)
+    actions.erase_initiative(contribution=row, by=by)
     page(client, row, 410)
     assert client.get(f"/f/{row.reference}/photo.webp").status_code == 404
     assert not row.reports.exists()
 
 
 def test_an_exercise_carries_its_watermark(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon, situation=contributions.situation(lyon, nature=Nature.EXERCISE))
+    row = initiatives_factories.published(lyon, situation=contributions.situation(lyon, nature=Nature.EXERCISE))
     html = page(client, row)
     assert 'class="watermark"' in html
     assert '<span class="mark trial">Exercice</span>' in html
@@ -170,7 +169,7 @@ def test_hostile_markdown_is_harmless(lyon: Territory, client: Client) -> None:
         "<script>alert(1)</script> [clic](javascript:alert(1)) ![x](https://spy.example/a.png)\n\n"
         "<img src=x onerror=alert(1)> **gras** & \u202eשלום"
     )
-    row = factory.published(lyon, title="<b>Soupe</b> & co", text=hostile)
+    row = initiatives_factories.published(lyon, title="<b>Soupe</b> & co", text=hostile)
     html = page(client, row)
     main = html[html.index("<main") : html.index("</main>")]
     assert "<script" not in main
@@ -181,33 +180,35 @@ def test_hostile_markdown_is_harmless(lyon: Territory, client: Client) -> None:
 
 
 def test_a_photo_is_shown_once_it_is_public_and_a_new_one_waits(lyon: Territory, client: Client) -> None:
-    first, second = (photos.reencode(factory.picture(width=width)) for width in (400, 500))
-    made = actions_propose.propose_initiative(
+    first, second = (images.reencode(initiatives_factories.picture(width=width)) for width in (400, 500))
+    made = proposals.propose_initiative(
         territory=Territory.objects.get(code="69029"),
-        content=factory.content(),
-        by=rules.STRANGER,
-        contact=lifecycle.ContactDetails(email="a@b.example"),
+        content=initiatives_factories.content(),
+        by=rules.ANONYMOUS,
+        contact=lifecycle_actions.ContactDetails(email="a@b.example"),
         photo=first,
         description="Une porte verte",
     )
     address = f"/f/{made.contribution.reference}/photo.webp"
     assert client.get(address).status_code == 404
-    row = factory.publish(made, lyon)
+    row = initiatives_factories.publish(made, lyon)
     assert client.get(address).content == first.image
     assert 'alt="Une porte verte"' in page(client, row)
-    by = rules.By(secret=made.secret)
-    actions_propose.revise_initiative(
-        contribution=row, content=factory.content(), by=by, photo=second, description="Une porte rouge"
+    by = rules.Principal(secret=made.secret)
+    proposals.revise_initiative(
+        contribution=row, content=initiatives_factories.content(), by=by, photo=second, description="Une porte rouge"
     )
     assert client.get(address).content == first.image
-    lifecycle.publish(contribution=row, by=rules.By(user=accounts.coordinator(lyon)))
+    lifecycle_actions.publish(contribution=row, by=rules.Principal(user=accounts.coordinator(lyon)))
     assert client.get(address).content == second.image
     assert 'alt="Une porte rouge"' in page(client, row)
 
 
 def test_a_fiche_without_place_hours_or_contact_still_holds(lyon: Territory, client: Client) -> None:
     bare = {"lat": None, "lon": None, "address": "", "hours": "", "public_phone": "", "organisation": "", "access": ""}
-    row = factory.published(lyon, email="", territory=lyon.code, title="Ligne d’écoute " + "très longue " * 8, **bare)
+    row = initiatives_factories.published(
+        lyon, email="", territory=lyon.code, title="Ligne d’écoute " + "très longue " * 8, **bare
+    )
     html = page(client, row)
     assert "Écrire un message" not in html
     assert "Horaires" not in html
@@ -216,21 +217,21 @@ def test_a_fiche_without_place_hours_or_contact_still_holds(lyon: Territory, cli
 def test_a_fiche_asks_the_database_a_fixed_number_of_times(
     lyon: Territory, client: Client, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     with django_assert_max_num_queries(13):  # with what stands beside it, and the alerts in force
         page(client, row)
-    factory.several(lyon, 5)
-    lifecycle.verify(contribution=row, by=rules.By(user=accounts.coordinator(lyon)))
+    initiatives_factories.several(lyon, 5)
+    lifecycle_actions.verify(contribution=row, by=rules.Principal(user=accounts.coordinator(lyon)))
     with django_assert_max_num_queries(13):
         page(client, row)
 
 
 def test_references_are_not_guessed_in_order() -> None:
-    assert len({ids.reference() for _ in range(100)}) == 100
+    assert len({ids.generate_reference() for _ in range(100)}) == 100
 
 
 def test_a_fiche_is_also_linked_data_that_cannot_close_its_element(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon, title="Soupe </script><b>", hours="Mo-Fr 12:00-14:00")
+    row = initiatives_factories.published(lyon, title="Soupe </script><b>", hours="Mo-Fr 12:00-14:00")
     html = client.get(f"/f/{row.reference}/").content.decode()
     start = html.index('<script type="application/ld+json">') + len('<script type="application/ld+json">')
     facts = json.loads(html[start : html.index("</script>", start)])
@@ -240,5 +241,5 @@ def test_a_fiche_is_also_linked_data_that_cannot_close_its_element(lyon: Territo
 
 
 def test_an_exercise_is_no_linked_data(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon, situation=contributions.situation(lyon, nature=Nature.EXERCISE))
+    row = initiatives_factories.published(lyon, situation=contributions.situation(lyon, nature=Nature.EXERCISE))
     assert "ld+json" not in page(client, row)

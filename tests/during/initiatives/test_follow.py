@@ -5,22 +5,22 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from boucle.during.initiatives.forms import initiative as initial
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.during.initiatives.forms import initiative
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
-from tests.factories import initiatives as factory
+from tests.factories import initiatives as initiatives_factories
 
 pytestmark = pytest.mark.django_db
 
 
 @scenes.scene
 def lyon() -> Territory:
-    return factory.metropole()
+    return initiatives_factories.metropole()
 
 
 def get(client: Client, path: str, status: int = 200) -> str:
@@ -37,8 +37,8 @@ def post(client: Client, path: str, typed: dict[str, Any] | None = None, status:
 
 def filled(row: Contribution, place: Territory, **changes: Any) -> dict[str, Any]:
     """What a browser sends back of the form to revise."""
-    values = initial.fill_initiative_form(queries.content(queries.full().get(pk=row.pk)), place)
-    last = queries.last_transition(row)
+    values = initiative.build_initiative_initial(queries.get_content(queries.list_with_related().get(pk=row.pk)), place)
+    last = queries.get_last_transition(row)
     assert last is not None
     typed = {name: value for name, value in values.items() if value not in (None, False)}
     return {**typed, "seen": last.number, **changes}
@@ -51,7 +51,7 @@ def test_a_false_or_expired_link_says_so(lyon: Territory, client: Client, step: 
 
 
 def test_the_page_says_the_state_in_words_and_is_kept_by_nobody(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
+    made = initiatives_factories.proposed(lyon)
     answer = client.get(f"/follow/{made.secret}/", headers={"accept-language": "fr"})
     assert "Des référents la relisent." in answer.content.decode()
     assert "no-store" in answer["Cache-Control"]
@@ -59,8 +59,8 @@ def test_the_page_says_the_state_in_words_and_is_kept_by_nobody(lyon: Territory,
 
 
 def test_a_revision_of_a_public_fiche_waits(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
-    row = factory.publish(made, lyon)
+    made = initiatives_factories.proposed(lyon)
+    row = initiatives_factories.publish(made, lyon)
     path = f"/follow/{made.secret}/revise/"
     assert row.title in get(client, path)
     post(client, path, filled(row, lyon, title="Un autre titre"))
@@ -71,8 +71,8 @@ def test_a_revision_of_a_public_fiche_waits(lyon: Territory, client: Client) -> 
 
 
 def test_a_correction_that_comes_back_to_what_is_public_waits_no_longer(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon, hours="24/7")
-    row = factory.publish(made, lyon)
+    made = initiatives_factories.proposed(lyon, hours="24/7")
+    row = initiatives_factories.publish(made, lyon)
     path = f"/follow/{made.secret}/revise/"
     before = filled(row, lyon)
     post(client, path, filled(row, lyon, title="Un autre titre"))
@@ -85,9 +85,9 @@ def test_a_correction_that_comes_back_to_what_is_public_waits_no_longer(lyon: Te
 
 
 def test_a_question_is_answered_by_correcting(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
-    by = rules.By(user=accounts.coordinator(lyon))
-    row = lifecycle.return_to_author(contribution=made.contribution, by=by, question="À quelle heure ?")
+    made = initiatives_factories.proposed(lyon)
+    by = rules.Principal(user=accounts.coordinator(lyon))
+    row = lifecycle_actions.return_to_author(contribution=made.contribution, by=by, question="À quelle heure ?")
     assert "À quelle heure ?" in get(client, f"/follow/{made.secret}/")
     post(
         client,
@@ -96,23 +96,23 @@ def test_a_question_is_answered_by_correcting(lyon: Territory, client: Client) -
     )
     row.refresh_from_db()
     assert row.state == State.PROPOSED
-    assert queries.content(queries.full().get(pk=row.pk))["hours"] == "Mo-Su 12:00-14:00"
-    last = queries.last_transition(row)
+    assert queries.get_content(queries.list_with_related().get(pk=row.pk))["hours"] == "Mo-Su 12:00-14:00"
+    last = queries.get_last_transition(row)
     assert last is not None
     assert last.note == "À midi."
 
 
 def test_a_form_opened_before_a_decision_is_told_so_and_loses_nothing(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
+    made = initiatives_factories.proposed(lyon)
     typed = filled(made.contribution, lyon, title="Un titre écrit avant")
-    factory.publish(made, lyon)
+    initiatives_factories.publish(made, lyon)
     html = post(client, f"/follow/{made.secret}/revise/", typed, 409)
     assert 'value="Un titre écrit avant"' in html
     assert 'name="seen" value="2"' in html
 
 
 def test_bad_answers_keep_what_was_typed(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
+    made = initiatives_factories.proposed(lyon)
     typed = filled(made.contribution, lyon, title="", text="Un texte nouveau")
     html = post(client, f"/follow/{made.secret}/revise/", typed, 422)
     assert "Donnez-lui un titre court." in html
@@ -120,8 +120,8 @@ def test_bad_answers_keep_what_was_typed(lyon: Territory, client: Client) -> Non
 
 
 def test_reading_a_link_changes_nothing_and_a_press_verifies(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
-    row = factory.publish(made, lyon)
+    made = initiatives_factories.proposed(lyon)
+    row = initiatives_factories.publish(made, lyon)
     path = f"/follow/{made.secret}/verify/"
     assert "Oui, toujours vrai" in get(client, path)
     assert row.transitions.count() == 2
@@ -131,8 +131,8 @@ def test_reading_a_link_changes_nothing_and_a_press_verifies(lyon: Territory, cl
 
 
 def test_a_fiche_is_withdrawn_then_brought_back_to_its_referents(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
-    row = factory.publish(made, lyon)
+    made = initiatives_factories.proposed(lyon)
+    row = initiatives_factories.publish(made, lyon)
     post(client, f"/follow/{made.secret}/withdraw/")
     row.refresh_from_db()
     assert row.state == State.WITHDRAWN
@@ -144,22 +144,22 @@ def test_a_fiche_is_withdrawn_then_brought_back_to_its_referents(lyon: Territory
 
 
 def test_an_archived_fiche_comes_back_in_one_press(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
-    row = factory.publish(made, lyon)
-    lifecycle.archive(contribution=row, by=rules.SYSTEM, reason=Reason.OUTDATED)
+    made = initiatives_factories.proposed(lyon)
+    row = initiatives_factories.publish(made, lyon)
+    lifecycle_actions.archive(contribution=row, by=rules.SYSTEM, reason=Reason.OUTDATED)
     post(client, f"/follow/{made.secret}/restore/")
     row.refresh_from_db()
     assert row.state == State.PUBLISHED
 
 
 def test_what_cannot_be_revised_says_why(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
-    lifecycle.withdraw(contribution=made.contribution, by=rules.By(secret=made.secret))
+    made = initiatives_factories.proposed(lyon)
+    lifecycle_actions.withdraw(contribution=made.contribution, by=rules.Principal(secret=made.secret))
     get(client, f"/follow/{made.secret}/revise/", 409)
 
 
 def test_everything_is_deleted_and_the_link_stops_working(lyon: Territory, client: Client) -> None:
-    made = factory.proposed(lyon)
+    made = initiatives_factories.proposed(lyon)
     path = f"/follow/{made.secret}/erase/"
     assert "Tout effacer ?" in get(client, path)
     assert Contact.objects.exists()

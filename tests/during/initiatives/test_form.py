@@ -6,15 +6,15 @@ import pytest
 from django.utils import translation
 
 from boucle.during.initiatives import actions, forms
-from boucle.during.initiatives.forms import initiative as initiatives
+from boucle.during.initiatives.forms import initiative
 from boucle.during.initiatives.models import Initiative, OpenSpan
 from boucle.during.initiatives.queries import fields
-from boucle.foundation.lifecycle import actions as lifecycle
-from boucle.foundation.lifecycle import queries as contributions
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.factories import contributions as factory
+from tests.factories import contributions as contributions_factories
 from tests.factories import territories
 
 pytestmark = pytest.mark.django_db
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.django_db
 @scenes.scene
 def lyon() -> Territory:
     places = territories.load()
-    factory.theme()
+    contributions_factories.theme()
     return places["200046977"]
 
 
@@ -63,10 +63,10 @@ def test_what_it_gives_is_what_the_lifecycle_keeps(lyon: Territory) -> None:
         is_full="on",
     )
     assert filled.is_valid(), filled.errors
-    made = lifecycle.propose(
-        kind="initiative", territory=filled.place, content=filled.content(), by=rules.STRANGER
+    made = lifecycle_actions.propose(
+        kind="initiative", territory=filled.place, content=filled.content(), by=rules.ANONYMOUS
     ).contribution
-    kept = contributions.content(contributions.full().get(pk=made.pk))
+    kept = lifecycle_queries.get_content(lifecycle_queries.list_with_related().get(pk=made.pk))
     assert {**kept, **filled.content()} == kept
     assert kept["hours"] == "Mo-Su 10:00-12:00"
     assert kept["public_url"] == "https://exemple.example/soupe"
@@ -80,7 +80,7 @@ def test_what_is_kept_prefills_the_form_and_comes_back_the_same(lyon: Territory)
         with translation.override("fr"):
             first = form(lyon, hours=hours, audiences=["families"], point="45.7344, 4.9117")
             assert first.is_valid(), first.errors
-            again = forms.InitiativeForm(initiatives.fill_initiative_form(first.content(), lyon), territory=lyon)
+            again = forms.InitiativeForm(initiative.build_initiative_initial(first.content(), lyon), territory=lyon)
             assert again.is_valid(), again.errors
             assert again.content() == first.content()
 
@@ -149,7 +149,7 @@ def test_bad_input_gets_a_sentence_on_its_field(
 
 def test_a_commune_whose_name_is_shared_offers_the_choice() -> None:
     places = territories.load()
-    factory.theme()
+    contributions_factories.theme()
     ain = places["FR-01"]
     filled = form(ain, commune="Saint-Denis")
     names = [each.territory.name for each in filled.candidates] if not filled.is_valid() else []
@@ -179,8 +179,8 @@ def test_a_theme_below_those_that_are_shown_is_taken(lyon: Territory) -> None:
 
 
 def test_a_situation_opens_its_own_themes(lyon: Territory) -> None:
-    situation = factory.situation(lyon)
-    situation.themes.add(factory.theme("manger"))
+    situation = contributions_factories.situation(lyon)
+    situation.themes.add(contributions_factories.theme("manger"))
     filled = forms.InitiativeForm(typed(theme="chaleur"), territory=lyon, situation=situation)
     assert [slug for slug, _ in filled.fields["theme"].choices] == ["manger"]  # type: ignore[attr-defined]
     assert list(filled.errors) == ["theme"]
@@ -189,8 +189,11 @@ def test_a_situation_opens_its_own_themes(lyon: Territory) -> None:
 def test_hours_that_vary_are_cut_anew(lyon: Territory) -> None:
     filled = form(lyon, hours="Mo-Su 10:00-12:00; PH off")
     assert filled.is_valid()
-    lifecycle.propose(kind="initiative", territory=lyon, content=filled.content(), by=rules.STRANGER)
+    lifecycle_actions.propose(kind="initiative", territory=lyon, content=filled.content(), by=rules.ANONYMOUS)
     OpenSpan.objects.all().delete()
     assert actions.refresh_spans() == 1
     assert OpenSpan.objects.exists()
-    assert fields.read_initiative_content(contributions.full().get())["hours"] == Initiative.objects.get().hours
+    assert (
+        fields.serialize_initiative(lifecycle_queries.list_with_related().get())["hours"]
+        == Initiative.objects.get().hours
+    )

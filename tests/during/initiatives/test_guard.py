@@ -9,15 +9,15 @@ from altcha import v1 as altcha
 from django.core.cache import cache
 from django.test import Client, RequestFactory
 
-from boucle.during.initiatives import actions as initiatives
+from boucle.during.initiatives import actions as initiatives_actions
 from boucle.during.initiatives.models import Waiting
 from boucle.foundation.core import clock
 from boucle.foundation.guard import rules
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages.models import Letter
-from boucle.foundation.running.queries import installation
+from boucle.foundation.running.queries import diagnostics
 from boucle.foundation.territories.models import Territory
-from tests.factories import initiatives as factory
+from tests.factories import initiatives as initiatives_factories
 
 pytestmark = pytest.mark.django_db
 PROPOSE = "/t/metropole-de-lyon/propose/"
@@ -26,24 +26,24 @@ PROPOSE = "/t/metropole-de-lyon/propose/"
 @pytest.fixture(autouse=True)
 def lyon() -> Territory:
     cache.clear()
-    return factory.metropole()
+    return initiatives_factories.metropole()
 
 
 def send(client: Client, status: int = 200, **changes: Any) -> str:
-    answer = client.post(PROPOSE, factory.typed(**changes), headers={"accept-language": "fr"})
+    answer = client.post(PROPOSE, initiatives_factories.typed(**changes), headers={"accept-language": "fr"})
     assert answer.status_code == status
     return answer.content.decode().replace("\xa0", " ")
 
 
-def warm(number: int = rules.WARM) -> None:
-    cache.set(rules.throttle_key(rules.network_hash("127.0.0.1")), number)
+def warm(number: int = rules.PROOF_THRESHOLD) -> None:
+    cache.set(rules.build_throttle_key(rules.hash_network("127.0.0.1")), number)
 
 
 def solved() -> str:
     """What a script sends: the challenge, solved."""
     asked = altcha.Challenge(
         algorithm="SHA-256",
-        challenge=(given := rules.challenge())["challenge"],
+        challenge=(given := rules.create_challenge())["challenge"],
         max_number=given["maxNumber"],
         salt=given["salt"],
         signature=given["signature"],
@@ -58,12 +58,12 @@ def test_the_field_that_people_do_not_see_stays_empty(client: Client) -> None:
 
 
 def test_three_seconds_are_too_fast_and_a_day_is_too_long(client: Client) -> None:
-    assert "C’était très rapide." in send(client, 422, stamp=factory.stamp(1))
-    html = send(client, 422, stamp=factory.stamp(25 * 3600))
+    assert "C’était très rapide." in send(client, 422, stamp=initiatives_factories.stamp(1))
+    html = send(client, 422, stamp=initiatives_factories.stamp(25 * 3600))
     assert "Ce formulaire était ouvert depuis plus d’un jour." in html
     fresh = re.search(r'name="stamp" value="([^"]+)"', html)
     assert fresh is not None
-    clock_later = {"stamp": factory.stamp(5)}
+    clock_later = {"stamp": initiatives_factories.stamp(5)}
     send(client, **clock_later)
 
 
@@ -73,39 +73,37 @@ def test_a_forged_stamp_is_refused(client: Client, stamp: str) -> None:
 
 
 def test_no_address_is_kept_only_a_hash_of_the_network_that_changes_every_day(monkeypatch: pytest.MonkeyPatch) -> None:
-    hashed = rules.network_hash("192.0.2.17")
-    assert hashed != rules.network_hash("192.0.2.200")
-    assert hashed != rules.network_hash("192.0.3.17")
-    assert rules.network_hash("2001:db8:0:1::5") == rules.network_hash("2001:db8:0:ff::9")
+    hashed = rules.hash_network("192.0.2.17")
+    assert hashed != rules.hash_network("192.0.2.200")
+    assert hashed != rules.hash_network("192.0.3.17")
+    assert rules.hash_network("2001:db8:0:1::5") == rules.hash_network("2001:db8:0:ff::9")
     assert "192.0" not in hashed
     today = clock.today()
     monkeypatch.setattr(clock, "today", lambda: today + timedelta(days=1))
-    assert hashed != rules.network_hash("192.0.2.17")
+    assert hashed != rules.hash_network("192.0.2.17")
 
 
 def test_behind_our_own_proxy_the_address_is_the_one_that_it_saw(settings: Any) -> None:
     request = RequestFactory().get("/", headers={"x-forwarded-for": "203.0.113.9, 198.51.100.7"})
-    assert rules.find_client_address(request) == "127.0.0.1"
+    assert rules.get_client_ip(request) == "127.0.0.1"
     settings.BOUCLE = {**settings.BOUCLE, "BEHIND_PROXY": True}
-    assert rules.find_client_address(request) == "198.51.100.7"
-    assert rules.network_hash("not an address") == rules.network_hash("")
+    assert rules.get_client_ip(request) == "198.51.100.7"
+    assert rules.hash_network("not an address") == rules.hash_network("")
 
 
 def test_only_trusted_proxies_are_believed(settings: Any) -> None:
     settings.BOUCLE = {**settings.BOUCLE, "BEHIND_PROXY": True, "TRUSTED_PROXIES": ["127.0.0.1", "10.0.3.0/24"]}
     said = {"x-forwarded-for": "192.0.2.1, 203.0.113.9, 10.0.3.7"}  # the first was forged by the visitor
-    assert rules.find_client_address(RequestFactory().get("/", headers=said)) == "203.0.113.9"
-    assert (
-        rules.find_client_address(RequestFactory().get("/", headers=said, REMOTE_ADDR="198.51.100.4")) == "198.51.100.4"
-    )
+    assert rules.get_client_ip(RequestFactory().get("/", headers=said)) == "203.0.113.9"
+    assert rules.get_client_ip(RequestFactory().get("/", headers=said, REMOTE_ADDR="198.51.100.4")) == "198.51.100.4"
 
 
 def test_a_proxy_without_its_setting_is_noticed_and_a_visitor_who_forges_is_not() -> None:
     said = {"x-forwarded-for": "203.0.113.9"}
-    rules.find_client_address(RequestFactory().get("/", headers=said, REMOTE_ADDR="198.51.101.4"))
-    assert installation.proxy().level == "ok"
-    rules.find_client_address(RequestFactory().get("/", headers=said))
-    assert "BOUCLE_BEHIND_PROXY=1" in installation.proxy().mend
+    rules.get_client_ip(RequestFactory().get("/", headers=said, REMOTE_ADDR="198.51.101.4"))
+    assert diagnostics.diagnose_proxy().level == "ok"
+    rules.get_client_ip(RequestFactory().get("/", headers=said))
+    assert "BOUCLE_BEHIND_PROXY=1" in diagnostics.diagnose_proxy().mend
 
 
 def test_a_calm_network_is_asked_for_nothing(client: Client) -> None:
@@ -152,7 +150,7 @@ def test_without_script_the_fiche_waits_for_the_link_of_a_mail(client: Client) -
 
 def test_a_waiting_form_sent_twice_waits_once(client: Client) -> None:
     warm()
-    typed = factory.typed()
+    typed = initiatives_factories.typed()
     for _ in range(2):
         assert client.post(PROPOSE, typed).status_code == 200
     assert (Waiting.objects.count(), Contact.objects.count(), Letter.objects.count()) == (1, 1, 1)
@@ -167,22 +165,24 @@ def test_without_script_nor_e_mail_the_form_asks_for_one(client: Client) -> None
 def test_what_nobody_confirms_is_deleted_with_its_address(client: Client) -> None:
     warm()
     send(client)
-    assert initiatives.purge() == 0
+    assert initiatives_actions.purge_expired() == 0
     Waiting.objects.update(created_at=clock.now() - timedelta(days=3))
-    assert initiatives.purge() == 1
+    assert initiatives_actions.purge_expired() == 1
     assert (Waiting.objects.count(), Contact.objects.count(), Letter.objects.count()) == (0, 0, 0)
 
 
 def test_a_hot_network_waits_an_hour(client: Client) -> None:
-    warm(rules.HOT)
+    warm(rules.BLOCK_THRESHOLD)
     assert "Énormément de formulaires" in send(client, 429)
 
 
 def test_a_message_needs_a_proof_on_a_warm_network_while_a_report_never_does(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     warm()
-    refused = client.post(f"/f/{row.reference}/message/", factory.guarded(text="Bonjour"))
+    refused = client.post(f"/f/{row.reference}/message/", initiatives_factories.guarded(text="Bonjour"))
     assert refused.status_code == 422
-    sent = client.post(f"/f/{row.reference}/message/", factory.guarded(text="Bonjour", proof=solved()))
+    sent = client.post(f"/f/{row.reference}/message/", initiatives_factories.guarded(text="Bonjour", proof=solved()))
     assert sent.status_code == 200
-    assert client.post(f"/f/{row.reference}/report/", factory.guarded(text="Porte close")).status_code == 200
+    assert (
+        client.post(f"/f/{row.reference}/report/", initiatives_factories.guarded(text="Porte close")).status_code == 200
+    )

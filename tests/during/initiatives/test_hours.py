@@ -11,11 +11,11 @@ from django.apps import apps
 from django.utils import translation
 
 from boucle.during.initiatives import actions, exports, queries
-from boucle.during.initiatives.engine import hours, meaning, timetable
+from boucle.during.initiatives.engine import hours, normalisation, semantics
 from boucle.during.initiatives.models import Initiative, OpenSpan
-from boucle.during.initiatives.queries import hours as words
-from boucle.foundation.files.cells import weeks
-from tests.factories import initiatives as factory
+from boucle.during.initiatives.queries import hours as initiatives_queries_hours
+from boucle.foundation.files.cells import weekly_hours
+from tests.factories import initiatives as initiatives_factories
 
 NIORT = Path(__file__).parents[4] / "shared" / "data" / "lieux-niort-osm" / "lieux.geojson"
 MONDAY = date(2027, 1, 18)
@@ -37,8 +37,8 @@ MORNING, AFTERNOON = (480, 720), (840, 1140)
         ("", []),
     ],
 )
-def test_a_day_is_read_as_people_write_it(typed: str, spans: list[weeks.Span]) -> None:
-    assert weeks.parse_day(typed) == spans
+def test_a_day_is_read_as_people_write_it(typed: str, spans: list[weekly_hours.Span]) -> None:
+    assert weekly_hours.parse_day(typed) == spans
 
 
 @pytest.mark.parametrize(
@@ -55,36 +55,36 @@ def test_a_day_is_read_as_people_write_it(typed: str, spans: list[weeks.Span]) -
     ],
 )
 def test_a_day_that_cannot_be_read_says_why(typed: str, code: str) -> None:
-    with pytest.raises(weeks.HoursError) as refused:
-        weeks.parse_day(typed)
+    with pytest.raises(weekly_hours.HoursError) as refused:
+        weekly_hours.parse_day(typed)
     assert refused.value.code == code
 
 
 def test_a_week_is_written_in_the_syntax_of_openstreetmap() -> None:
     week = [[MORNING, AFTERNOON]] * 5 + [[(600, 1020)], []]
-    written = weeks.write(week)
+    written = weekly_hours.format_week(week)
     assert written == "Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00"
-    assert timetable.normalise(written) == written
-    assert hours.week(written, MONDAY) == week
-    assert weeks.write([[(0, 1440)]] * 7) == "24/7"
-    assert weeks.write([[]] * 7) == ""
+    assert normalisation.normalise(written) == written
+    assert hours.list_open_spans_by_day(written, MONDAY) == week
+    assert weekly_hours.format_week([[(0, 1440)]] * 7) == "24/7"
+    assert weekly_hours.format_week([[]] * 7) == ""
 
 
 def test_a_night_belongs_to_the_evening_on_which_it_begins() -> None:
-    night = weeks.write([[(1200, 1920)]] * 7)
+    night = weekly_hours.format_week([[(1200, 1920)]] * 7)
     assert night == "Mo-Su 20:00-08:00"
-    assert hours.week(night, MONDAY) == [[(1200, 1920)]] * 7
-    assert hours.spans("Su 22:00-02:00", MONDAY) == [(0, 120), (9960, 10080)]
+    assert hours.list_open_spans_by_day(night, MONDAY) == [[(1200, 1920)]] * 7
+    assert hours.list_week_spans("Su 22:00-02:00", MONDAY) == [(0, 120), (9960, 10080)]
 
 
 def test_what_is_kept_reads_back_the_same() -> None:
     for expression in ("24/7", "Mo-Fr 08:00-12:00; PH off", 'Mo 10:00-12:00 "sur rendez-vous"'):
-        kept = timetable.normalise(expression)
-        assert timetable.normalise(kept) == kept
+        kept = normalisation.normalise(expression)
+        assert normalisation.normalise(kept) == kept
 
 
 def test_slashes_between_stretches_are_forgiven_and_a_day_of_its_own_wins() -> None:
-    kept = timetable.normalise("Mo-Sa 09:15-12:15 / 14:15-19:15, We 09:00-12:15 / 16:15-19:15")
+    kept = normalisation.normalise("Mo-Sa 09:15-12:15 / 14:15-19:15, We 09:00-12:15 / 16:15-19:15")
     assert kept == "Mo-Tu,Th-Sa 09:15-12:15,14:15-19:15; We 09:00-12:15,16:15-19:15"
 
 
@@ -93,23 +93,23 @@ def test_every_opening_of_niort_is_read() -> None:
     places = json.loads(NIORT.read_text(encoding="utf-8"))["features"]
     given = [place["properties"]["opening_hours"] for place in places if place["properties"].get("opening_hours")]
     assert given
-    assert [each for each in given if not hours.spans(timetable.normalise(each), MONDAY)] == []
+    assert [each for each in given if not hours.list_week_spans(normalisation.normalise(each), MONDAY)] == []
 
 
 @pytest.mark.parametrize("expression", ["n'importe quoi", "Mo 9-18", "24/7; " * 100])
 def test_an_expression_that_cannot_be_read_is_refused(expression: str) -> None:
-    with pytest.raises(weeks.HoursError):
-        timetable.normalise(expression)
+    with pytest.raises(weekly_hours.HoursError):
+        normalisation.normalise(expression)
 
 
 def test_holidays_and_seasons_vary_while_plain_weeks_do_not() -> None:
-    assert meaning.varies("Mo-Fr 10:00-12:00; PH off")
-    assert meaning.varies("Jul-Aug 10:00-12:00")
-    assert meaning.varies("sunrise-sunset")
-    assert not meaning.varies('Mo-Fr 10:00-12:00 "sur rendez-vous"')
-    assert not meaning.varies("24/7")
-    assert meaning.varies("Mo[1] 10:00-12:00")
-    assert meaning.varies("2027 Jun 3 10:00-12:00")
+    assert semantics.varies_by_week("Mo-Fr 10:00-12:00; PH off")
+    assert semantics.varies_by_week("Jul-Aug 10:00-12:00")
+    assert semantics.varies_by_week("sunrise-sunset")
+    assert not semantics.varies_by_week('Mo-Fr 10:00-12:00 "sur rendez-vous"')
+    assert not semantics.varies_by_week("24/7")
+    assert semantics.varies_by_week("Mo[1] 10:00-12:00")
+    assert semantics.varies_by_week("2027 Jun 3 10:00-12:00")
 
 
 NIGHT, LATER_NIGHT = (1140, 1920), (1200, 1920)
@@ -128,31 +128,35 @@ NIGHT, LATER_NIGHT = (1140, 1920), (1200, 1920)
         ('Mo 08:00-12:00 open "sonnez"', [[MORNING], [], [], [], [], [], []]),
     ],
 )
-def test_hours_are_read_as_people_mean_them(expression: str, week: list[list[weeks.Span]]) -> None:
-    kept = timetable.normalise(expression)
-    assert hours.week(kept, MONDAY) == hours.week(expression if "," not in expression else kept, MONDAY) == week
-    assert timetable.normalise(kept) == kept
+def test_hours_are_read_as_people_mean_them(expression: str, week: list[list[weekly_hours.Span]]) -> None:
+    kept = normalisation.normalise(expression)
+    assert (
+        hours.list_open_spans_by_day(kept, MONDAY)
+        == hours.list_open_spans_by_day(expression if "," not in expression else kept, MONDAY)
+        == week
+    )
+    assert normalisation.normalise(kept) == kept
 
 
 def test_different_nights_are_kept_whole_for_whoever_reads_the_syntax_by_the_letter() -> None:
-    assert weeks.write([[NIGHT], [LATER_NIGHT], [], [], [], [], []]) == "Mo 19:00-08:00, Tu 20:00-08:00"
-    assert timetable.normalise("We 19:00-08:00; Th 20:00-08:00") == "We 19:00-08:00, Th 20:00-08:00"
+    assert weekly_hours.format_week([[NIGHT], [LATER_NIGHT], [], [], [], [], []]) == "Mo 19:00-08:00, Tu 20:00-08:00"
+    assert normalisation.normalise("We 19:00-08:00; Th 20:00-08:00") == "We 19:00-08:00, Th 20:00-08:00"
 
 
 def test_a_public_holiday_ends_no_night_before_it() -> None:
     christmas = date(2027, 12, 20)  # its Saturday is the 25th
-    assert hours.week("Mo-Su 19:00-08:00; PH off", christmas) == [*[[NIGHT]] * 5, [], [NIGHT]]
+    assert hours.list_open_spans_by_day("Mo-Su 19:00-08:00; PH off", christmas) == [*[[NIGHT]] * 5, [], [NIGHT]]
 
 
 def test_the_first_monday_of_a_month_is_cut_again_each_week() -> None:
     first = "Mo[1] 08:00-12:00"
-    assert (hours.spans(first, MONDAY), hours.spans(first, date(2027, 2, 1))) == ([], [MORNING])
+    assert (hours.list_week_spans(first, MONDAY), hours.list_week_spans(first, date(2027, 2, 1))) == ([], [MORNING])
 
 
 def test_a_public_holiday_closes() -> None:
     christmas = date(2027, 12, 20)  # its Saturday is the 25th
-    assert hours.week("Mo-Su 10:00-12:00; PH off", christmas)[5] == []
-    assert hours.week("Mo-Su 10:00-12:00; PH off", christmas)[4] == [(600, 720)]
+    assert hours.list_open_spans_by_day("Mo-Su 10:00-12:00; PH off", christmas)[5] == []
+    assert hours.list_open_spans_by_day("Mo-Su 10:00-12:00; PH off", christmas)[4] == [(600, 720)]
 
 
 WEEK = "Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00"
@@ -180,16 +184,16 @@ WEEK = "Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00"
     ],
 )
 def test_the_state_is_said_in_plain_french(expression: str, wait: int, css: str, words: str) -> None:
-    initiative = Initiative(hours=timetable.normalise(expression))
+    initiative = Initiative(hours=normalisation.normalise(expression))
     with translation.override("fr"):
-        said = queries.open_words(initiative, TUESDAY_TEN + timedelta(hours=wait))
+        said = queries.get_open_badge(initiative, TUESDAY_TEN + timedelta(hours=wait))
     assert said is not None
     assert (said.css, said.words.replace("\xa0", " ")) == (css, words)
 
 
 def test_the_fiche_says_the_rest_of_the_day() -> None:
     with translation.override("fr"):
-        said = queries.open_words(Initiative(hours=WEEK), TUESDAY_TEN)
+        said = queries.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
     assert said is not None
     assert said.full.replace("\xa0", " ") == "Ouvert, jusqu’à 12 h puis de 14 h à 19 h"
 
@@ -198,7 +202,7 @@ def test_dates_come_before_hours() -> None:
     over = Initiative(hours="24/7", ends_on=date(2027, 1, 10))
     later = Initiative(hours="24/7", starts_on=date(2027, 2, 1))
     with translation.override("fr"):
-        said = [queries.open_words(each, TUESDAY_TEN) for each in (over, later, Initiative())]
+        said = [queries.get_open_badge(each, TUESDAY_TEN) for each in (over, later, Initiative())]
     assert [each and (each.css, each.words) for each in said] == [
         ("closed", "Terminé depuis le 10 janvier"),
         ("soon", "Commence le 1er février"),
@@ -208,7 +212,7 @@ def test_dates_come_before_hours() -> None:
 
 def test_the_table_of_the_week_marks_today() -> None:
     with translation.override("fr"):
-        rows = queries.week_table(WEEK, date(2027, 1, 19))
+        rows = queries.build_week_table(WEEK, date(2027, 1, 19))
     said = [(row.name, row.words.replace("\xa0", " "), row.is_today) for row in rows]
     assert said[1] == ("Mardi", "8 h à 12 h et 14 h à 19 h", True)
     assert said[5:] == [("Samedi", "10 h à 17 h", False), ("Dimanche", "Fermé", False)]
@@ -228,7 +232,7 @@ def test_the_table_of_the_week_says_what_is_not_sure_and_what_school_holidays_ch
     expression: str, said: list[str]
 ) -> None:
     with translation.override("fr"):
-        rows = queries.week_table(timetable.normalise(expression), date(2027, 1, 19))
+        rows = queries.build_week_table(normalisation.normalise(expression), date(2027, 1, 19))
     assert [row.words.replace("\xa0", " ") for row in rows] == said
 
 
@@ -246,27 +250,29 @@ def test_the_table_of_the_week_says_what_is_not_sure_and_what_school_holidays_ch
 )
 def test_other_programs_do_not_take_an_appointment_for_an_open_door(expression: str, sent: str) -> None:
     column = next(each for each in exports.COLUMNS if each.name == "hours")
-    row = SimpleNamespace(initiative=Initiative(hours=timetable.normalise(expression)))
+    row = SimpleNamespace(initiative=Initiative(hours=normalisation.normalise(expression)))
     assert column.read(row) == sent
 
 
 def test_a_week_without_an_opening_says_when_the_next_one_is() -> None:
     with translation.override("fr"):
-        state = queries.open_words(Initiative(hours="Mo[1] 14:00-17:00"), TUESDAY_TEN)
-        said = words.every_day(queries.week_table("Mo[1] 14:00-17:00", date(2027, 1, 19)), state)
+        state = queries.get_open_badge(Initiative(hours="Mo[1] 14:00-17:00"), TUESDAY_TEN)
+        said = initiatives_queries_hours.format_uniform_week(
+            queries.build_week_table("Mo[1] 14:00-17:00", date(2027, 1, 19)), state
+        )
     assert said.replace("\xa0", " ") == "Fermé, ouvre le 1er février à 14 h"
 
 
 def test_english_says_it_too() -> None:
     with translation.override("en"):
-        said = queries.open_words(Initiative(hours=WEEK), TUESDAY_TEN)
+        said = queries.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
     assert said is not None
     assert said.words == "Open until 12:00"
 
 
 def test_stretches_that_were_cut_otherwise_are_cut_anew(db: None) -> None:
-    place = factory.metropole()
-    row = factory.published(place, hours="Mo 08:00-12:00").initiative
+    place = initiatives_factories.metropole()
+    row = initiatives_factories.published(place, hours="Mo 08:00-12:00").initiative
     migration = import_module("boucle.during.initiatives.migrations.0003_nights_and_appointments")
     nights = [(3 * 1440 - 300, 3 * 1440 + 480), (4 * 1440 - 240, 4 * 1440 + 480)]
     kept = {"We 19:00-08:00; Th 20:00-08:00": nights, '24/7 "sur rendez-vous"': [], "Mo 08:00-12:00": [(480, 720)]}

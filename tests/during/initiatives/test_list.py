@@ -8,7 +8,7 @@ import pytest
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.commons.maps.queries import drawing
+from boucle.commons.maps.queries import static_map
 from boucle.commons.search.models import EmptySearch
 from boucle.during.initiatives.queries import listing
 from boucle.foundation.core import clock, counters
@@ -16,7 +16,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import contributions, search, territories
-from tests.factories import initiatives as factory
+from tests.factories import initiatives as initiatives_factories
 
 pytestmark = pytest.mark.django_db
 LIST = "/t/metropole-de-lyon/list/"
@@ -24,7 +24,7 @@ LIST = "/t/metropole-de-lyon/list/"
 
 @scenes.scene
 def lyon() -> Territory:
-    place = factory.metropole()
+    place = initiatives_factories.metropole()
     assert place.slug == "metropole-de-lyon"
     return place
 
@@ -32,7 +32,7 @@ def lyon() -> Territory:
 @scenes.scene
 def more_than_a_page(lyon: Territory) -> list[str]:
     """The titles of 21 fiches of one place."""
-    return [row.title for row in factory.several(lyon, 21, apart=0)]
+    return [row.title for row in initiatives_factories.several(lyon, 21, apart=0)]
 
 
 def page(client: Client, **query: Any) -> str:
@@ -46,7 +46,7 @@ def titles(html: str) -> list[str]:
 
 
 def test_a_published_fiche_is_listed_with_what_matters_now(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     html = page(client)
     assert titles(html) == [row.title]
     assert "<b>1 fiche</b>" in html
@@ -55,14 +55,14 @@ def test_a_published_fiche_is_listed_with_what_matters_now(lyon: Territory, clie
 
 
 def test_what_is_not_published_is_not_listed(lyon: Territory, client: Client) -> None:
-    factory.proposed(lyon)
+    initiatives_factories.proposed(lyon)
     search.work()
     assert titles(page(client)) == []
 
 
 def test_an_exercise_is_only_listed_on_its_own_address_with_its_watermark(lyon: Territory, client: Client) -> None:
     situation = contributions.situation(lyon, nature=Nature.EXERCISE)
-    row = factory.published(lyon, situation=situation)
+    row = initiatives_factories.published(lyon, situation=situation)
     assert titles(page(client)) == []
     html = page(client, situation=situation.slug)
     assert titles(html) == [row.title]
@@ -71,8 +71,8 @@ def test_an_exercise_is_only_listed_on_its_own_address_with_its_watermark(lyon: 
 
 
 def test_filters_narrow_the_list(lyon: Territory, client: Client) -> None:
-    one = factory.published(lyon, audiences=["families"], side="give", variety="resource", hours="")
-    two = factory.published(lyon, audiences=["elderly"], theme="manger")
+    one = initiatives_factories.published(lyon, audiences=["families"], side="give", variety="resource", hours="")
+    two = initiatives_factories.published(lyon, audiences=["elderly"], theme="manger")
     assert titles(page(client, public="families")) == [one.title]
     assert titles(page(client, cote="give")) == [one.title]
     assert titles(page(client, cote="need")) == [two.title]
@@ -83,17 +83,17 @@ def test_filters_narrow_the_list(lyon: Territory, client: Client) -> None:
 
 def test_open_now_follows_hours_and_dates(lyon: Territory, client: Client) -> None:
     today = clock.today()
-    factory.published(lyon, ends_on=(today - timedelta(days=1)).isoformat())
-    factory.published(lyon, starts_on=(today + timedelta(days=1)).isoformat())
-    factory.published(lyon, hours="off")
-    factory.published(lyon, hours='24/7 "sur rendez-vous"')
-    kept = factory.published(lyon, starts_on=today.isoformat(), ends_on=today.isoformat())
+    initiatives_factories.published(lyon, ends_on=(today - timedelta(days=1)).isoformat())
+    initiatives_factories.published(lyon, starts_on=(today + timedelta(days=1)).isoformat())
+    initiatives_factories.published(lyon, hours="off")
+    initiatives_factories.published(lyon, hours='24/7 "sur rendez-vous"')
+    kept = initiatives_factories.published(lyon, starts_on=today.isoformat(), ends_on=today.isoformat())
     assert titles(page(client, ouvert="1")) == [kept.title]
 
 
 def test_near_a_commune_the_nearest_comes_first_with_its_distance(lyon: Territory, client: Client) -> None:
-    far = factory.published(lyon, lat=45.7705, lon=4.8889, territory="69266")
-    near = factory.published(lyon)
+    far = initiatives_factories.published(lyon, lat=45.7705, lon=4.8889, territory="69266")
+    near = initiatives_factories.published(lyon)
     html = page(client, ou="Bron", distance="15")
     assert titles(html) == [near.title, far.title]
     assert "de la plus proche à la plus lointaine" in html
@@ -102,7 +102,7 @@ def test_near_a_commune_the_nearest_comes_first_with_its_distance(lyon: Territor
 
 
 def test_a_distance_and_the_map_say_from_where_they_count(lyon: Territory, client: Client) -> None:
-    factory.published(lyon)
+    initiatives_factories.published(lyon)
     ways = {
         ("le centre de Bron", "du centre de Bron"): {"ou": "Bron"},
         ("vous", "de vous"): {"lat": 45.7344, "lon": 4.92},
@@ -116,14 +116,14 @@ def test_a_distance_and_the_map_say_from_where_they_count(lyon: Territory, clien
 
 
 def test_the_map_says_what_is_on_the_list_only(lyon: Territory, client: Client) -> None:
-    factory.published(lyon)
+    initiatives_factories.published(lyon)
     assert "sur la liste seulement" not in page(client)
-    factory.published(lyon, lat=None, lon=None)
+    initiatives_factories.published(lyon, lat=None, lon=None)
     assert "1 fiche sans adresse précise est sur la liste seulement" in page(client)
 
 
 def test_the_table_for_a_spreadsheet_is_the_one_that_it_opens(lyon: Territory, client: Client) -> None:
-    factory.published(lyon)
+    initiatives_factories.published(lyon)
     html = page(client)
     link = re.search(r'<a href="([^"]+)" type="text/csv[^"]*">CSV \(tableur\)', html)
     alternate = re.search(r'<link rel="alternate" type="text/csv[^>]*href="([^"]+)"', html)
@@ -133,7 +133,7 @@ def test_the_table_for_a_spreadsheet_is_the_one_that_it_opens(lyon: Territory, c
 
 
 def test_pasted_coordinates_are_a_place(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     html = page(client, ou="45.7344, 4.9117", distance="1")
     assert titles(html) == [row.title]
 
@@ -165,7 +165,7 @@ def test_a_page_follows_a_page_with_the_numbers_of_its_rows(more_than_a_page: li
 
 
 def test_an_empty_list_gives_ways_out_that_lead_somewhere(lyon: Territory, client: Client) -> None:
-    factory.published(lyon, theme="manger", hours="", lat=45.7705, lon=4.8889, territory="69266")
+    initiatives_factories.published(lyon, theme="manger", hours="", lat=45.7705, lon=4.8889, territory="69266")
     html = page(client, ou="Bron", distance="1", theme="manger")
     assert "Aucune fiche ne correspond, pour l’instant" in html
     assert "Chercher jusqu’à 5 km : 1 fiche" in html
@@ -177,14 +177,14 @@ def test_an_empty_list_gives_ways_out_that_lead_somewhere(lyon: Territory, clien
 
 
 def test_the_map_shows_the_rows_with_their_numbers(lyon: Territory, client: Client) -> None:
-    factory.several(lyon, 3)
+    initiatives_factories.several(lyon, 3)
     html = page(client)
     assert re.findall(r'<a href="#(f\d)" aria-label="Fiche \d', html) == ["f1", "f2", "f3"]
     assert "Carte de 3 fiches" in html
 
 
 def test_pins_never_hide_each_other_and_groups_count_the_rest(lyon: Territory, more_than_a_page: list[str]) -> None:
-    drawn = drawing.of_page(page_of(lyon), listing.SAYINGS)
+    drawn = static_map.build_list_map(page_of(lyon), listing.MAP_LABELS)
     assert drawn is not None
     spots = [(pin.x, pin.y) for pin in drawn.pins]
     assert len(spots) == 20
@@ -199,13 +199,13 @@ def test_pins_never_hide_each_other_and_groups_count_the_rest(lyon: Territory, m
 
 
 def page_of(place: Territory) -> Any:
-    from boucle.commons.search.lists import paging
+    from boucle.commons.search.lists import pagination
 
-    return paging.list_page(search.ask(place))
+    return pagination.get_page(search.ask(place))
 
 
 def test_the_table_holds_the_same_rows_in_the_same_order(lyon: Territory, client: Client) -> None:
-    factory.several(lyon, 3)
+    initiatives_factories.several(lyon, 3)
     html = page(client, vue="tableau")
     assert re.findall(r'<th scope="row"><a href="/f/\w+/">([^<]+)<', html) == titles(page(client))
 
@@ -216,7 +216,7 @@ def test_the_table_holds_the_same_rows_in_the_same_order(lyon: Territory, client
 def test_the_same_address_gives_the_same_rows_in_other_formats(
     lyon: Territory, client: Client, form: str, kind: str
 ) -> None:
-    rows = factory.several(lyon, 2)
+    rows = initiatives_factories.several(lyon, 2)
     answer = client.get(LIST, {"format": form, "theme": "recharge"})
     assert answer.status_code == 200
     assert answer["Content-Type"].startswith(kind)
@@ -251,7 +251,7 @@ def test_a_territory_that_is_not_open_has_no_list(lyon: Territory, client: Clien
 
 
 def test_clusters_are_where_the_list_says(lyon: Territory, client: Client) -> None:
-    rows = factory.several(lyon, 4)
+    rows = initiatives_factories.several(lyon, 4)
     answer = client.get("/t/metropole-de-lyon/clusters/", {"z": "10", "box": "4.5,45.5,5.2,46.0"}).json()
     assert sum(each["count"] for each in answer["clusters"]) == 4
     close = client.get("/t/metropole-de-lyon/clusters/", {"z": "18", "box": "4.909,45.733,4.913,45.738"}).json()
@@ -263,10 +263,10 @@ def test_clusters_are_where_the_list_says(lyon: Territory, client: Client) -> No
 def test_a_list_asks_the_database_a_fixed_number_of_times(
     lyon: Territory, client: Client, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
-    factory.several(lyon, 2)
+    initiatives_factories.several(lyon, 2)
     with django_assert_max_num_queries(17):
         page(client)
-    factory.several(lyon, 15)
+    initiatives_factories.several(lyon, 15)
     with django_assert_max_num_queries(17):
         assert len(titles(page(client))) == 17
 
@@ -282,8 +282,7 @@ def test_the_heading_says_what_and_where_in_plain_words(lyon: Territory) -> None
     }
     with translation.override("fr"):
         assert {
-            listing.write_fiches_heading(search.ask(lyon, **typed)).replace("\xa0", " "): typed
-            for typed in asked.values()
+            listing.format_heading(search.ask(lyon, **typed)).replace("\xa0", " "): typed for typed in asked.values()
         } == asked
 
 
@@ -300,7 +299,7 @@ def test_the_heading_says_what_and_where_in_plain_words(lyon: Territory) -> None
 def test_a_program_may_ask_for_its_format_by_the_accept_header(
     lyon: Territory, client: Client, accept: str, kind: str
 ) -> None:
-    factory.published(lyon)
+    initiatives_factories.published(lyon)
     assert client.get(LIST, headers={"accept": accept})["Content-Type"].startswith(kind)
 
 

@@ -6,42 +6,42 @@ import zlib
 import pytest
 from PIL import Image
 
-from boucle.foundation.core import pictures as photo
-from tests.factories import initiatives as factory
+from boucle.foundation.core import images
+from tests.factories import initiatives as initiatives_factories
 
 
 def code(data: bytes) -> str:
-    with pytest.raises(photo.PhotoError) as refused:
-        photo.reencode(data)
+    with pytest.raises(images.ImageError) as refused:
+        images.reencode(data)
     return refused.value.code
 
 
 def test_a_large_photo_becomes_a_small_webp() -> None:
-    kept = photo.reencode(factory.picture(4000, 3000))
+    kept = images.reencode(initiatives_factories.picture(4000, 3000))
     drawn = Image.open(io.BytesIO(kept.image))
     assert (drawn.format, drawn.size) == ("WEBP", (1600, 1200))
     assert (kept.width, kept.height) == drawn.size
-    assert photo.read_picture(kept.image) == kept
+    assert images.load_image(kept.image) == kept
 
 
 def test_a_small_photo_is_not_enlarged() -> None:
-    assert photo.reencode(factory.picture(300, 200, "PNG")).width == 300
+    assert images.reencode(initiatives_factories.picture(300, 200, "PNG")).width == 300
 
 
 def test_place_date_and_camera_are_taken_out() -> None:
     exif = Image.Exif()
     exif[0x010F] = "Telephone of somebody"
     exif.get_ifd(0x8825)[1] = "N"
-    drawn = Image.open(io.BytesIO(photo.reencode(factory.picture(exif=exif.tobytes())).image))
+    drawn = Image.open(io.BytesIO(images.reencode(initiatives_factories.picture(exif=exif.tobytes())).image))
     assert not drawn.getexif()
     assert "exif" not in drawn.info
-    assert b"Telephone" not in photo.reencode(factory.picture(exif=exif.tobytes())).image
+    assert b"Telephone" not in images.reencode(initiatives_factories.picture(exif=exif.tobytes())).image
 
 
 def test_a_photo_taken_sideways_stands_upright() -> None:
     exif = Image.Exif()
     exif[0x0112] = 6
-    kept = photo.reencode(factory.picture(400, 200, exif=exif.tobytes()))
+    kept = images.reencode(initiatives_factories.picture(400, 200, exif=exif.tobytes()))
     assert (kept.width, kept.height) == (200, 400)
 
 
@@ -62,11 +62,11 @@ def test_what_is_no_photo_is_refused(data: bytes) -> None:
 
 
 def test_a_photo_cut_short_is_refused() -> None:
-    assert code(factory.picture()[:2000]) == "unreadable"
+    assert code(initiatives_factories.picture()[:2000]) == "unreadable"
 
 
 def test_a_photo_of_more_than_ten_megabytes_is_refused() -> None:
-    assert code(b"\xff\xd8" + b"\x00" * photo.HEAVIEST) == "heavy"
+    assert code(b"\xff\xd8" + b"\x00" * images.MAX_BYTES) == "heavy"
 
 
 def test_few_bytes_that_unpack_into_gigabytes_are_refused() -> None:
@@ -83,4 +83,4 @@ def test_few_bytes_that_unpack_into_gigabytes_are_refused() -> None:
 def test_transparency_and_palettes_are_drawn() -> None:
     drawn = io.BytesIO()
     Image.new("RGBA", (50, 50), (0, 0, 0, 0)).save(drawn, "PNG")
-    assert photo.reencode(drawn.getvalue()).width == 50
+    assert images.reencode(drawn.getvalue()).width == 50

@@ -8,16 +8,16 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from boucle.during.initiatives.models import Photo
-from boucle.foundation.core import pictures as photo
-from boucle.foundation.lifecycle import queries as lifecycle
+from boucle.foundation.core import images
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages.models import Letter
-from boucle.foundation.situations import actions as situations
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions
-from tests.factories import initiatives as factory
+from tests.factories import initiatives as initiatives_factories
 
 pytestmark = pytest.mark.django_db
 PROPOSE = "/t/metropole-de-lyon/propose/"
@@ -25,11 +25,11 @@ PROPOSE = "/t/metropole-de-lyon/propose/"
 
 @scenes.scene
 def lyon() -> Territory:
-    return factory.metropole()
+    return initiatives_factories.metropole()
 
 
 def send(client: Client, status: int = 200, address: str = PROPOSE, **changes: Any) -> str:
-    answer = client.post(address, factory.typed(**changes), headers={"accept-language": "fr"})
+    answer = client.post(address, initiatives_factories.typed(**changes), headers={"accept-language": "fr"})
     assert answer.status_code == status, answer.content.decode()[:200]
     return answer.content.decode().replace("\xa0", " ")
 
@@ -56,7 +56,7 @@ def test_sending_gives_a_reference_and_a_private_link_that_works(lyon: Territory
     assert row.reference in html
     link = re.search(r"/follow/([\w-]+)/", html)
     assert link is not None
-    assert lifecycle.by_secret(link[1]) == row
+    assert lifecycle_queries.find_by_secret(link[1]) == row
     assert (row.state, row.territory.name) == ("proposed", "Bron")
 
 
@@ -66,11 +66,11 @@ def test_the_private_contact_is_kept_apart_and_the_receipt_is_mailed(lyon: Terri
     assert (contact.email, contact.phone) == ("moi@soupe.example", "06 00 00 00 00")
     letter = Letter.objects.get()
     assert (letter.template, letter.contact) == ("receipt", contact)
-    assert "moi@soupe.example" not in str(lifecycle.content(Contribution.objects.get()))
+    assert "moi@soupe.example" not in str(lifecycle_queries.get_content(Contribution.objects.get()))
 
 
 def test_a_form_sent_twice_makes_one_fiche(lyon: Territory, client: Client) -> None:
-    typed = factory.typed(is_seen="1")
+    typed = initiatives_factories.typed(is_seen="1")
     first = client.post(PROPOSE, typed)
     second = client.post(PROPOSE, typed, headers={"accept-language": "fr"}).content.decode()
     assert first.status_code == 200
@@ -81,7 +81,7 @@ def test_a_form_sent_twice_makes_one_fiche(lyon: Territory, client: Client) -> N
 
 
 def test_similar_fiches_are_shown_once_before_anything_is_sent(lyon: Territory, client: Client) -> None:
-    other = factory.published(lyon, title="Soupe chaude à la salle des fêtes", theme="manger")
+    other = initiatives_factories.published(lyon, title="Soupe chaude à la salle des fêtes", theme="manger")
     html = send(client)
     assert "ressemble à la vôtre" in html
     assert other.title in html
@@ -94,7 +94,7 @@ def test_similar_fiches_are_shown_once_before_anything_is_sent(lyon: Territory, 
 
 
 def test_the_fragment_shows_similar_fiches_while_somebody_types(lyon: Territory, client: Client) -> None:
-    other = factory.published(lyon, title="Soupe chaude à la salle des fêtes", theme="manger")
+    other = initiatives_factories.published(lyon, title="Soupe chaude à la salle des fêtes", theme="manger")
     answer = client.post("/t/metropole-de-lyon/similar/", {"title": "Soupe chaude, salle des fêtes", "theme": "manger"})
     assert other.title in answer.content.decode()
     nothing = client.post("/t/metropole-de-lyon/similar/", {"title": "Vélo\x00"}, headers={"accept-language": "fr"})
@@ -160,14 +160,14 @@ def test_a_commune_that_several_names_answer_to_is_chosen_from_a_list(client: Cl
 
 
 def test_a_photo_is_drawn_anew_and_described(lyon: Territory, client: Client) -> None:
-    file = SimpleUploadedFile("porte.jpg", factory.picture(), "image/jpeg")
+    file = SimpleUploadedFile("porte.jpg", initiatives_factories.picture(), "image/jpeg")
     html = send(client, 422, photo=file)
     assert "Dites en quelques mots ce que montre la photo." in html
     assert "La photo est à choisir de nouveau" in html
-    file = SimpleUploadedFile("porte.jpg", factory.picture(), "image/jpeg")
+    file = SimpleUploadedFile("porte.jpg", initiatives_factories.picture(), "image/jpeg")
     send(client, photo=file, photo_description="Une porte verte")
     kept = Photo.objects.get()
-    assert kept.width == photo.LONGEST_SIDE
+    assert kept.width == images.MAX_SIDE_PIXELS
     assert Contribution.objects.get().initiative.photo_key == kept.key
 
 
@@ -176,7 +176,7 @@ def test_a_photo_is_drawn_anew_and_described(lyon: Territory, client: Client) ->
     [
         ("photo.jpg", b"MZ\x90\x00 a program", "Ce fichier n’est pas une image que nous savons lire"),
         ("photo.svg", b"<svg onload='alert(1)'/>", "Ce fichier n’est pas une image que nous savons lire"),
-        ("photo.jpg", b"\xff\xd8" + b"\x00" * photo.HEAVIEST, "Cette image pèse plus de 10 Mo"),
+        ("photo.jpg", b"\xff\xd8" + b"\x00" * images.MAX_BYTES, "Cette image pèse plus de 10 Mo"),
     ],
 )
 def test_an_oversized_or_disguised_photo_is_refused_with_a_sentence(
@@ -197,7 +197,7 @@ def test_a_situation_gives_the_fiche_its_nature(lyon: Territory, client: Client)
 
 def test_a_situation_closed_meanwhile_says_so_and_loses_nothing(lyon: Territory, client: Client) -> None:
     situation = contributions.situation(lyon)
-    situations.close(situation=situation, by=accounts.coordinator(lyon), report={})
+    situations_actions.close(situation=situation, by=accounts.coordinator(lyon), report={})
     html = send(client, 422, f"{PROPOSE}?situation={situation.slug}")
     assert "Cette situation est close" in html or "This situation is closed" in html
     assert 'value="Soupe chaude, salle des fêtes"' in html
@@ -212,7 +212,7 @@ def test_an_unknown_situation_or_territory_is_not_found(lyon: Territory, client:
 
 def test_a_form_of_another_site_is_refused(lyon: Territory) -> None:
     client = Client(enforce_csrf_checks=True)
-    assert client.post(PROPOSE, factory.typed()).status_code == 422  # shown again, with its input
+    assert client.post(PROPOSE, initiatives_factories.typed()).status_code == 422  # shown again, with its input
     assert not Contribution.objects.exists()
 
 

@@ -15,7 +15,7 @@ from boucle.during.initiatives import actions
 from boucle.during.initiatives.models import Claim, Report
 from boucle.during.initiatives.queries import open_items
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact, ContactReading, Contribution
@@ -24,43 +24,45 @@ from boucle.foundation.messages.models import Letter
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
-from tests.factories import initiatives as factory
+from tests.factories import initiatives as initiatives_factories
 
 pytestmark = pytest.mark.django_db
 
 
 @scenes.scene
 def lyon() -> Territory:
-    return factory.metropole()
+    return initiatives_factories.metropole()
 
 
 def send(client: Client, row: Contribution, step: str, status: int = 200, **typed: Any) -> str:
-    answer = client.post(f"/f/{row.reference}/{step}/", factory.guarded(**typed), headers={"accept-language": "fr"})
+    answer = client.post(
+        f"/f/{row.reference}/{step}/", initiatives_factories.guarded(**typed), headers={"accept-language": "fr"}
+    )
     assert answer.status_code == status
     return answer.content.decode().replace("\xa0", " ")
 
 
 def claimed(row: Contribution) -> Claim:
-    return actions.claim(
+    return actions.create_claim(
         contribution=row,
         organisation="Les Tilleuls",
         reason="C’est notre salle.",
-        contact=lifecycle.ContactDetails(email="bureau@tilleuls.example"),
+        contact=lifecycle_actions.ContactDetails(email="bureau@tilleuls.example"),
         form_key=uuid.uuid4(),
     )
 
 
 @pytest.mark.parametrize("step", ["report", "message", "claim"])
 def test_each_form_opens_for_anybody_and_only_on_a_public_fiche(lyon: Territory, client: Client, step: str) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     assert client.get(f"/f/{row.reference}/{step}/").status_code == 200
-    hidden = factory.proposed(lyon).contribution
+    hidden = initiatives_factories.proposed(lyon).contribution
     assert client.get(f"/f/{hidden.reference}/{step}/").status_code == 404
-    assert client.post(f"/f/{hidden.reference}/{step}/", factory.guarded(text="x")).status_code == 404
+    assert client.post(f"/f/{hidden.reference}/{step}/", initiatives_factories.guarded(text="x")).status_code == 404
 
 
 def test_a_problem_is_reported_once_even_when_sent_twice(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     key = str(uuid.uuid4())
     for _ in range(2):
         assert "Merci." in send(client, row, "report", key=key, text="Porte close \x00<b>le lundi</b>")
@@ -69,7 +71,7 @@ def test_a_problem_is_reported_once_even_when_sent_twice(lyon: Territory, client
 
 
 def test_a_message_reaches_the_author_and_shows_no_address(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     Letter.objects.all().delete()
     html = send(client, row, "message", text="Puis-je venir à vélo ?", email="visiteur@velo.example")
     assert "auteur@tilleuls.example" not in html
@@ -82,7 +84,7 @@ def test_a_message_reaches_the_author_and_shows_no_address(lyon: Territory, clie
 
 
 def test_a_message_sent_twice_is_passed_on_once(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     key = str(uuid.uuid4())
     for _ in range(2):
         send(client, row, "message", key=key, text="Bonjour", email="visiteur@velo.example")
@@ -93,22 +95,22 @@ def test_a_message_sent_twice_is_passed_on_once(lyon: Territory, client: Client)
 def test_the_senders_address_is_deleted_within_a_week_even_while_the_fiche_is_public(
     lyon: Territory, client: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     send(client, row, "message", text="Bonjour", email="visiteur@velo.example")
     today = clock.today()
     monkeypatch.setattr(clock, "today", lambda: today + timedelta(days=8))
-    assert actions.purge() == 1
+    assert actions.purge_expired() == 1
     assert not Contact.objects.filter(purpose=Purpose.SENDER).exists()
     assert Contact.objects.filter(purpose=Purpose.AUTHOR).exists()
 
 
 def test_nobody_can_write_where_no_address_was_given(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon, email="")
+    row = initiatives_factories.published(lyon, email="")
     assert client.get(f"/f/{row.reference}/message/").status_code == 404
 
 
 def test_a_claim_waits_for_a_referent_with_its_address_apart(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     html = send(client, row, "claim", organisation="Les Tilleuls", email="bureau@tilleuls.example", reason="À nous.")
     assert "Un référent la vérifie" in html
     claim = Claim.objects.get()
@@ -118,44 +120,44 @@ def test_a_claim_waits_for_a_referent_with_its_address_apart(lyon: Territory, cl
 
 
 def test_an_approved_claim_gives_a_new_link_and_ends_the_old_one(lyon: Territory) -> None:
-    made = factory.proposed(lyon)
-    row = factory.publish(made, lyon)
+    made = initiatives_factories.proposed(lyon)
+    row = initiatives_factories.publish(made, lyon)
     claim = claimed(row)
     secret = actions.approve_claim(claim=claim, user=accounts.coordinator(lyon))
-    assert queries.by_secret(secret) == row
-    assert queries.by_secret(made.secret) is None
+    assert queries.find_by_secret(secret) == row
+    assert queries.find_by_secret(made.secret) is None
     author = Contact.objects.get(contribution=row, purpose=Purpose.AUTHOR)
     assert author.email == "bureau@tilleuls.example"
     letter = Letter.objects.get(template="claim_approved")
     assert (letter.contact, secret in letter.once["private_path"]) == (author, True)
-    with pytest.raises(rules.NotPossible):
+    with pytest.raises(rules.NotAllowedError):
         actions.approve_claim(claim=claim, user=accounts.coordinator(lyon))
 
 
 def test_a_refused_claim_changes_nothing_and_forgets_the_address(lyon: Territory) -> None:
-    made = factory.proposed(lyon)
-    claim = claimed(factory.publish(made, lyon))
+    made = initiatives_factories.proposed(lyon)
+    claim = claimed(initiatives_factories.publish(made, lyon))
     refused = actions.refuse_claim(claim=claim, user=accounts.coordinator(lyon))
     assert refused.is_approved is False
-    assert queries.by_secret(made.secret) is not None
+    assert queries.find_by_secret(made.secret) is not None
     assert not Contact.objects.filter(purpose=Purpose.CLAIMANT).exists()
 
 
 def test_a_stranger_decides_about_nothing(lyon: Territory) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     claim = claimed(row)
-    report = actions.report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
+    report = actions.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
     stranger = accounts.stranger()
     for refused in (actions.approve_claim, actions.refuse_claim):
         with pytest.raises(PermissionDenied):
             refused(claim=claim, user=stranger)
     with pytest.raises(PermissionDenied):
-        actions.handle_report(report=report, user=stranger)
+        actions.mark_report_handled(report=report, user=stranger)
 
 
 def test_a_referent_sees_what_waits_and_decides_from_the_page(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
-    report = actions.report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
+    row = initiatives_factories.published(lyon)
+    report = actions.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
     claim = claimed(row)
     client.force_login(accounts.coordinator(lyon))
     listed = client.get("/requests/").content.decode()
@@ -177,7 +179,7 @@ def test_a_referent_sees_what_waits_and_decides_from_the_page(lyon: Territory, c
 
 
 def test_strangers_and_passers_by_do_not_enter_the_work_side(lyon: Territory, client: Client) -> None:
-    row = factory.published(lyon)
+    row = initiatives_factories.published(lyon)
     for address in ("/requests/", f"/f/{row.reference}/requests/"):
         assert client.get(address).status_code == 302
     client.force_login(accounts.stranger())
@@ -188,17 +190,17 @@ def test_strangers_and_passers_by_do_not_enter_the_work_side(lyon: Territory, cl
 def test_the_list_of_requests_asks_a_fixed_number_of_times(
     lyon: Territory, client: Client, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
-    rows = factory.several(lyon, 4)
+    rows = initiatives_factories.several(lyon, 4)
     client.force_login(accounts.coordinator(lyon))
     for row in rows:
-        actions.report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
+        actions.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
         claimed(row)
     with django_assert_max_num_queries(12):
         client.get("/requests/")
 
 
 def test_a_decided_claim_has_a_date(lyon: Territory) -> None:
-    claim = claimed(factory.published(lyon))
+    claim = claimed(initiatives_factories.published(lyon))
     with pytest.raises(IntegrityError), transaction.atomic():
         Claim.objects.filter(pk=claim.pk).update(is_approved=True)
 
@@ -207,24 +209,26 @@ def test_a_decided_claim_has_a_date(lyon: Territory) -> None:
 @pytest.mark.parametrize("data", [{"text": "Mon voisin se noie"}, {"text": "Venez au 3", "in_danger": "yes"}])
 def test_a_call_for_help_about_a_fiche_reaches_the_referents(lyon: Territory, step: str, data: dict[str, Any]) -> None:
     without_cookies = Client(enforce_csrf_checks=True)
-    assert "tel:112" in send(without_cookies, factory.published(lyon), step, **data)
+    assert "tel:112" in send(without_cookies, initiatives_factories.published(lyon), step, **data)
     [source] = open_items.list_report_sources()
     item, staff = source.build(source.rows.get()), Client()
     staff.force_login(accounts.coordinator(lyon))
     assert item.is_urgent and data["text"] in staff.get(item.url).text
     Report.objects.update(handled_at=clock.now() - timedelta(days=31))
-    actions.purge()
+    actions.purge_expired()
     assert not Report.objects.exists()
 
 
 def test_a_fiche_that_calls_for_help_passes_the_guards_and_is_urgent(lyon: Territory, client: Client) -> None:
-    data = factory.typed(title="Au secours", text="Mon voisin se noie", stamp=factory.stamp(0), email="")
+    data = initiatives_factories.typed(
+        title="Au secours", text="Mon voisin se noie", stamp=initiatives_factories.stamp(0), email=""
+    )
     assert "signalé comme urgent" in client.post(f"/t/{lyon.slug}/propose/", data).text
     assert Contribution.objects.get().is_urgent
 
 
 def test_the_sender_of_a_message_sees_that_it_was_not_sent(lyon: Territory, client: Client) -> None:
-    row, key = factory.published(lyon), uuid.uuid4()
+    row, key = initiatives_factories.published(lyon), uuid.uuid4()
     assert "mark proposed" in send(client, row, "message", text="Bonjour", key=key)
     Letter.objects.update(trouble="post")
     assert "mark rejected" in client.get(f"/f/{row.reference}/message/?delivery={key}").text

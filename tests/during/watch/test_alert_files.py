@@ -8,8 +8,9 @@ import pytest
 import shapely
 from lxml import etree
 
-from boucle.during.watch.alerts import actions, files
-from boucle.during.watch.alerts.engine import areas, pasting, words, writing
+from boucle.during.watch.alerts import exports as alerts_exports
+from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.alerts.engine import areas, cap_xml, paste_texts, phrases
 from boucle.during.watch.enums import CapMessageType
 from boucle.during.watch.models import PublicAlert
 from boucle.foundation.territories.models import Outline, Territory
@@ -19,7 +20,7 @@ from tests.factories import contributions, watch
 from tests.factories.watch import Crew
 
 SCHEMA = Path(__file__).resolve().parents[4] / "shared/data/alertes-cap/cap12.xsd"
-CAP = {"c": writing.NAMESPACE}
+CAP = {"c": cap_xml.NAMESPACE}
 SQUARE = {"type": "Polygon", "coordinates": [[[4.9, 45.7], [4.95, 45.7], [4.95, 45.75], [4.9, 45.75], [4.9, 45.7]]]}
 
 
@@ -34,7 +35,7 @@ def players() -> Crew:
 
 
 def read(alert: PublicAlert) -> Any:
-    return etree.fromstring(files.make_cap(alert))
+    return etree.fromstring(alerts_exports.render_cap(alert))
 
 
 def draw(place: Territory, geometry: dict[str, Any]) -> None:
@@ -47,10 +48,10 @@ def test_files_are_valid_and_an_exercise_says_so_everywhere(crew: Crew, players:
     schema = etree.XMLSchema(etree.parse(SCHEMA))
     draw(crew.room.situation.territory, SQUARE)
     first = send(crew, circle="45.73,4.91 2")
-    update = actions.write_alert(room=crew.room, user=crew.press, draft=draft(), follows=first)
-    update = actions.approve_alert(alert=update, user=crew.mayor)
-    end = actions.write_alert(room=crew.room, user=crew.press, draft=draft(), follows=update, is_end=True)
-    end = actions.approve_alert(alert=end, user=crew.mayor)
+    update = publication.create_alert(room=crew.room, user=crew.press, draft=draft(), follows=first)
+    update = publication.approve_alert(alert=update, user=crew.mayor)
+    end = publication.create_alert(room=crew.room, user=crew.press, draft=draft(), follows=update, is_end=True)
+    end = publication.approve_alert(alert=end, user=crew.mayor)
     for alert in (first, update, end, send(players)):
         schema.assertValid(read(alert))
     file = read(end)
@@ -75,34 +76,36 @@ def test_an_area_is_made_of_borders_and_of_circles_where_none_is_drawn(crew: Cre
 
 def test_a_polygon_is_closed_turns_against_the_clock_and_holds_everybody() -> None:
     coast = shapely.Point(4.9, 45.7).buffer(0.1, quad_segs=400).difference(shapely.Point(4.95, 45.75).buffer(0.03))
-    (ring,) = areas.write_polygons([shapely.geometry.mapping(coast)])
+    (ring,) = areas.format_polygons([shapely.geometry.mapping(coast)])
     points = [tuple(map(float, point.split(","))) for point in ring.split(" ")]
     drawn = shapely.Polygon([(lon, lat) for lat, lon in points])
-    assert points[0] == points[-1] and len(points) <= areas.MOST_POINTS
+    assert points[0] == points[-1] and len(points) <= areas.MAX_POINTS
     assert drawn.exterior.is_ccw and drawn.covers(coast)
-    assert areas.write_polygons([]) == []
+    assert areas.format_polygons([]) == []
 
 
 def test_moments_have_the_offset_that_the_standard_asks_for() -> None:
     moment = datetime(2026, 7, 14, 20, 0, 5, 999, tzinfo=UTC)
-    assert writing.write_cap_time(moment) == "2026-07-14T20:00:05-00:00"
-    assert writing.write_cap_time(moment.astimezone(timezone(timedelta(hours=2)))) == "2026-07-14T22:00:05+02:00"
+    assert cap_xml.format_cap_time(moment) == "2026-07-14T20:00:05-00:00"
+    assert cap_xml.format_cap_time(moment.astimezone(timezone(timedelta(hours=2)))) == "2026-07-14T22:00:05+02:00"
 
 
 def test_each_ready_word_is_there_in_each_language() -> None:
-    known = words.read_words()
+    known = phrases.load_phrases()
     for group in ("frame", "events", "steps"):
         for code, each in known[group].items():
             assert set(known["languages"]) <= set(each), (group, code)
     today = datetime(2026, 7, 14, 22, 30, tzinfo=UTC)
-    assert words.say_end(today, today.date(), "fr") == "Jusqu’à 22\u00a0h\u00a030"
-    assert words.say_end(today, today.date() - timedelta(days=1), "en") == "Until 14/07, 22:30"
+    assert phrases.format_expiry(today, today.date(), "fr") == "Jusqu’à 22\u00a0h\u00a030"
+    assert phrases.format_expiry(today, today.date() - timedelta(days=1), "en") == "Until 14/07, 22:30"
 
 
 def test_a_text_message_holds_what_it_can_and_always_where_to_read_more() -> None:
-    steps = words.say_steps(["upstairs", "car", "school", "emergency"], "fr")
-    told = pasting.Told("Inondation : Trooz", steps, "Jusqu’à 22 h", "https://boucle.example/t/trooz/alerts/", "Trooz")
-    short, whole = pasting.compose_short(told), pasting.compose_whole(told)
+    steps = phrases.get_step_labels(["upstairs", "car", "school", "emergency"], "fr")
+    told = paste_texts.AlertParts(
+        "Inondation : Trooz", steps, "Jusqu’à 22 h", "https://boucle.example/t/trooz/alerts/", "Trooz"
+    )
+    short, whole = paste_texts.compose_sms(told), paste_texts.compose_full(told)
     assert (short.size.texts, short.left_out) == (1, 1)
     assert short.text.startswith("Inondation : Trooz. Montez à l'étage.") and short.text.endswith(told.address)
     assert whole.size.fits_broadcast and all(step.replace("’", "'") in whole.text for step in steps)

@@ -136,7 +136,7 @@ def test_every_public_page_says_that_an_alert_is_in_force(crew: Crew, client: Cl
     address = reverse("watch:public_alerts", args=[place.slug])
     assert address in client.get(other).content.decode()
     assert "Montez." in client.get(home).content.decode()
-    with clock.at(alert.expires_at):
+    with clock.freeze(alert.expires_at):
         assert LOUD not in client.get(other).content.decode() + client.get(home).content.decode()
 
 

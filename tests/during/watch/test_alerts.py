@@ -9,13 +9,14 @@ from django.db import IntegrityError, transaction
 from django.test import Client
 from django.urls import reverse
 
-from boucle.during.watch.alerts import actions, lists, reminding
-from boucle.during.watch.alerts.actions import AlertDraft, Outdated
+from boucle.during.watch.alerts import queries as alerts_queries
+from boucle.during.watch.alerts.actions import publication, reminders
+from boucle.during.watch.alerts.actions.publication import AlertDraft, StaleAlertError
 from boucle.during.watch.enums import CapMessageType, CapStatus, EntryKind
 from boucle.during.watch.models import PublicAlert
-from boucle.during.watch.open_items import escalation
+from boucle.during.watch.open_items.actions import escalation
 from boucle.foundation.core import clock, ids
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.models import Letter
 from tests import scenes
 from tests.factories import contributions, watch
@@ -41,25 +42,25 @@ def draft(hours: float = 3, headline: str = LOUD, **fields: Any) -> AlertDraft:
 
 
 def write(crew: Crew, **fields: Any) -> PublicAlert:
-    return actions.write_alert(room=crew.room, user=crew.press, draft=draft(**fields))
+    return publication.create_alert(room=crew.room, user=crew.press, draft=draft(**fields))
 
 
 def send(crew: Crew, **fields: Any) -> PublicAlert:
-    return actions.approve_alert(alert=write(crew, **fields), user=crew.mayor, role="Mayor")
+    return publication.approve_alert(alert=write(crew, **fields), user=crew.mayor, role="Mayor")
 
 
 def test_somebody_else_approves_and_the_log_has_it(crew: Crew) -> None:
     alert = write(crew)
     for user in (crew.phone, crew.outsider):
         with pytest.raises(PermissionDenied):
-            actions.approve_alert(alert=alert, user=user)
-    with pytest.raises(NotPossible, match="quelqu’un d’autre"):
-        actions.approve_alert(alert=alert, user=crew.press)
-    sent = actions.approve_alert(alert=alert, user=crew.mayor, role="Mayor")
-    assert actions.approve_alert(alert=alert, user=crew.mayor) == sent  # pressed twice
+            publication.approve_alert(alert=alert, user=user)
+    with pytest.raises(NotAllowedError, match="quelqu’un d’autre"):
+        publication.approve_alert(alert=alert, user=crew.press)
+    sent = publication.approve_alert(alert=alert, user=crew.mayor, role="Mayor")
+    assert publication.approve_alert(alert=alert, user=crew.mayor) == sent  # pressed twice
     entry = crew.room.entries.get()
     assert (entry.role, LOUD in entry.text) == ("Mayor", True)
-    assert lists.list_going_on(crew.room.situation.territory) == [sent]
+    assert alerts_queries.list_current(crew.room.situation.territory) == [sent]
 
 
 def test_the_database_lets_nobody_approve_their_own_words(crew: Crew) -> None:
@@ -73,58 +74,58 @@ def test_the_database_lets_nobody_approve_their_own_words(crew: Crew) -> None:
 def test_what_is_approved_is_what_was_read(crew: Crew) -> None:
     alert = write(crew)
     seen = alert.written_at
-    actions.change_alert(alert=alert, user=crew.phone, draft=draft(headline="Autre chose"), seen=seen)
-    with pytest.raises(Outdated):
-        actions.approve_alert(alert=alert, user=crew.mayor, seen=seen)
-    sent = actions.approve_alert(alert=alert, user=crew.mayor)
-    with pytest.raises(NotPossible, match="ne change plus"):
-        actions.change_alert(alert=sent, user=crew.press, draft=draft(), seen=None)
-    actions.discard_alert(alert=sent, user=crew.press)
-    assert lists.find_public(sent.uid) == sent
+    publication.update_alert(alert=alert, user=crew.phone, draft=draft(headline="Autre chose"), seen=seen)
+    with pytest.raises(StaleAlertError):
+        publication.approve_alert(alert=alert, user=crew.mayor, seen=seen)
+    sent = publication.approve_alert(alert=alert, user=crew.mayor)
+    with pytest.raises(NotAllowedError, match="ne change plus"):
+        publication.update_alert(alert=sent, user=crew.press, draft=draft(), seen=None)
+    publication.discard_alert(alert=sent, user=crew.press)
+    assert alerts_queries.find_public(sent.uid) == sent
 
 
 def test_an_update_replaces_an_alert_once_and_an_end_ends_it(crew: Crew) -> None:
     place, first = crew.room.situation.territory, send(crew)
     update, rival = (
-        actions.write_alert(room=crew.room, user=crew.press, draft=draft(headline=words), follows=first)
+        publication.create_alert(room=crew.room, user=crew.press, draft=draft(headline=words), follows=first)
         for words in ("L’eau monte encore", "L’eau baisse")
     )
-    assert lists.list_going_on(place) == [first]
-    update = actions.approve_alert(alert=update, user=crew.mayor)
-    with pytest.raises(NotPossible):
-        actions.approve_alert(alert=rival, user=crew.mayor)
-    assert lists.list_going_on(place) == [update]
-    end = actions.write_alert(room=crew.room, user=crew.press, draft=draft(), follows=update, is_end=True)
-    end = actions.approve_alert(alert=end, user=crew.mayor)
-    assert (end.type, [each.type for each in lists.list_going_on(place)]) == (CapMessageType.CANCEL, ["Cancel"])
-    with pytest.raises(NotPossible):
-        actions.write_alert(room=crew.room, user=crew.press, draft=draft(), follows=end)
+    assert alerts_queries.list_current(place) == [first]
+    update = publication.approve_alert(alert=update, user=crew.mayor)
+    with pytest.raises(NotAllowedError):
+        publication.approve_alert(alert=rival, user=crew.mayor)
+    assert alerts_queries.list_current(place) == [update]
+    end = publication.create_alert(room=crew.room, user=crew.press, draft=draft(), follows=update, is_end=True)
+    end = publication.approve_alert(alert=end, user=crew.mayor)
+    assert (end.type, [each.type for each in alerts_queries.list_current(place)]) == (CapMessageType.CANCEL, ["Cancel"])
+    with pytest.raises(NotAllowedError):
+        publication.create_alert(room=crew.room, user=crew.press, draft=draft(), follows=end)
 
 
 def test_an_alert_has_an_end_and_the_log_asks_who_renews_it(crew: Crew) -> None:
     for hours in (-1, 24 * 8):
-        with pytest.raises(NotPossible):
+        with pytest.raises(NotAllowedError):
             write(crew, hours=hours)
     alert, place = send(crew), crew.room.situation.territory
-    assert reminding.watch_alerts() == 0
-    with clock.at(alert.expires_at - timedelta(minutes=20)):
-        assert (reminding.watch_alerts(), reminding.watch_alerts()) == (1, 0)
+    assert reminders.process_expiring_alerts() == 0
+    with clock.freeze(alert.expires_at - timedelta(minutes=20)):
+        assert (reminders.process_expiring_alerts(), reminders.process_expiring_alerts()) == (1, 0)
         question = crew.room.entries.get(kind=EntryKind.QUESTION)
     revision = type(place).objects.get(pk=place.pk).revision
-    with clock.at(alert.expires_at + timedelta(minutes=1)):
-        assert lists.list_going_on(place) == []
-        assert (reminding.watch_alerts(), reminding.watch_alerts()) == (1, 0)
+    with clock.freeze(alert.expires_at + timedelta(minutes=1)):
+        assert alerts_queries.list_current(place) == []
+        assert (reminders.process_expiring_alerts(), reminders.process_expiring_alerts()) == (1, 0)
     assert not question.settled_by.exists()
     assert type(place).objects.get(pk=place.pk).revision > revision
 
 
 def test_whoever_renews_an_alert_answers_the_question(crew: Crew) -> None:
     alert = send(crew)
-    with clock.at(alert.expires_at - timedelta(minutes=20)):
-        reminding.watch_alerts()
-        update = actions.write_alert(room=crew.room, user=crew.press, draft=draft(), follows=alert)
-        actions.approve_alert(alert=update, user=crew.mayor)
-        assert lists.find_reminder(alert) is None
+    with clock.freeze(alert.expires_at - timedelta(minutes=20)):
+        reminders.process_expiring_alerts()
+        update = publication.create_alert(room=crew.room, user=crew.press, draft=draft(), follows=alert)
+        publication.approve_alert(alert=update, user=crew.mayor)
+        assert alerts_queries.find_reminder(alert) is None
 
 
 def test_nothing_of_an_exercise_is_public(players: Crew, client: Client) -> None:
@@ -144,18 +145,18 @@ def test_the_public_of_a_commune_reads_what_concerns_it(crew: Crew) -> None:
     oullins = contributions.commune("Oullins")
     everywhere = send(crew)
     only_bron = send(crew, communes=[bron])
-    assert lists.list_going_on(bron) == [only_bron, everywhere]
-    assert lists.list_going_on(around) == [only_bron, everywhere]
-    assert lists.list_going_on(oullins) == []
+    assert alerts_queries.list_current(bron) == [only_bron, everywhere]
+    assert alerts_queries.list_current(around) == [only_bron, everywhere]
+    assert alerts_queries.list_current(oullins) == []
 
 
 @pytest.mark.parametrize("delay", [timedelta(minutes=-25), timedelta(days=3)])
 def test_staff_are_emailed_about_an_expiry_until_a_person_decides(crew: Crew, delay: timedelta) -> None:
     alert = send(crew)
-    with clock.at(alert.expires_at + delay):
-        reminding.watch_alerts()
+    with clock.freeze(alert.expires_at + delay):
+        reminders.process_expiring_alerts()
         assert escalation.escalate_emergencies() == 1
     assert "alerte" in Letter.objects.latest("pk").context["items"][0]["status"]
-    with clock.at(alert.expires_at + timedelta(days=4)):
-        reminding.watch_alerts()
+    with clock.freeze(alert.expires_at + timedelta(days=4)):
+        reminders.process_expiring_alerts()
         assert escalation.escalate_items() == 1

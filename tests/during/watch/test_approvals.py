@@ -9,14 +9,16 @@ from django.test import Client
 from django.urls import reverse
 from pytest_django import Settings
 
-from boucle.during.watch import actions as rooms
-from boucle.during.watch.alerts import actions, lists, open_items
-from boucle.during.watch.checking.notices import actions as notices
+from boucle.during.watch import actions as watch_actions
+from boucle.during.watch.alerts import open_items
+from boucle.during.watch.alerts import queries as alerts_queries
+from boucle.during.watch.alerts.actions import publication
 from boucle.during.watch.enums import EntryKind
 from boucle.during.watch.models import SituationReport
 from boucle.during.watch.open_items.queries import list_open_items
-from boucle.during.watch.reports import letters, readers, writing
-from boucle.foundation.accounts import actions as members
+from boucle.during.watch.reports.actions import drafts, emails, readers
+from boucle.during.watch.verification.notices import actions as notices_actions
+from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.messages import jobs
@@ -47,22 +49,22 @@ def list_items() -> list[OpenItem]:
 def test_a_mayor_alone_publishes_an_alert_with_a_logged_reason(client: Client) -> None:
     place = contributions.commune()
     mayor = accounts.coordinator(place, name="Mayor")
-    room = rooms.open_room(situations.situation(place, by=mayor))
-    alert = actions.write_alert(room=room, user=mayor, draft=test_alerts.draft())
+    room = watch_actions.get_or_create_room(situations.situation(place, by=mayor))
+    alert = publication.create_alert(room=room, user=mayor, draft=test_alerts.draft())
     client.force_login(mayor)
     assert "personne n’a été prévenu" in client.get(reverse("watch:alert", args=[room.pk, alert.pk])).text
     url, data = reverse("watch:decide_alert", args=[room.pk, alert.pk]), {"seen": alert.written_at.isoformat()}
     client.post(url, {**data, "override_reason": "  "})
-    assert lists.list_going_on(place) == []
+    assert alerts_queries.list_current(place) == []
     client.post(url, {**data, "override_reason": REASON})
-    assert lists.list_going_on(place) == [alert]
+    assert alerts_queries.list_current(place) == [alert]
     decision = room.entries.get(kind=EntryKind.DECISION)
     assert (decision.reason, decision.written_by) == (REASON, mayor)
     assert list_open_items(situation=room.situation) == []
 
 
 def test_the_override_gives_no_right_to_publish(crew: Crew, client: Client) -> None:
-    alert = actions.write_alert(room=crew.room, user=crew.phone, draft=test_alerts.draft())
+    alert = publication.create_alert(room=crew.room, user=crew.phone, draft=test_alerts.draft())
     client.force_login(crew.phone)
     data = {"seen": alert.written_at.isoformat(), "override_reason": REASON}
     assert client.post(reverse("watch:decide_alert", args=[crew.room.pk, alert.pk]), data).status_code == 403
@@ -70,19 +72,19 @@ def test_the_override_gives_no_right_to_publish(crew: Crew, client: Client) -> N
 
 def test_each_approver_is_emailed_once_and_the_draft_is_an_open_item(crew: Crew) -> None:
     alert = test_alerts.write(crew)
-    alert = actions.change_alert(alert=alert, user=crew.press, draft=test_alerts.draft(), seen=None)
+    alert = publication.update_alert(alert=alert, user=crew.press, draft=test_alerts.draft(), seen=None)
     jobs.send_all_due()
     assert sorted(email.to[0] for email in mail.outbox) == sorted([crew.checker.email, crew.mayor.email])
     [item] = list_items()
     assert item.url in mail.outbox[0].body
     assert item.is_urgent and item.unattended_since == alert.written_at + timedelta(minutes=5)
-    actions.approve_alert(alert=alert, user=crew.mayor)
+    publication.approve_alert(alert=alert, user=crew.mayor)
     assert list_items() == []
 
 
 @pytest.mark.usefixtures("mail_down")
 def test_with_mail_down_the_writer_is_given_the_number_to_call(crew: Crew, client: Client) -> None:
-    members.update_profile(user=crew.mayor, name="Mayor", phone="06 39 98 00 01")
+    accounts_actions.update_profile(user=crew.mayor, name="Mayor", phone="06 39 98 00 01")
     alert = test_alerts.write(crew)
     jobs.send_all_due()
     client.force_login(crew.press)
@@ -91,7 +93,7 @@ def test_with_mail_down_the_writer_is_given_the_number_to_call(crew: Crew, clien
 
 
 def test_a_writer_signs_their_own_report_with_a_logged_reason(crew: Crew, client: Client) -> None:
-    report = writing.begin_report(room=crew.room, user=crew.mayor)
+    report = drafts.get_or_create_draft(room=crew.room, user=crew.mayor)
     test_reports.write(report, crew.mayor, worries="La Vesdre monte.")
     jobs.send_all_due()
     assert sorted(email.to[0] for email in mail.outbox) == sorted([crew.checker.email, crew.press.email])
@@ -111,7 +113,7 @@ def test_a_writer_signs_their_own_report_with_a_logged_reason(crew: Crew, client
 def test_one_person_confirms_and_publishes_a_notice(crew: Crew) -> None:
     place = crew.room.situation.territory
     signal, decider = watch.confirmed(place), contributions.standing_decider(place)
-    notice = notices.publish_notice(signal=signal, user=decider, content={"title": "Eau coupée"})
+    notice = notices_actions.publish_notice(signal=signal, user=decider, content={"title": "Eau coupée"})
     assert notice.contribution.is_public
 
 
@@ -126,7 +128,7 @@ def test_a_report_is_not_shown_as_sent_while_mail_is_down(crew: Crew, client: Cl
         is_for_exercises=False,
     )
     report = test_reports.signed(crew)
-    letters.send_report(report=report, user=crew.mayor)
+    emails.send_report(report=report, user=crew.mayor)
     jobs.send_all_due()
     client.force_login(crew.mayor)
     listing = client.get(reverse("watch:reports", args=[crew.room.pk]))

@@ -7,12 +7,13 @@ from django.core.cache import cache
 from django.test import Client
 
 from boucle.before.plans.models import Person
-from boucle.during.watch.checking import actions as checking
-from boucle.during.watch.enums import Origin, Rung, Urgency
+from boucle.during.watch.enums import Origin, Urgency, VerificationLevel
 from boucle.during.watch.models import Signal
-from boucle.during.watch.open_items import screening
-from boucle.during.watch.signals import arriving, belonging, dispatch, queue, sorting
-from boucle.during.watch.signals.arriving import MessageDraft
+from boucle.during.watch.open_items.actions import screening
+from boucle.during.watch.signals import queue
+from boucle.during.watch.signals.actions import dispatch, ingest, membership, triage
+from boucle.during.watch.signals.actions.ingest import MessageDraft
+from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact
@@ -37,16 +38,18 @@ def agent(crew):
 
 
 def receive(crew, text, origin=Origin.PHONE, **options):
-    [message] = arriving.receive_messages(room=crew.room, drafts=[MessageDraft(text, origin, **options)])
+    [message] = ingest.ingest_messages(room=crew.room, drafts=[MessageDraft(text, origin, **options)])
     return Signal.objects.get(pk=message.signal_id)
 
 
 def list_queue(crew):
-    return queue.list_waiting(crew.room, crew.phone, queue.Filters()).rows
+    return queue.load_queue_page(crew.room, crew.phone, queue.Filters()).rows
 
 
 def deny(crew, signal):
-    checking.deny_signal(signal=signal, user=crew.checker, evidence=checking.Evidence(note="Patrouille"))
+    verification_actions.deny_signal(
+        signal=signal, user=crew.checker, evidence=verification_actions.Evidence(note="Patrouille")
+    )
 
 
 @pytest.mark.shared
@@ -62,7 +65,7 @@ def test_the_sample_emergencies_are_urgent_and_none_is_an_offer(crew):
 @pytest.mark.parametrize("changes", [{"urgency": "0"}, {"reading": "noise"}])
 def test_a_second_message_reopens_a_sorted_signal_with_its_new_words(crew, agent, origin, changes):
     first = receive(crew, CELLAR, origin)
-    sorting.sort_signal(signal=first, user=crew.phone, changes=changes)
+    triage.triage_signal(signal=first, user=crew.phone, changes=changes)
     second = receive(crew, TRAPPED, origin)
     assert (second.is_open, second.urgency, list_queue(crew)[0]) == (True, Urgency.HIGH, second)
     assert "mon mari est coincé" in agent.get(f"/room/{crew.room.pk}/signals/").text
@@ -74,7 +77,7 @@ def test_a_denied_rumour_that_comes_true_is_on_top_and_on_the_wall(crew, agent):
     for number in range(8):
         receive(crew, f"Arbre couché route {number * 13}")
     seen = receive(crew, "La digue du Bief a cédé à Fraipont, je le vois, évacuez", Origin.FIELD, is_urgent=True)
-    assert (seen, seen.rung, list_queue(crew)[0]) == (rumour, Rung.REPORTED, rumour)
+    assert (seen, seen.rung, list_queue(crew)[0]) == (rumour, VerificationLevel.REPORTED, rumour)
     assert "je le vois, évacuez" in agent.get(f"/room/{crew.room.pk}/").text
     assert "nouvelle information" in crew.room.entries.first().text
 
@@ -82,7 +85,7 @@ def test_a_denied_rumour_that_comes_true_is_on_top_and_on_the_wall(crew, agent):
 def test_a_plain_repost_does_not_reopen_a_denial(crew):
     text = "Le pont de la rue Neuve est sous l'eau, on ne passe plus"
     deny(crew, receive(crew, text, Origin.WATCHED))
-    assert receive(crew, f"RT @bron: {text}", Origin.WATCHED).rung == Rung.DENIED
+    assert receive(crew, f"RT @bron: {text}", Origin.WATCHED).rung == VerificationLevel.DENIED
 
 
 def test_a_calm_message_never_lowers_urgency(crew):
@@ -112,14 +115,14 @@ def test_a_stale_page_cannot_dismiss_a_message_that_it_did_not_show(crew, agent,
 
 
 def test_lowering_an_emergency_is_logged_with_who_did_it(crew):
-    sorting.sort_signal(signal=receive(crew, TRAPPED), user=crew.phone, changes={"urgency": "0"})
+    triage.triage_signal(signal=receive(crew, TRAPPED), user=crew.phone, changes={"urgency": "0"})
     assert (crew.room.entries.get().written_by, Signal.objects.get().unread_since) == (crew.phone, None)
 
 
 def test_merging_an_emergency_into_a_denied_signal_reopens_it(crew):
     denied = receive(crew, "Le pont est coupé")
     deny(crew, denied)
-    kept = belonging.join_signals(signal=receive(crew, TRAPPED), other=denied, user=crew.checker)
+    kept = membership.merge_signals(signal=receive(crew, TRAPPED), other=denied, user=crew.checker)
     kept.refresh_from_db()
     assert (kept.is_open, kept.urgency, kept.unread_since is not None) == (True, Urgency.HIGH, True)
 
@@ -130,7 +133,7 @@ def test_the_optional_model_raises_unread_messages_once(crew, monkeypatch):
     monkeypatch.setattr(detector, "has_model", lambda: True)
     monkeypatch.setattr(detector, "detect_with_model", lambda texts: batches.append(texts) or [True] * len(texts))
     unread, read = receive(crew, "La déchetterie ouvre-t-elle ?"), receive(crew, "Un lampadaire est éteint")
-    sorting.mark_signal_read(signal=read, user=crew.phone)
+    triage.mark_signal_read(signal=read, user=crew.phone)
     assert [screening.screen_recent_texts() for _round in range(2)] == [1, 0]
     assert (list(Signal.objects.filter(urgency=Urgency.HIGH)), len(batches)) == ([unread], 1)
 
@@ -156,7 +159,7 @@ def test_emergencies_of_different_households_are_never_one_signal(crew):
 def test_a_message_whose_address_is_corrected_leaves_its_group(crew):
     first = receive(crew, TRAPPED, Origin.RESIDENT, place="12 rue des Tanneurs")
     receive(crew, TRAPPED, Origin.RESIDENT, place="12 rue des Tanneurs")
-    belonging.correct_message(
+    membership.correct_message(
         message=first.messages.latest("pk"), text=TRAPPED, place="21 rue Neuve", lat=None, lon=None
     )
     found = Signal.objects.order_by("pk").values_list("place", "messages_count", "urgency")
@@ -169,7 +172,7 @@ def test_a_task_reaches_its_role_and_follows_a_corrected_address(crew, agent, mo
     )
     monkeypatch.setattr(dispatch, "find_role_contacts", lambda role, place: [contact] if role == "Logistique" else [])
     signal = receive(crew, "Bébé coincé", Origin.RESIDENT, place="3 rue des Lilas", is_urgent=True)
-    sorting.give_task(signal=signal, user=crew.mayor, title="Barque", to="Logistique")
+    triage.assign_task(signal=signal, user=crew.mayor, title="Barque", to="Logistique")
     url = f"/room/{crew.room.pk}/signals/{signal.pk}/"
     assert "prévenez vous-même" not in agent.get(url).text
     section = plans.section(plans.plan(crew.room.situation.territory))
@@ -179,10 +182,10 @@ def test_a_task_reaches_its_role_and_follows_a_corrected_address(crew, agent, mo
     contact.letters.update(next_at=None)
     assert "tel:0465710002" in agent.get(url).text
     message = signal.messages.get()
-    belonging.correct_message(message=message, text=message.text, place="33 chemin des Oliviers", lat=None, lon=None)
+    membership.correct_message(message=message, text=message.text, place="33 chemin des Oliviers", lat=None, lon=None)
     assert ["33 chemin" in email.once["detail"] for email in contact.letters.all()] == [False, True]
     assert "33 chemin des Oliviers" in signal.tasks.get().detail
-    sorting.give_task(signal=signal, user=crew.mayor, title="Ambulance", to="Secours")
+    triage.assign_task(signal=signal, user=crew.mayor, title="Ambulance", to="Secours")
     assert "prévenez vous-même" in agent.get(url).text
 
 

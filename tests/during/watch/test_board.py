@@ -6,14 +6,14 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.during.watch.enums import EntryKind, Origin, Rung, Topic
-from boucle.during.watch.log import lines
-from boucle.during.watch.log.lines import LineDraft
+from boucle.during.watch.enums import EntryKind, Origin, Topic, VerificationLevel
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import Signal
-from boucle.during.watch.signals import sorting
-from boucle.during.watch.signals.arriving import MessageDraft, receive_messages
+from boucle.during.watch.signals.actions import triage
+from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotAllowed
+from boucle.foundation.lifecycle.rules import ForbiddenError
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
@@ -33,29 +33,32 @@ def read_board(client: Client, crew: Crew, query: str = "") -> str:
 
 def test_the_wall_shows_what_nobody_does_and_what_happened_last(client: Client, crew: Crew) -> None:
     draft = MessageDraft("Une personne est coincée rue du Lavoir", Origin.PHONE, lat=45.733, lon=4.913)
-    signal = receive_messages(room=crew.room, drafts=[draft])[0].signal
+    signal = ingest_messages(room=crew.room, drafts=[draft])[0].signal
     Signal.objects.filter(pk=signal.pk).update(urgency=2)
-    promise = LineDraft(
+    promise = EntryDraft(
         "Rappeler la maison de repos", kind=EntryKind.PROMISE, due_at=clock.now() - timedelta(minutes=5)
     )
-    lines.write_line(room=crew.room, draft=promise, user=crew.phone, role="phone")
+    entries.create_entry(room=crew.room, draft=promise, user=crew.phone, role="phone")
     page = read_board(client, crew)
     forgotten = page.partition('id="oublis"')[2].partition('id="fil"')[0]
     assert "coincée rue du Lavoir" in forgotten and "Rappeler la maison de repos" in forgotten
     assert forgotten.index("coincée") < forgotten.index("Rappeler"), "somebody in danger comes first"
     assert 'class="spot-signal"' in page and 'data-lat="45.733"' in page
     Signal.objects.filter(pk=signal.pk).update(
-        holder=crew.checker, held_until=clock.now() + timedelta(minutes=5), topic=Topic.ROAD, rung=Rung.CONFIRMED
+        holder=crew.checker,
+        held_until=clock.now() + timedelta(minutes=5),
+        topic=Topic.ROAD,
+        rung=VerificationLevel.CONFIRMED,
     )
     assert "coincée" in read_board(client, crew).partition('id="fil"')[0], "it is true, and nobody was sent"
     for _twice in range(2):
-        sorting.give_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
+        triage.assign_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
     part = read_board(client, crew, "?part=1")
     assert "action confiée" in part and "non commencée" in part, "a task that nobody took is not a rescue"
     assert 'class="spot-road"' in part and "<html" not in part
     assert part.count('class="spot-task"') == 1
-    with pytest.raises(NotAllowed):
-        sorting.give_task(signal=signal, user=crew.phone, title="Y aller", to="Police")
+    with pytest.raises(ForbiddenError):
+        triage.assign_task(signal=signal, user=crew.phone, title="Y aller", to="Police")
 
 
 @pytest.mark.parametrize("count", [1, 40])
@@ -65,7 +68,7 @@ def test_the_wall_asks_as_much_for_one_signal_as_for_forty(
     drafts = [
         MessageDraft(f"Arbre tombé au numéro {n}", Origin.PHONE, lat=45.73, lon=4.9 + n / 1000) for n in range(count)
     ]
-    receive_messages(room=crew.room, drafts=drafts)
+    ingest_messages(room=crew.room, drafts=drafts)
     with django_assert_max_num_queries(60):
         read_board(client, crew)
 

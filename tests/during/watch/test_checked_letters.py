@@ -6,14 +6,14 @@ from django.core import mail
 from django.test import Client
 from django.urls import reverse
 
-from boucle.during.watch.checking import actions
-from boucle.during.watch.checking.actions import Evidence
-from boucle.during.watch.checking.notices import actions as notices
 from boucle.during.watch.enums import FirstHand
 from boucle.during.watch.models import Message, Signal
-from boucle.during.watch.signals.reporting import actions as reporting
+from boucle.during.watch.signals.reporting import actions as reporting_actions
+from boucle.during.watch.verification import actions
+from boucle.during.watch.verification.actions import Evidence
+from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
-from boucle.foundation.messages import jobs as post
+from boucle.foundation.messages import jobs as messages_jobs
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
@@ -28,7 +28,7 @@ def crew() -> Crew:
 
 def report(crew: Crew, email: str = "awa@boucle.example") -> Signal:
     place = crew.room.situation.territory
-    made = reporting.take_observation(
+    made = reporting_actions.submit_observation(
         territory=place,
         content={"title": "Pont", "text": "Le pont bouge", "territory": place.code},
         photo=None,
@@ -42,7 +42,7 @@ def report(crew: Crew, email: str = "awa@boucle.example") -> Signal:
 def read_letters() -> list[str]:
     """Those that left since the last time, without receipts."""
     mail.outbox.clear()
-    post.send_all_due()
+    messages_jobs.send_all_due()
     return [f"{letter.subject}\n{letter.body}" for letter in mail.outbox]
 
 
@@ -53,13 +53,13 @@ def test_whoever_reported_it_is_told_once_and_again_when_the_answer_changes(crew
     (letter,) = read_letters()
     assert letter.startswith("Vous aviez raison") and "Le pont est fermé." in letter and "/reported/" in letter
     assert "Dupont" not in letter
-    actions.take_back(signal=signal, user=crew.checker, reason="C’était le vent")
+    actions.retract_decision(signal=signal, user=crew.checker, reason="C’était le vent")
     actions.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN)
     assert read_letters() == []
-    actions.take_back(signal=signal, user=crew.checker, reason="C’était le vent")
+    actions.retract_decision(signal=signal, user=crew.checker, reason="C’était le vent")
     actions.deny_signal(signal=signal, user=crew.checker, evidence=SEEN)
     words = {"title": "Le pont tient", "said": "Le pont bouge"}
-    notices.publish_notice(signal=signal, user=crew.press, content=words)
+    notices_actions.publish_notice(signal=signal, user=crew.press, content=words)
     (corrected,) = read_letters()
     assert "ce n’est pas le cas" in corrected
     private = re.findall(r"/reported/\S+", corrected)[0]

@@ -5,13 +5,13 @@ from datetime import timedelta
 import pytest
 from django.core.exceptions import PermissionDenied
 
-from boucle.during.watch.checking import actions, engine, queries
-from boucle.during.watch.checking.actions import Evidence
-from boucle.during.watch.enums import HELD_FOR, FirstHand, Origin, Rung
+from boucle.during.watch.enums import CLAIM_DURATION, FirstHand, Origin, VerificationLevel
 from boucle.during.watch.models import Message, Signal
+from boucle.during.watch.verification import actions, engine, queries
+from boucle.during.watch.verification.actions import Evidence
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.situations import actions as situations
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations import actions as situations_actions
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
@@ -35,63 +35,68 @@ def rungs(signal: Signal) -> list[str]:
 
 
 def test_copies_and_one_author_are_one_voice() -> None:
-    said = [engine.Said(1, "awa", None), engine.Said(2, "", 1), engine.Said(3, "awa", None), engine.Said(4, "", None)]
-    voices = engine.group_voices(said)
+    said = [
+        engine.MessageRef(1, "awa", None),
+        engine.MessageRef(2, "", 1),
+        engine.MessageRef(3, "awa", None),
+        engine.MessageRef(4, "", None),
+    ]
+    voices = engine.group_by_source(said)
     assert voices == {1: 1, 2: 1, 3: 1, 4: 4}
-    assert engine.count_voices(voices, {1, 2, 3}) == 1
-    assert engine.count_voices(voices, {2, 4, 99}) == 2
-    chain = [engine.Said(3, "", 2), engine.Said(2, "", 1), engine.Said(1, "", None)]
-    assert set(engine.group_voices(chain).values()) == {1}
+    assert engine.count_sources(voices, {1, 2, 3}) == 1
+    assert engine.count_sources(voices, {2, 4, 99}) == 2
+    chain = [engine.MessageRef(3, "", 2), engine.MessageRef(2, "", 1), engine.MessageRef(1, "", None)]
+    assert set(engine.group_by_source(chain).values()) == {1}
 
 
 def test_who_checks_a_signal_is_seen_by_all_until_their_time_is_over(crew: Crew, bridge: Signal) -> None:
-    held = actions.take_signal(signal=bridge, user=crew.phone, role="Telephone")
-    assert (held.rung, held.holder) == (Rung.CHECKING, crew.phone)
-    with pytest.raises(NotPossible, match="Telephone"):
-        actions.take_signal(signal=bridge, user=crew.checker)
-    with clock.at(clock.now() + HELD_FOR - timedelta(minutes=1)):
-        assert actions.free_forgotten() == 0
-        actions.take_signal(signal=bridge, user=crew.phone)  # more time
-    with clock.at(clock.now() + HELD_FOR + timedelta(minutes=1)):
-        assert actions.free_forgotten() == 0
-    with clock.at(clock.now() + 2 * HELD_FOR):
-        assert actions.free_forgotten() == 1
+    held = actions.claim_signal(signal=bridge, user=crew.phone, role="Telephone")
+    assert (held.rung, held.holder) == (VerificationLevel.CHECKING, crew.phone)
+    with pytest.raises(NotAllowedError, match="Telephone"):
+        actions.claim_signal(signal=bridge, user=crew.checker)
+    with clock.freeze(clock.now() + CLAIM_DURATION - timedelta(minutes=1)):
+        assert actions.release_expired_claims() == 0
+        actions.claim_signal(signal=bridge, user=crew.phone)  # more time
+    with clock.freeze(clock.now() + CLAIM_DURATION + timedelta(minutes=1)):
+        assert actions.release_expired_claims() == 0
+    with clock.freeze(clock.now() + 2 * CLAIM_DURATION):
+        assert actions.release_expired_claims() == 1
     bridge.refresh_from_db()
-    assert (bridge.rung, bridge.holder) == (Rung.REPORTED, None)
-    assert rungs(bridge) == [Rung.CHECKING, Rung.REPORTED]
+    assert (bridge.rung, bridge.holder) == (VerificationLevel.REPORTED, None)
+    assert rungs(bridge) == [VerificationLevel.CHECKING, VerificationLevel.REPORTED]
 
 
 def test_somebody_who_knows_more_takes_over_and_the_log_says_so(crew: Crew, bridge: Signal) -> None:
-    actions.take_signal(signal=bridge, user=crew.phone)
-    actions.let_go(signal=bridge, user=crew.checker)
-    actions.take_signal(signal=bridge, user=crew.checker, role="Checker", is_taking_over=True)
-    actions.let_go(signal=bridge, user=crew.checker)
-    assert rungs(bridge) == [Rung.CHECKING, Rung.CHECKING, Rung.REPORTED]
+    actions.claim_signal(signal=bridge, user=crew.phone)
+    actions.release_signal(signal=bridge, user=crew.checker)
+    actions.claim_signal(signal=bridge, user=crew.checker, role="Checker", is_taking_over=True)
+    actions.release_signal(signal=bridge, user=crew.checker)
+    assert rungs(bridge) == [VerificationLevel.CHECKING, VerificationLevel.CHECKING, VerificationLevel.REPORTED]
     lines = list(crew.room.entries.order_by("number").values_list("text", "written_by", "signal"))
     assert len(lines) == 3
     assert "Telephone" in lines[1][0] and lines[1][1:] == (crew.checker.pk, bridge.pk)
     with pytest.raises(PermissionDenied):
-        actions.take_signal(signal=bridge, user=crew.outsider)
+        actions.claim_signal(signal=bridge, user=crew.outsider)
 
 
 def test_a_rumour_is_not_confirmed_by_two_copies_of_itself(crew: Crew, bridge: Signal) -> None:
     first, second, copy = Message.objects.filter(signal=bridge).order_by("id").values_list("id", flat=True)
     for ticked in ([], [first], [first, copy], [first, 10**9]):
-        with pytest.raises(NotPossible):
+        with pytest.raises(NotAllowedError):
             actions.confirm_signal(signal=bridge, user=crew.checker, evidence=Evidence(ticked))
     assert rungs(bridge) == []
     done = actions.confirm_signal(signal=bridge, user=crew.checker, evidence=Evidence([second, copy]))
-    assert done.rung == Rung.CONFIRMED
+    assert done.rung == VerificationLevel.CONFIRMED
     check = bridge.checks.get()
-    assert (check.messages, check.by, check.source) == ([second, copy], crew.checker, Rung.REPORTED)
+    assert (check.messages, check.by, check.source) == ([second, copy], crew.checker, VerificationLevel.REPORTED)
     again = actions.confirm_signal(signal=bridge, user=crew.checker, evidence=Evidence([second, copy]))
-    assert again.rung == Rung.CONFIRMED and bridge.checks.count() == 1  # the form was sent twice
-    with pytest.raises(NotPossible):
+    assert again.rung == VerificationLevel.CONFIRMED and bridge.checks.count() == 1  # the form was sent twice
+    with pytest.raises(NotAllowedError):
         actions.deny_signal(signal=bridge, user=crew.mayor, evidence=Evidence(note="J’y suis passée"))
 
 
 def test_one_who_knows_at_first_hand_is_enough_and_is_named(crew: Crew, bridge: Signal) -> None:
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         actions.confirm_signal(signal=bridge, user=crew.checker, evidence=Evidence(first_hand=FirstHand.TEAM))
     evidence = Evidence(first_hand=FirstHand.TEAM, note="patrouille 2, à 18 h 05")
     actions.confirm_signal(signal=bridge, user=crew.checker, evidence=evidence)
@@ -101,43 +106,43 @@ def test_one_who_knows_at_first_hand_is_enough_and_is_named(crew: Crew, bridge: 
 
 
 def test_a_denial_says_how_it_is_known(crew: Crew, bridge: Signal) -> None:
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         actions.deny_signal(signal=bridge, user=crew.checker, evidence=Evidence())
     denied = actions.deny_signal(signal=bridge, user=crew.checker, evidence=Evidence(note="La police y est : on passe"))
-    assert denied.rung == Rung.DENIED
+    assert denied.rung == VerificationLevel.DENIED
 
 
 def test_a_wrong_decision_is_taken_back_with_its_reason_and_stays_in_the_history(crew: Crew, bridge: Signal) -> None:
-    with pytest.raises(NotPossible):
-        actions.take_back(signal=bridge, user=crew.checker, reason="Erreur")
+    with pytest.raises(NotAllowedError):
+        actions.retract_decision(signal=bridge, user=crew.checker, reason="Erreur")
     actions.deny_signal(signal=bridge, user=crew.checker, evidence=Evidence(note="On passe"))
-    with pytest.raises(NotPossible):
-        actions.take_back(signal=bridge, user=crew.checker, reason=" ")
-    back = actions.take_back(signal=bridge, user=crew.mayor, reason="C’était l’autre pont")
-    assert (back.rung, back.holder) == (Rung.CHECKING, crew.mayor)
-    assert rungs(bridge) == [Rung.DENIED, Rung.CHECKING]
+    with pytest.raises(NotAllowedError):
+        actions.retract_decision(signal=bridge, user=crew.checker, reason=" ")
+    back = actions.retract_decision(signal=bridge, user=crew.mayor, reason="C’était l’autre pont")
+    assert (back.rung, back.holder) == (VerificationLevel.CHECKING, crew.mayor)
+    assert rungs(bridge) == [VerificationLevel.DENIED, VerificationLevel.CHECKING]
     assert bridge.checks.order_by("-id")[0].note == "C’était l’autre pont"
 
 
 def test_a_page_that_is_behind_decides_nothing(crew: Crew, bridge: Signal) -> None:
-    actions.take_signal(signal=bridge, user=crew.checker)
-    actions.let_go(signal=bridge, user=crew.checker)
-    with pytest.raises(NotPossible):
+    actions.claim_signal(signal=bridge, user=crew.checker)
+    actions.release_signal(signal=bridge, user=crew.checker)
+    with pytest.raises(NotAllowedError):
         actions.deny_signal(signal=bridge, user=crew.mayor, evidence=Evidence(note="Non"), seen=0)
 
 
 def test_a_joined_signal_is_frozen_and_one_of_a_closed_situation_is_not(crew: Crew, bridge: Signal) -> None:
     other = watch.signal(crew.room, "Odeur de gaz")
     Signal.objects.filter(pk=other.pk).update(merged_into=bridge)
-    with pytest.raises(NotPossible):
-        actions.take_signal(signal=other, user=crew.checker)
-    actions.take_signal(signal=bridge, user=crew.checker)
-    situations.close(situation=crew.room.situation, by=crew.mayor, report={})
-    with clock.at(clock.now() + 2 * HELD_FOR):
-        assert actions.free_forgotten() == 1
-    assert actions.take_signal(signal=bridge, user=crew.mayor).holder == crew.mayor
+    with pytest.raises(NotAllowedError):
+        actions.claim_signal(signal=other, user=crew.checker)
+    actions.claim_signal(signal=bridge, user=crew.checker)
+    situations_actions.close(situation=crew.room.situation, by=crew.mayor, report={})
+    with clock.freeze(clock.now() + 2 * CLAIM_DURATION):
+        assert actions.release_expired_claims() == 1
+    assert actions.claim_signal(signal=bridge, user=crew.mayor).holder == crew.mayor
 
 
 def test_the_messages_to_choose_from_begin_with_those_that_say_something_new(bridge: Signal) -> None:
-    said = [(line.message.text, line.repeats, line.is_repeat) for line in queries.list_said(bridge)]
+    said = [(line.message.text, line.repeats, line.is_repeat) for line in queries.list_message_options(bridge)]
     assert said == [(WORDS, 1, False), ("On ne passe plus au pont de Bron", 0, False), (WORDS, 0, True)]

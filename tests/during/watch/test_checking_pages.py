@@ -6,9 +6,9 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from boucle.during.watch.checking import actions
-from boucle.during.watch.enums import Rung
+from boucle.during.watch.enums import VerificationLevel
 from boucle.during.watch.models import Message, Signal
+from boucle.during.watch.verification import actions
 from boucle.foundation.accounts.models import User
 from tests import scenes
 from tests.factories import watch
@@ -46,7 +46,7 @@ def test_everybody_in_the_room_sees_who_checks_and_until_when(crew: Crew, bridge
     checker.post(f"{address}take/", {"over": "1"})
     checker.post(f"{address}let-go/")
     bridge.refresh_from_db()
-    assert bridge.rung == Rung.REPORTED
+    assert bridge.rung == VerificationLevel.REPORTED
     for step in ("take", "let-go", "take-back", "confirm"):
         assert sign_in(crew.outsider).post(f"{address}{step}/").status_code == 403
 
@@ -64,7 +64,10 @@ def test_what_is_missing_is_said_and_what_was_typed_stays(crew: Crew, bridge: Si
     assert "Deux messages" in client.get(address).content.decode()
     assert client.post(f"{address}deny/", typed).status_code == 422
     assert client.post(f"{address}take-back/", {"reason": "C’est l’autre pont"}).status_code == 302
-    assert list(bridge.checks.values_list("target", flat=True)) == [Rung.CONFIRMED, Rung.CHECKING]
+    assert list(bridge.checks.values_list("target", flat=True)) == [
+        VerificationLevel.CONFIRMED,
+        VerificationLevel.CHECKING,
+    ]
 
 
 def test_a_signal_of_another_room_is_not_there(crew: Crew, bridge: Signal) -> None:
@@ -80,8 +83,8 @@ def test_the_page_asks_as_much_of_the_database_however_long_the_history(
     with CaptureQueriesContext(connection) as before:
         client.get(address)
     for _turn in range(3):
-        actions.take_signal(signal=bridge, user=crew.phone)
-        actions.let_go(signal=bridge, user=crew.phone)
+        actions.claim_signal(signal=bridge, user=crew.phone)
+        actions.release_signal(signal=bridge, user=crew.phone)
     with CaptureQueriesContext(connection) as after:
         client.get(address)
     assert len(after) == len(before)

@@ -8,25 +8,26 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.commons.moderation.actions import close, reopen
-from boucle.during.exchange.matching import actions as matching
-from boucle.during.exchange.matching.jobs import look_after_matches
+from boucle.during.exchange.matching.actions import workflow
+from boucle.during.exchange.matching.jobs import process_matches
 from boucle.during.exchange.models import Match
-from boucle.during.watch.alerts import actions as alerts
-from boucle.during.watch.alerts import lists
-from boucle.during.watch.checking import actions as checking
-from boucle.during.watch.checking.notices import actions as notices
-from boucle.during.watch.closing import actions, retention
+from boucle.during.watch.alerts import queries as alerts_queries
+from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.closure.actions import retention
+from boucle.during.watch.closure.actions import situation as closure_situation
 from boucle.during.watch.enums import CapMessageType
 from boucle.during.watch.models import Notice, Signal
 from boucle.during.watch.open_items.queries import list_open_items
-from boucle.during.watch.signals.reporting import actions as reporting
+from boucle.during.watch.signals.reporting import actions as reporting_actions
+from boucle.during.watch.verification import actions as verification_actions
+from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import ArchiveRow, Situation
-from boucle.foundation.tasks.enums import Standing
+from boucle.foundation.tasks.enums import TaskStatus
 from tests import scenes
 from tests.during.watch import test_alerts
 from tests.factories import accounts, contributions, exchange, plan_active, tasks, watch
@@ -54,27 +55,27 @@ def url(situation: Situation, name: str = "close") -> str:
 def close_by_page(client: Client, situation: Situation, **data: Any) -> None:
     """Through the preview, whose hidden fields carry the choices."""
     answers: dict[str, list[str]] = {}
-    for name, value in client.post(url(situation), {"step": "preview", **data}).context["form"].list_answers():
+    for name, value in client.post(url(situation), {"step": "preview", **data}).context["form"].list_hidden_fields():
         answers.setdefault(name, []).append(value)
     client.post(url(situation), {"step": "close", **answers})
-    jobs.work(500)
+    jobs.process_outbox(500)
     assert Situation.objects.get(pk=situation.pk).is_closed
 
 
 def publish_road(crew: Crew) -> Notice:
     signal = watch.signal(crew.room, "Le pont est sous l’eau", "On ne passe plus au pont")
-    evidence = checking.Evidence(list(signal.messages.values_list("pk", flat=True)))
-    signal = checking.confirm_signal(signal=signal, user=crew.mayor, evidence=evidence)
-    return notices.publish_notice(signal=signal, user=crew.mayor, content={"title": ROAD, "topic": "road"})
+    evidence = verification_actions.Evidence(list(signal.messages.values_list("pk", flat=True)))
+    signal = verification_actions.confirm_signal(signal=signal, user=crew.mayor, evidence=evidence)
+    return notices_actions.publish_notice(signal=signal, user=crew.mayor, content={"title": ROAD, "topic": "road"})
 
 
-def report(crew: Crew) -> lifecycle.Proposed:
+def report(crew: Crew) -> lifecycle_actions.ProposalResult:
     place = crew.room.situation.territory
-    return reporting.take_observation(
+    return reporting_actions.submit_observation(
         territory=place,
         content={"title": "Eau", "text": "Il faut évacuer ma mère, l’eau monte", "territory": place.code},
         photo=None,
-        contact=lifecycle.ContactDetails(phone="06 39 98 00 03"),
+        contact=lifecycle_actions.ContactDetails(phone="06 39 98 00 03"),
         author="",
         follow=str,
     )
@@ -89,21 +90,21 @@ def test_requests_are_listed_then_stay_open_with_their_contacts(crew: Crew, mayo
     close_by_page(mayor, situation)
     assert {group.kind for group in list_open_items(user=crew.mayor)} == {"signal", "need"}
     for row in (need.contribution, made.contribution):
-        revised = lifecycle.revise(
-            contribution=row, content={"text": "Elle est blessée"}, by=rules.By(author_of=row.uid)
+        revised = lifecycle_actions.revise(
+            contribution=row, content={"text": "Elle est blessée"}, by=rules.Principal(author_of=row.uid)
         )
         assert revised.state == State.PROPOSED
-    look_after_matches()
+    process_matches()
     retention.update_holds()
-    with clock.at(clock.now() + timedelta(days=120)):
-        lifecycle.purge_contacts()
+    with clock.freeze(clock.now() + timedelta(days=120)):
+        lifecycle_actions.purge_contacts()
     assert made.contribution.contacts.exists()
     assert need.contribution.contacts.exists()
 
 
 def test_the_contact_of_a_report_is_released_once_it_is_resolved(crew: Crew) -> None:
     made = report(crew)
-    actions.close_situation(situation=crew.room.situation, user=crew.mayor)
+    closure_situation.close_situation(situation=crew.room.situation, user=crew.mayor)
     Signal.objects.update(ended_at=clock.now())
     assert retention.update_holds() == 1
     assert made.contribution.contacts.get().keep_until == clock.today() + timedelta(days=90)
@@ -111,7 +112,7 @@ def test_the_contact_of_a_report_is_released_once_it_is_resolved(crew: Crew) -> 
 
 def test_a_helper_is_not_taken_from_an_open_request(crew: Crew, mayor: Client) -> None:
     place = crew.room.situation.territory
-    match = matching.propose_match(need=exchange.need(place)[0], offer=exchange.offer(place)[0], user=None)
+    match = workflow.propose_match(need=exchange.need(place)[0], offer=exchange.offer(place)[0], user=None)
     close_by_page(mayor, crew.room.situation)
     assert Match.objects.get().standing == match.standing
     assert Contribution.objects.get(pk=match.offer_id).state != State.ARCHIVED
@@ -137,10 +138,12 @@ def test_by_default_an_alert_a_closed_road_and_a_task_stay(crew: Crew, mayor: Cl
     # Both can be ended later, without reopening.
     mayor.post(reverse("watch:end_notice", args=[crew.room.pk, notice.signal_id]))
     assert ROAD not in Client().get("/t/bron/").text
-    end = alerts.write_alert(room=crew.room, user=crew.press, draft=test_alerts.draft(), follows=alert, is_end=True)
-    assert lists.list_going_on(situation.territory) == [alert]
-    alerts.approve_alert(alert=end, user=crew.mayor)
-    assert lists.list_going_on(situation.territory) == [end]
+    end = publication.create_alert(
+        room=crew.room, user=crew.press, draft=test_alerts.draft(), follows=alert, is_end=True
+    )
+    assert alerts_queries.list_current(situation.territory) == [alert]
+    publication.approve_alert(alert=end, user=crew.mayor)
+    assert alerts_queries.list_current(situation.territory) == [end]
 
 
 def test_what_is_ticked_is_ended_and_nothing_else(crew: Crew, mayor: Client) -> None:
@@ -148,20 +151,20 @@ def test_what_is_ticked_is_ended_and_nothing_else(crew: Crew, mayor: Client) -> 
     ended, kept, notice = test_alerts.send(crew), test_alerts.send(crew, headline="Eau non potable"), publish_road(crew)
     cancelled, left = (tasks.task(situation.territory, situation=situation) for _ in range(2))
     close_by_page(mayor, situation, end_alerts=[ended.pk], end_notices=[notice.pk], cancel_tasks=[cancelled.pk, "x"])
-    cancel, still = lists.list_going_on(situation.territory)
+    cancel, still = alerts_queries.list_current(situation.territory)
     assert (cancel.type, cancel.follows, still) == (CapMessageType.CANCEL, ended, kept)
     page = Client().get(reverse("watch:public_alerts", args=["bron"])).text
     assert "Fin de l’alerte" in page and "reprendre vos activités" not in page  # another alert is still in force
     cap = Client().get(reverse("watch:cap", args=[cancel.uid])).text
     assert "<msgType>Cancel</msgType>" in cap and str(ended.uid) in cap and "AllClear" in cap
     assert Client().get(reverse("watch:notice", args=[notice.contribution.reference])).context["is_over"]
-    assert list(situation.tasks.filter(standing=Standing.DROPPED)) == [cancelled]
+    assert list(situation.tasks.filter(standing=TaskStatus.DROPPED)) == [cancelled]
     assert list(situation.tasks.filter(ended_at=None)) == [left]
 
 
 def test_an_archived_notice_is_not_announced_as_over(crew: Crew, client: Client) -> None:
     row = publish_road(crew).contribution
-    lifecycle.archive(contribution=row, by=rules.SYSTEM)
+    lifecycle_actions.archive(contribution=row, by=rules.SYSTEM)
     for page in (reverse("watch:notice", args=[row.reference]), reverse("watch:notices", args=["bron"])):
         assert "peut être encore valable" in client.get(page).text
 
@@ -179,10 +182,10 @@ def test_the_activation_ends_only_on_request(client: Client, ends: bool) -> None
 
 
 def test_reopening_restores_fiches_the_log_and_retention(crew: Crew, mayor: Client) -> None:
-    situation, contact = crew.room.situation, lifecycle.ContactDetails(email="ines@bron.example")
+    situation, contact = crew.room.situation, lifecycle_actions.ContactDetails(email="ines@bron.example")
     states = [State.PUBLISHED, State.PROPOSED, State.RETURNED, State.ARCHIVED, State.REJECTED]
     rows = [contributions.contribution(state, situation=situation, contact=contact) for state in states]
-    contributions.with_revision(rows[0], rules.By(author_of=rows[0].uid), title="Autre titre")
+    contributions.with_revision(rows[0], rules.Principal(author_of=rows[0].uid), title="Autre titre")
     kept_until = rows[0].contacts.get().keep_until
     close_by_page(mayor, situation)
     mayor.post(url(situation, "reopen"))
@@ -203,17 +206,17 @@ def test_the_worker_finishes_a_reopening_and_stops_archiving(crew: Crew) -> None
     situation = crew.room.situation
     for _ in range(4):
         contributions.contribution(State.PUBLISHED, situation=situation)
-    closed = actions.close_situation(situation=situation, user=crew.mayor)
-    close.finish_situation(situation=closed, limit=3)
-    reopened = actions.reopen_situation(situation=situation, user=crew.mayor)
-    assert close.finish_situation(situation=closed) == 0  # a worker that read it before it reopened
+    closed = closure_situation.close_situation(situation=situation, user=crew.mayor)
+    close.process_closing(situation=closed, limit=3)
+    reopened = closure_situation.reopen_situation(situation=situation, user=crew.mayor)
+    assert close.process_closing(situation=closed) == 0  # a worker that read it before it reopened
     assert reopen.restore_fiches(situation=reopened, limit=1) == 1
-    assert (close.finish_all(), close.finish_all()) == (2, 0)
+    assert (close.process_pending(), close.process_pending()) == (2, 0)
     assert set(Contribution.objects.filter(situation=situation).values_list("state", flat=True)) == {State.PUBLISHED}
 
 
 def test_only_a_coordinator_reopens(crew: Crew, client: Client) -> None:
-    page = url(actions.close_situation(situation=crew.room.situation, user=crew.mayor), "reopen")
+    page = url(closure_situation.close_situation(situation=crew.room.situation, user=crew.mayor), "reopen")
     client.force_login(crew.press)
     assert (client.get(page).status_code, client.post(page).status_code) == (200, 403)
     client.force_login(crew.outsider)

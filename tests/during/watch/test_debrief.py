@@ -7,11 +7,11 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.during.watch.board import delays
-from boucle.during.watch.enums import EntryKind, Origin, Rung
-from boucle.during.watch.log import lines
-from boucle.during.watch.log.lines import LineDraft
+from boucle.during.watch.enums import EntryKind, Origin, VerificationLevel
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import Check, Room
-from boucle.during.watch.signals.arriving import MessageDraft, receive_messages
+from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from tests import scenes
@@ -29,25 +29,25 @@ def live_an_hour(crew: Crew) -> None:
     start = clock.now() - timedelta(hours=1)
 
     def at(minutes: int) -> AbstractContextManager[None]:
-        return clock.at(start + timedelta(minutes=minutes))
+        return clock.freeze(start + timedelta(minutes=minutes))
 
     with at(0):
-        signal = receive_messages(room=crew.room, drafts=[MessageDraft("Le barrage a cédé", Origin.PHONE)])[0].signal
-        question = LineDraft("Le barrage tient-il ?", kind=EntryKind.QUESTION)
-        asked = lines.write_line(room=crew.room, draft=question, user=crew.phone)
-    for minutes, rung in ((10, Rung.CHECKING), (25, Rung.DENIED)):
+        signal = ingest_messages(room=crew.room, drafts=[MessageDraft("Le barrage a cédé", Origin.PHONE)])[0].signal
+        question = EntryDraft("Le barrage tient-il ?", kind=EntryKind.QUESTION)
+        asked = entries.create_entry(room=crew.room, draft=question, user=crew.phone)
+    for minutes, rung in ((10, VerificationLevel.CHECKING), (25, VerificationLevel.DENIED)):
         Check.objects.create(signal=signal, target=rung, at=start + timedelta(minutes=minutes), by=crew.checker)
     with at(5):
-        lines.write_line(room=crew.room, draft=LineDraft("On appelle la salle de contrôle"), user=crew.phone)
+        entries.create_entry(room=crew.room, draft=EntryDraft("On appelle la salle de contrôle"), user=crew.phone)
     with at(40):
-        lines.write_line(room=crew.room, draft=LineDraft("Il est intact", settles=asked), user=crew.phone)
+        entries.create_entry(room=crew.room, draft=EntryDraft("Il est intact", settles=asked), user=crew.phone)
 
 
 def test_each_step_says_how_long_it_took(client: Client, crew: Crew) -> None:
     live_an_hour(crew)
-    measured = [(delay.typical, delay.count, delay.left) for delay in delays.measure_delays(crew.room)]
+    measured = [(delay.median_minutes, delay.count, delay.pending_count) for delay in delays.measure_delays(crew.room)]
     assert measured == [(10, 1, 0), (15, 1, 0), (40, 1, 0), (0, 3, 0)]
-    silence = delays.find_silence(crew.room.entries.values_list("happened_at", flat=True))
+    silence = delays.find_longest_gap(crew.room.entries.values_list("happened_at", flat=True))
     assert silence is not None and silence.minutes == 35
     client.force_login(crew.phone)
     page = client.get(reverse("watch:debrief", args=[crew.room.pk])).content.decode()
@@ -57,15 +57,15 @@ def test_each_step_says_how_long_it_took(client: Client, crew: Crew) -> None:
 
 
 def test_the_debrief_starts_from_these_facts(crew: Crew) -> None:
-    assert registry.FACTS["watch"](crew.room.situation) == []
+    assert registry.FACT_PROVIDERS["watch"](crew.room.situation) == []
     live_an_hour(crew)
     room = Room.objects.get(pk=crew.room.pk)
-    facts = {str(fact.what): fact.figure for fact in registry.FACTS["watch"](room.situation)}
+    facts = {str(fact.what): fact.figure for fact in registry.FACT_PROVIDERS["watch"](room.situation)}
     assert facts["Plus long silence de la main courante"] == 35 and facts["Lignes de la main courante"] == 3
 
 
 def test_bars_show_the_hours_without_a_line() -> None:
     start = clock.now()
-    minutes, bars = delays.count_by_time([start, start + timedelta(minutes=25)])
+    minutes, bars = delays.build_histogram([start, start + timedelta(minutes=25)])
     assert (minutes, [count for _at, count in bars]) == (10, [1, 0, 1])
-    assert delays.count_by_time([]) == (10, [])
+    assert delays.build_histogram([]) == (10, [])

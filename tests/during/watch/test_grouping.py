@@ -2,12 +2,13 @@
 
 import pytest
 
-from boucle.during.watch.checking import actions as checking
-from boucle.during.watch.enums import Origin, Reading, Urgency
+from boucle.during.watch.enums import MessageCategory, Origin, Urgency
 from boucle.during.watch.models import Message, Signal
-from boucle.during.watch.signals import belonging, queue, sorting
-from boucle.during.watch.signals.arriving import MessageDraft, receive_messages
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.during.watch.signals import queue
+from boucle.during.watch.signals.actions import membership, triage
+from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
+from boucle.during.watch.verification import actions as verification_actions
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import addresses, watch
 from tests.factories.watch import Crew
@@ -23,7 +24,7 @@ def crew() -> Crew:
 
 
 def hear(crew: Crew, text: str, origin: Origin = Origin.RESIDENT, **where: object) -> Message:
-    return receive_messages(room=crew.room, drafts=[MessageDraft(text, origin, **where)])[0]
+    return ingest_messages(room=crew.room, drafts=[MessageDraft(text, origin, **where)])[0]
 
 
 @pytest.mark.parametrize("origin", [Origin.PHONE, Origin.RESIDENT])
@@ -51,22 +52,22 @@ def test_copies_confirm_nothing_however_short_nor_once_their_original_is_gone(cr
     original, *copies = (hear(crew, text) for text in (rumour, f"{rumour} !!!", f"RT @x: {rumour}"))
     for copy in copies:
         if Message.objects.get(pk=copy.pk).signal != original.signal:
-            belonging.join_signals(signal=original.signal, other=copy.signal, user=crew.checker)
-    belonging.delete_messages([original])
-    with pytest.raises(NotPossible, match="voix"):
-        evidence = checking.Evidence([copy.pk for copy in copies])
-        checking.confirm_signal(signal=original.signal, user=crew.checker, evidence=evidence)
+            membership.merge_signals(signal=original.signal, other=copy.signal, user=crew.checker)
+    membership.delete_messages([original])
+    with pytest.raises(NotAllowedError, match="voix"):
+        evidence = verification_actions.Evidence([copy.pk for copy in copies])
+        verification_actions.confirm_signal(signal=original.signal, user=crew.checker, evidence=evidence)
 
 
 def test_a_signal_stands_where_its_words_say_until_somebody_corrects_it(crew: Crew) -> None:
     signal = hear(crew, "Un arbre est tombé 4 rue du lavoir, il bloque tout").signal
     assert (signal.place, signal.lat) == ("4 Rue du Lavoir, 69500 Bron", 45.733)
     for changes, lat in (({"place": "derrière le stade"}, None), ({"point": "45.74, 4.92"}, 45.74)):
-        assert sorting.sort_signal(signal=signal, user=crew.phone, changes=changes).lat == lat
+        assert triage.triage_signal(signal=signal, user=crew.phone, changes=changes).lat == lat
 
 
 def test_an_urgent_call_comes_first_even_where_the_machine_sees_nothing_to_do(crew: Crew) -> None:
     tree, call = (hear(crew, text).signal for text in ("Un arbre est tombé", "Merci, bonne soirée"))
-    Signal.objects.filter(pk=tree.pk).update(reading=Reading.DAMAGE, urgency=Urgency.SOON)
-    Signal.objects.filter(pk=call.pk).update(reading=Reading.NOISE, urgency=Urgency.HIGH)
-    assert queue.list_waiting(crew.room, crew.phone, queue.Filters()).rows == [call, tree]
+    Signal.objects.filter(pk=tree.pk).update(reading=MessageCategory.DAMAGE, urgency=Urgency.SOON)
+    Signal.objects.filter(pk=call.pk).update(reading=MessageCategory.NOISE, urgency=Urgency.HIGH)
+    assert queue.load_queue_page(crew.room, crew.phone, queue.Filters()).rows == [call, tree]

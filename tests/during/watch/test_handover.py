@@ -7,17 +7,17 @@ from django.test import Client
 from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.during.watch import queries as rooms
+from boucle.during.watch import queries as watch_queries
 from boucle.during.watch.enums import Direction, EntryKind, Origin, Priority
-from boucle.during.watch.log import lines
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.log.handover import actions, queries
-from boucle.during.watch.log.lines import LineDraft
 from boucle.during.watch.models import LogEntry, Strike, Tick
-from boucle.during.watch.signals import arriving
-from boucle.during.watch.signals.arriving import MessageDraft
+from boucle.during.watch.signals.actions import ingest
+from boucle.during.watch.signals.actions.ingest import MessageDraft
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.tasks import actions as tasks
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
@@ -29,8 +29,8 @@ def crew() -> Crew:
 
 
 def write(crew: Crew, text: str, kind: EntryKind = EntryKind.NOTE, **more: object) -> LogEntry:
-    draft = LineDraft(text, kind=kind, **more)  # type: ignore[arg-type]  # as a test says it
-    return lines.write_line(room=crew.room, draft=draft, user=crew.phone, role="phone")
+    draft = EntryDraft(text, kind=kind, **more)  # type: ignore[arg-type]  # as a test says it
+    return entries.create_entry(room=crew.room, draft=draft, user=crew.phone, role="phone")
 
 
 def address(crew: Crew) -> str:
@@ -48,7 +48,7 @@ def test_a_shift_finds_what_is_open_and_nothing_that_is_settled(crew: Crew) -> N
     urgent = write(crew, "L’eau monte quai Perrache", priority=Priority.URGENT)
     old = clock.now() - timedelta(hours=9)
     write(crew, "Ancien", priority=Priority.URGENT, happened_at=old)
-    found = queries.read_handover(crew.room)
+    found = queries.load_handover(crew.room)
     assert (found.decisions, found.promises, found.questions) == ([decision], [promise], [question])
     assert found.urgent == [urgent]
     assert found.summary == "1 décision, 1 promesse, 1 question"
@@ -57,34 +57,34 @@ def test_a_shift_finds_what_is_open_and_nothing_that_is_settled(crew: Crew) -> N
 def test_a_line_that_was_settled_by_mistake_is_open_again(crew: Crew) -> None:
     question = write(crew, "Qui a la clé ?", EntryKind.QUESTION)
     answer = write(crew, "La clé est au poste", settles=question)
-    assert queries.read_handover(crew.room).questions == []
+    assert queries.load_handover(crew.room).questions == []
     Strike.objects.create(entry=answer, reason="Ce n’est pas la bonne", at=clock.now(), by=crew.phone)
-    assert queries.read_handover(crew.room).questions == [question]
+    assert queries.load_handover(crew.room).questions == [question]
 
 
 def test_each_role_finds_what_it_has_still_to_tick(crew: Crew) -> None:
     line = write(crew, "Couper l’eau rue Pasteur", asked_roles=["mayor", "press"])
     Tick.objects.create(entry=line, role="mayor", at=clock.now(), by=crew.mayor)
-    assert queries.read_handover(crew.room).asked == [queries.Asked(line, ["press"])]
+    assert queries.load_handover(crew.room).asked == [queries.PendingTick(line, ["press"])]
 
 
 def test_a_shift_finds_late_tasks_and_signals_that_somebody_checks(crew: Crew) -> None:
     now = clock.now()
-    message = arriving.receive_messages(room=crew.room, drafts=[MessageDraft("Le pont a bougé", Origin.PHONE)])[0]
+    message = ingest.ingest_messages(room=crew.room, drafts=[MessageDraft("Le pont a bougé", Origin.PHONE)])[0]
     signal = message.signal
     signal.holder, signal.held_until = crew.checker, now + timedelta(minutes=20)
     signal.save()
     situation = crew.room.situation
-    draft = tasks.Draft("Ouvrir la salle", role="Logistique", due_at=now - timedelta(hours=1))
-    late = tasks.make(territory=situation.territory, situation=situation, draft=draft, by=crew.mayor)
-    found = queries.read_handover(crew.room)
+    draft = tasks_actions.TaskDraft("Ouvrir la salle", role="Logistique", due_at=now - timedelta(hours=1))
+    late = tasks_actions.create_task(territory=situation.territory, situation=situation, draft=draft, by=crew.mayor)
+    found = queries.load_handover(crew.room)
     items = {item.key: item.owner for group in found.groups for item in group.items}
     assert items == {f"signal:{signal.pk}": "Checker", f"task:{late.pk}": ""}
 
 
 def test_who_takes_over_has_the_place_and_the_log_says_so_once(crew: Crew) -> None:
     write(crew, "Rappeler Mme Roux", EntryKind.PROMISE)
-    seat = rooms.find_seat(crew.room, crew.phone)
+    seat = watch_queries.find_seat(crew.room, crew.phone)
     assert seat is not None
     client = Client()
     client.force_login(crew.press)
@@ -93,22 +93,22 @@ def test_who_takes_over_has_the_place_and_the_log_says_so_once(crew: Crew) -> No
     line = crew.room.entries.first()
     assert line is not None and line.number == 2
     assert line.text == "Relève, phone. Encore ouvert à ce moment\N{NO-BREAK SPACE}: 1 promesse."
-    assert {one.user: one.role for one in rooms.list_seats(crew.room)} == {
+    assert {one.user: one.role for one in watch_queries.list_seats(crew.room)} == {
         crew.press: "phone",
         crew.checker: "checker",
         crew.mayor: "mayor",
     }
-    places = {place.role: place.left for place in queries.list_places(crew.room)}
+    places = {place.role: place.left for place in queries.list_role_seats(crew.room)}
     assert places["phone"] is None and places["press"] is not None
 
 
 def test_of_two_who_take_over_the_second_is_told(crew: Crew) -> None:
-    seat = rooms.find_seat(crew.room, crew.phone)
-    actions.take_over(room=crew.room, user=crew.press, role="phone", seat=seat)
-    with pytest.raises(NotPossible, match="entre-temps"):
-        actions.take_over(room=crew.room, user=crew.checker, role="phone", seat=seat)
-    with pytest.raises(NotPossible):
-        actions.take_over(room=crew.room, user=crew.checker, role="", seat=None)
+    seat = watch_queries.find_seat(crew.room, crew.phone)
+    actions.take_over_role(room=crew.room, user=crew.press, role="phone", seat=seat)
+    with pytest.raises(NotAllowedError, match="entre-temps"):
+        actions.take_over_role(room=crew.room, user=crew.checker, role="phone", seat=seat)
+    with pytest.raises(NotAllowedError):
+        actions.take_over_role(room=crew.room, user=crew.checker, role="", seat=None)
     assert crew.room.entries.count() == 1
 
 

@@ -7,7 +7,7 @@ from playwright.sync_api import Browser, Page, expect
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.during.watch.enums import EntryKind
-from boucle.during.watch.log import lines
+from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import LogEntry
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -87,6 +87,6 @@ def test_an_open_page_gets_its_next_ticket_without_losing_what_is_typed(
     page.locator("#text").fill("Une phrase à moitié")
     later = clock.now() + timedelta(minutes=11)
     monkeypatch.setattr(clock, "now", lambda: later)  # for the server's threads too
-    lines.write_line(room=crew.room, draft=lines.LineDraft("Plus tard"))
+    entries.create_entry(room=crew.room, draft=entries.EntryDraft("Plus tard"))
     expect(page.locator("#ligne-1")).to_contain_text("Plus tard", timeout=30_000)
     expect(page.locator("#text")).to_have_value("Une phrase à moitié")

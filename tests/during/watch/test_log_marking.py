@@ -11,12 +11,13 @@ from django.urls import reverse
 from PIL import Image
 
 from boucle.during.watch.enums import EntryKind
-from boucle.during.watch.log import files, lines, marking
-from boucle.during.watch.log.lines import LineDraft
+from boucle.during.watch.log import attachments
+from boucle.during.watch.log.actions import annotations, entries
+from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import LogEntry, LogFile, Strike, Tick
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import initiatives, watch
 from tests.factories.watch import Crew
@@ -29,8 +30,8 @@ def crew() -> Crew:
 
 @scenes.scene
 def bridge(crew: Crew) -> LogEntry:
-    draft = LineDraft("Le pont est coupé", asked_roles=["mayor", "Rescue"])
-    return lines.write_line(room=crew.room, draft=draft, user=crew.phone, role="phone")
+    draft = EntryDraft("Le pont est coupé", asked_roles=["mayor", "Rescue"])
+    return entries.create_entry(room=crew.room, draft=draft, user=crew.phone, role="phone")
 
 
 def sign_in(user: User) -> Client:
@@ -76,9 +77,9 @@ def test_when_two_people_correct_a_line_the_second_corrects_what_stands_now(crew
 
 
 def test_a_correction_that_is_sent_twice_is_one(crew: Crew, bridge: LogEntry) -> None:
-    draft = LineDraft("Le pont neuf est coupé")
+    draft = EntryDraft("Le pont neuf est coupé")
     for _press in range(2):
-        marking.strike_line(entry=bridge, user=crew.phone, role="phone", reason="Un autre pont", correction=draft)
+        annotations.strike_entry(entry=bridge, user=crew.phone, role="phone", reason="Un autre pont", correction=draft)
     assert crew.room.entries.count() == 2
 
 
@@ -96,7 +97,7 @@ def test_each_role_ticks_what_it_was_asked(crew: Crew, bridge: LogEntry) -> None
 
 def test_a_question_is_open_again_when_its_answer_is_struck_out(crew: Crew) -> None:
     def write(text: str, **more: Any) -> LogEntry:
-        return lines.write_line(room=crew.room, draft=LineDraft(text, **more), user=crew.phone)
+        return entries.create_entry(room=crew.room, draft=EntryDraft(text, **more), user=crew.phone)
 
     def list_open() -> list[int]:
         page = sign_in(crew.phone).get(reverse("watch:log", args=[crew.room.pk]), {"open": "1"})
@@ -106,7 +107,7 @@ def test_a_question_is_open_again_when_its_answer_is_struck_out(crew: Crew) -> N
     assert list_open() == [1]
     answer = write("Quarante", settles=question)
     assert list_open() == []
-    marking.strike_line(entry=answer, user=crew.phone, role="phone", reason="Autre gymnase")
+    annotations.strike_entry(entry=answer, user=crew.phone, role="phone", reason="Autre gymnase")
     assert list_open() == [1]
 
 
@@ -118,11 +119,19 @@ def test_a_photo_is_drawn_anew_and_a_document_is_saved_never_opened(crew: Crew) 
     paper = SimpleUploadedFile("../plan.pdf", b"%PDF-1.7 <script>", "text/html")
     assert client.post(address, {"text": "Le pont", "files": [photo, paper]}).status_code == 302
     drawn, plan = LogFile.objects.order_by("id")
-    assert (drawn.name, drawn.type, plan.name, plan.type) == ("pont.webp", "image/webp", "plan.pdf", files.DOWNLOAD)
+    assert (drawn.name, drawn.type, plan.name, plan.type) == (
+        "pont.webp",
+        "image/webp",
+        "plan.pdf",
+        attachments.DOWNLOAD_CONTENT_TYPE,
+    )
     assert b"Untel" not in bytes(drawn.content)
     assert Image.open(BytesIO(bytes(drawn.content))).width == 1600
     given = client.get(find_address(plan.entry) + f"files/{plan.pk}/")
-    assert given["Content-Disposition"].startswith("attachment") and given["Content-Type"] == files.DOWNLOAD
+    assert (
+        given["Content-Disposition"].startswith("attachment")
+        and given["Content-Type"] == attachments.DOWNLOAD_CONTENT_TYPE
+    )
     assert "sandbox" in given["Content-Security-Policy"]
     assert sign_in(crew.outsider).get(find_address(plan.entry) + f"files/{plan.pk}/").status_code == 403
 
@@ -131,7 +140,7 @@ def test_a_photo_is_drawn_anew_and_a_document_is_saved_never_opened(crew: Crew) 
     ("name", "content"),
     [
         ("casse.jpg", b"rien"),
-        ("lourd.pdf", b"%PDF" + b"0" * files.HEAVIEST),
+        ("lourd.pdf", b"%PDF" + b"0" * attachments.MAX_FILE_BYTES),
     ],
     ids=["broken", "heavy"],
 )
@@ -161,7 +170,7 @@ def test_a_photo_may_come_later(crew: Crew, bridge: LogEntry) -> None:
 def test_the_database_refuses_what_makes_no_sense(crew: Crew, bridge: LogEntry) -> None:
     now = clock.now()
     said = {"room": crew.room, "happened_at": now, "written_at": now}
-    marking.tick_line(entry=bridge, user=crew.mayor, role="mayor")
+    annotations.tick_entry(entry=bridge, user=crew.mayor, role="mayor")
     wrong = [
         LogEntry(number=2, text="", **said),
         LogEntry(number=2, text="On évacue", kind=EntryKind.DECISION, **said),
@@ -176,7 +185,7 @@ def test_the_database_refuses_what_makes_no_sense(crew: Crew, bridge: LogEntry) 
 
 
 def test_nothing_is_done_to_a_line_by_somebody_whom_it_does_not_concern(crew: Crew, bridge: LogEntry) -> None:
-    with pytest.raises(NotPossible):
-        marking.tick_line(entry=bridge, user=crew.phone, role="phone")
-    with pytest.raises(NotPossible):
-        marking.add_files(entry=bridge, user=crew.phone, attachments=[])
+    with pytest.raises(NotAllowedError):
+        annotations.tick_entry(entry=bridge, user=crew.phone, role="phone")
+    with pytest.raises(NotAllowedError):
+        annotations.attach_files(entry=bridge, user=crew.phone, attachments=[])

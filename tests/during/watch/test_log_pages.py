@@ -12,8 +12,8 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
-from boucle.during.watch.log import lines
-from boucle.during.watch.log.lines import LineDraft
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import LogEntry
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
@@ -45,7 +45,7 @@ def evening(crew: Crew) -> list[LogEntry]:
 
 
 def write(crew: Crew, text: str, **more: Any) -> LogEntry:
-    return lines.write_line(room=crew.room, draft=LineDraft(text, **more), user=crew.phone, role="phone")
+    return entries.create_entry(room=crew.room, draft=EntryDraft(text, **more), user=crew.phone, role="phone")
 
 
 @pytest.fixture
@@ -89,7 +89,7 @@ def test_a_decision_without_its_reason_is_refused_and_stays_typed(phone: Client,
 def test_at_three_in_the_morning_eleven_in_the_evening_is_the_day_before(
     crew: Crew, phone: Client, address: str
 ) -> None:
-    with clock.at(datetime(2026, 7, 16, 3, tzinfo=PARIS)):
+    with clock.freeze(datetime(2026, 7, 16, 3, tzinfo=PARIS)):
         phone.post(address, {"text": "Appel de la veille", "happened_at": "2026-07-16T23:00"})
         phone.post(address, {"text": "Horloge en avance", "happened_at": "2026-07-16T03:20"})
         page = phone.get(address).content.decode()

@@ -5,7 +5,7 @@ from datetime import timedelta
 from django.test import Client
 from lxml import html
 
-from boucle.during.watch.log import lines
+from boucle.during.watch.log.actions import entries
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
 from tests import scenes
@@ -40,7 +40,7 @@ def test_two_tabs_of_one_page_write_two_lines_and_then_show_them(crew: Crew) -> 
 
 
 def test_each_reader_has_a_page_of_their_own(crew: Crew) -> None:
-    lines.write_line(room=crew.room, draft=lines.LineDraft("À lire", asked_roles=["mayor"]))
+    entries.create_entry(room=crew.room, draft=entries.EntryDraft("À lire", asked_roles=["mayor"]))
     pages = [read_log(crew, open_log(crew, user)) for user in (crew.phone, crew.mayor)]
     assert [len(page.xpath("//*[@id='lines']//button")) for page in pages] == [0, 1]
     assert pages[0].xpath("//@data-key") != pages[1].xpath("//@data-key")
@@ -51,6 +51,6 @@ def test_whoever_loses_their_rights_loses_the_page_at_once_and_its_events_soon(c
     [events] = read_log(crew, client).xpath("//@data-live")
     Scope.objects.filter(user=crew.phone).delete()
     assert client.get(f"/room/{crew.room.pk}/log/").status_code == 403
-    with clock.at(clock.now() + timedelta(minutes=11)):
-        lines.write_line(room=crew.room, draft=lines.LineDraft("Plus tard"))
+    with clock.freeze(clock.now() + timedelta(minutes=11)):
+        entries.create_entry(room=crew.room, draft=entries.EntryDraft("Plus tard"))
         assert client.get(events).content == b"event: expired\ndata: {}\n\n"

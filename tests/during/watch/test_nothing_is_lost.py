@@ -16,20 +16,20 @@ from lxml import html
 from boucle.commons.moderation.actions import close
 from boucle.during.exchange import actions as exchange_actions
 from boucle.during.exchange.enums import Stage
-from boucle.during.exchange.matching import actions as matching
 from boucle.during.exchange.matching import jobs as matching_jobs
+from boucle.during.exchange.matching.actions import workflow
 from boucle.during.exchange.models import Match, Need
-from boucle.during.watch.checking import actions as checking
-from boucle.during.watch.closing import actions as closing
+from boucle.during.watch.closure.actions import situation as closure_situation
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import Message, Room, Signal
-from boucle.during.watch.open_items import escalation
-from boucle.during.watch.signals import arriving, belonging, sorting
+from boucle.during.watch.open_items.actions import escalation
+from boucle.during.watch.signals.actions import ingest, membership, triage
+from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import jobs as outbox
+from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.lifecycle.actions import contact
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.messages import jobs as post
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import jobs as messages_jobs
 from tests import scenes
 from tests.factories import contributions, exchange, watch
 
@@ -66,7 +66,7 @@ class Night:
     def pick(self, rows):
         rows = list(rows.order_by("pk"))
         if not rows:
-            raise NotPossible("nothing to act on")
+            raise NotAllowedError("nothing to act on")
         return self.random.choice(rows)
 
     def pick_signal(self):
@@ -77,18 +77,18 @@ class Night:
             self.messages.pop(pk, None)
 
     def send_message(self):
-        is_urgent, origin = self.random.random() < 0.35, self.random.choice(arriving.DIRECT)
-        draft = arriving.MessageDraft(self.random.choice(TEXTS), Origin(origin), is_urgent=is_urgent)
+        is_urgent, origin = self.random.random() < 0.35, self.random.choice(ingest.DIRECT_ORIGINS)
+        draft = ingest.MessageDraft(self.random.choice(TEXTS), Origin(origin), is_urgent=is_urgent)
         try:
-            [message] = arriving.receive_messages(room=self.room, drafts=[draft])
-        except NotPossible as error:
+            [message] = ingest.ingest_messages(room=self.room, drafts=[draft])
+        except NotAllowedError as error:
             pytest.fail(f"A call for help was refused: {error}")
         self.messages[message.pk] = is_urgent
 
     def sort_signal(self):
         signal = self.pick_signal()
         changes = self.random.choice([{"reading": "noise"}, {"reading": "offer"}, {"urgency": "0"}, {"title": "Vu"}])
-        sorting.sort_signal(signal=signal, user=self.crew.phone, changes=changes)
+        triage.triage_signal(signal=signal, user=self.crew.phone, changes=changes)
         if changes == {"reading": "noise"}:
             self.resolve(signal)
         elif "urgency" in changes:
@@ -96,16 +96,18 @@ class Night:
 
     def deny_signal(self):
         signal = self.pick_signal()
-        checking.deny_signal(signal=signal, user=self.crew.checker, evidence=checking.Evidence(note="Patrouille"))
+        verification_actions.deny_signal(
+            signal=signal, user=self.crew.checker, evidence=verification_actions.Evidence(note="Patrouille")
+        )
         self.resolve(signal)
 
     def end_signal(self):
         signal = self.pick_signal()
-        sorting.end_signal(signal=signal, user=self.crew.phone, outcome="Fait")
+        triage.end_signal(signal=signal, user=self.crew.phone, outcome="Fait")
         self.resolve(signal)
 
     def merge_signals(self):
-        belonging.join_signals(signal=self.pick_signal(), other=self.pick_signal(), user=self.crew.checker)
+        membership.merge_signals(signal=self.pick_signal(), other=self.pick_signal(), user=self.crew.checker)
 
     def ask_for_help(self):
         due_on = clock.today() + timedelta(days=self.random.choice([0, 1, 21]))
@@ -119,15 +121,15 @@ class Night:
 
     def match_need(self):
         need, (offer, _secret) = self.pick(Need.objects.all()), exchange.offer(self.room.situation.territory)
-        match = matching.propose_match(need=need, offer=offer, user=self.crew.mayor)
-        matching.answer_match(match=match, is_helper=False, agrees=True)
+        match = workflow.propose_match(need=need, offer=offer, user=self.crew.mayor)
+        workflow.answer_match(match=match, is_helper=False, agrees=True)
 
     def answer_match(self):
-        matching.answer_match(match=self.pick(Match.objects.all()), is_helper=True, agrees=self.random.random() < 0.7)
+        workflow.answer_match(match=self.pick(Match.objects.all()), is_helper=True, agrees=self.random.random() < 0.7)
 
     def close_need(self):
         need = self.pick(Need.objects.all())
-        matching.close_need(need, Stage.MET, outcome="Fait", user=self.crew.mayor)
+        workflow.close_need(need, Stage.MET, outcome="Fait", user=self.crew.mayor)
         self.needs.pop(need.pk, None)
 
     def pass_time(self):
@@ -139,27 +141,29 @@ class Night:
     def close_or_reopen(self):
         situation = self.room.situation
         if situation.is_closed:
-            closing.reopen_situation(situation=situation, user=self.crew.mayor)
+            closure_situation.reopen_situation(situation=situation, user=self.crew.mayor)
         else:
-            close.finish_situation(situation=closing.close_situation(situation=situation, user=self.crew.mayor))
+            close.process_closing(
+                situation=closure_situation.close_situation(situation=situation, user=self.crew.mayor)
+            )
 
     def step(self):
         signals = [self.send_message] * 5 + [self.sort_signal, self.deny_signal, self.end_signal, self.merge_signals]
         needs = [self.ask_for_help] * 2 + [self.raise_need, self.match_need, self.answer_match, self.close_need]
         act = self.random.choice([*signals, *needs, self.pass_time, self.switch_mail, self.close_or_reopen])
-        with clock.at(self.now), suppress(NotPossible):
+        with clock.freeze(self.now), suppress(NotAllowedError):
             act()
         self.now += timedelta(seconds=30)
-        with clock.at(self.now), override_settings(**self.mail_settings):
-            outbox.work()
-            matching_jobs.look_after_matches()
+        with clock.freeze(self.now), override_settings(**self.mail_settings):
+            lifecycle_jobs.process_outbox()
+            matching_jobs.process_matches()
             contact.purge_contacts()
             escalation.escalate_items()
-            post.send_all_due()
+            messages_jobs.send_all_due()
         return act.__name__
 
     def list_violations(self):
-        with clock.at(self.now):
+        with clock.freeze(self.now):
             page = html.fromstring(self.client.get("/open-items/").text)
         shown = {}
         for row in page.xpath("//*[@class='open-items']//ol/li"):  # a need and its callback share a URL

@@ -6,15 +6,16 @@ from typing import Any
 import pytest
 from django.core.exceptions import PermissionDenied
 
-from boucle.during.watch.checking import actions as checking
-from boucle.during.watch.checking.actions import Evidence
-from boucle.during.watch.checking.notices import actions, listing, personal
-from boucle.during.watch.enums import Direction, FirstHand, Rung
+from boucle.during.watch.enums import Direction, FirstHand, VerificationLevel
 from boucle.during.watch.models import Notice, Signal
+from boucle.during.watch.verification import actions as verification_actions
+from boucle.during.watch.verification.actions import Evidence
+from boucle.during.watch.verification.notices import actions, personal_data
+from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.rules import By, NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
@@ -33,14 +34,14 @@ def crew() -> Crew:
 def road(crew: Crew) -> Signal:
     """A closed road, confirmed."""
     made = watch.signal(crew.room, "Rue coupée chez Mme Dupont", "On ne passe plus")
-    return checking.confirm_signal(signal=made, user=crew.checker, evidence=SEEN)
+    return verification_actions.confirm_signal(signal=made, user=crew.checker, evidence=SEEN)
 
 
 @scenes.scene
 def rumour(crew: Crew) -> Signal:
     """Poisoned water, denied."""
     made = watch.signal(crew.room, "L’eau est empoisonnée !!!")
-    return checking.deny_signal(signal=made, user=crew.checker, evidence=Evidence(note="analyses de 16 h"))
+    return verification_actions.deny_signal(signal=made, user=crew.checker, evidence=Evidence(note="analyses de 16 h"))
 
 
 def publish(signal: Signal, crew: Crew, **content: Any) -> Notice:
@@ -54,11 +55,11 @@ def state(notice: Notice) -> str:
 
 def test_only_a_checked_signal_gives_a_notice_by_somebody_who_may_publish(crew: Crew, road: Signal) -> None:
     unchecked = watch.signal(crew.room, "Le gymnase brûle")
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         publish(unchecked, crew, **CLOSED)
     with pytest.raises(PermissionDenied):
         actions.publish_notice(signal=road, user=crew.phone, content=CLOSED)
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         publish(road, crew, title=" ")
     notice = publish(road, crew, **CLOSED)
     assert (state(notice), notice.signal, notice.is_denial) == (State.PUBLISHED, road, False)
@@ -73,61 +74,61 @@ def test_a_notice_says_a_street_never_a_house(crew: Crew, road: Signal) -> None:
 
 def test_no_page_publishes_a_notice_whose_signal_is_not_checked(crew: Crew, road: Signal) -> None:
     row = publish(road, crew, **CLOSED).contribution
-    checking.take_back(signal=road, user=crew.mayor, reason="C’était l’autre rue")
+    verification_actions.retract_decision(signal=road, user=crew.mayor, reason="C’était l’autre rue")
     row.refresh_from_db()
-    with pytest.raises(NotPossible):
-        lifecycle.restore(contribution=row, by=By(user=crew.mayor))
+    with pytest.raises(NotAllowedError):
+        lifecycle_actions.restore(contribution=row, by=Principal(user=crew.mayor))
 
 
 def test_a_denial_says_what_is_false_and_what_is_true(crew: Crew, rumour: Signal) -> None:
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         publish(rumour, crew, **CLEAN)
     notice = publish(rumour, crew, **CLEAN, said="L’eau est empoisonnée", seen="Groupes de la vallée")
     assert notice.is_denial
-    text = listing.write_share_text(notice, "https://ville.example/checked/ABC/", is_trial=False)
+    text = notices_queries.build_share_text(notice, "https://ville.example/checked/ABC/", is_trial=False)
     assert "L’eau est empoisonnée" in text.splitlines()[0] and "bonne à boire" in text
-    words = listing.write_share_text(notice, "", is_trial=True).splitlines()
+    words = notices_queries.build_share_text(notice, "", is_trial=True).splitlines()
     assert words[0] == words[-1] != text.splitlines()[0]
 
 
 def test_the_same_notice_is_corrected_and_says_what_it_said(crew: Crew, road: Signal) -> None:
     first = publish(road, crew, **CLOSED)
     again = publish(road, crew, **CLOSED)
-    assert again == first and listing.list_corrections(first) == []
+    assert again == first and notices_queries.list_corrections(first) == []
     corrected = actions.publish_notice(signal=road, user=crew.checker, content=CLOSED | {"title": "Rue du Lac fermée"})
     assert (corrected, corrected.contribution.title) == (first, "Rue du Lac fermée")
-    assert [each.title for each in listing.list_corrections(corrected)] == [CLOSED["title"]]
+    assert [each.title for each in notices_queries.list_corrections(corrected)] == [CLOSED["title"]]
 
 
 def test_a_decision_taken_back_is_taken_back_in_public_and_leads_to_what_is_true(crew: Crew, road: Signal) -> None:
     wrong = publish(road, crew, **CLOSED)
-    with pytest.raises(NotPossible):
-        checking.take_back(signal=road, user=crew.phone, reason="Erreur")
-    checking.take_back(signal=road, user=crew.mayor, reason="On passe, dit Mme Dupont")
+    with pytest.raises(NotAllowedError):
+        verification_actions.retract_decision(signal=road, user=crew.phone, reason="Erreur")
+    verification_actions.retract_decision(signal=road, user=crew.mayor, reason="On passe, dit Mme Dupont")
     assert state(wrong) == State.ARCHIVED
-    (change,) = listing.list_changes(wrong.contribution.territory, None)
+    (change,) = notices_queries.list_changes(wrong.contribution.territory, None)
     assert change.is_wrong and "Dupont" not in change.title
-    assert listing.find_next(wrong) is None
-    denied = checking.deny_signal(signal=road, user=crew.mayor, evidence=SEEN)
+    assert notices_queries.find_replacement(wrong) is None
+    denied = verification_actions.deny_signal(signal=road, user=crew.mayor, evidence=SEEN)
     right = publish(denied, crew, title="La rue est ouverte", said="La rue de la Gare est fermée")
-    assert right != wrong and listing.find_next(wrong) == right
+    assert right != wrong and notices_queries.find_replacement(wrong) == right
 
 
 def test_what_is_over_leaves_the_lists_and_may_last_longer_than_was_thought(crew: Crew, road: Signal) -> None:
     now = clock.now()
     notice = publish(road, crew, **CLOSED, until=(now + timedelta(hours=1)).isoformat())
-    assert actions.end_past_notices() == 0
-    with clock.at(now + timedelta(hours=2)):
-        assert actions.end_past_notices() == 1
+    assert actions.archive_expired_notices() == 0
+    with clock.freeze(now + timedelta(hours=2)):
+        assert actions.archive_expired_notices() == 1
         assert state(notice) == State.ARCHIVED
-        assert not listing.list_changes(notice.contribution.territory, None)[0].is_wrong
+        assert not notices_queries.list_changes(notice.contribution.territory, None)[0].is_wrong
         assert publish(road, crew, **CLOSED, until="") == notice
         assert state(notice) == State.PUBLISHED
         actions.end_notice(notice=notice, user=crew.press)
         assert (state(notice), notice.until) == (State.ARCHIVED, clock.now())
-        with pytest.raises(NotPossible):
+        with pytest.raises(NotAllowedError):
             actions.end_notice(notice=notice, user=crew.press)
-    assert road.rung == Rung.CONFIRMED
+    assert road.rung == VerificationLevel.CONFIRMED
 
 
 @pytest.mark.parametrize(
@@ -143,12 +144,12 @@ def test_what_is_over_leaves_the_lists_and_may_last_longer_than_was_thought(crew
     ],
 )
 def test_what_looks_personal_is_found(text: str, found: list[str]) -> None:
-    assert personal.find_personal(text) == found
+    assert personal_data.find_personal_data(text) == found
 
 
 def test_an_address_loses_its_house_number() -> None:
     addresses = ("12 bis, rue des Lilas", "rue des Lilas 12", "École, 3 place du Marché", "rue du 8 Mai 1945")
-    assert [personal.drop_house(each) for each in addresses] == [
+    assert [personal_data.strip_house_number(each) for each in addresses] == [
         "rue des Lilas",
         "rue des Lilas",
         "École, place du Marché",

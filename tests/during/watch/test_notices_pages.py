@@ -3,11 +3,11 @@
 from django.test import Client
 from django.urls import reverse
 
-from boucle.during.watch.checking import actions as checking
-from boucle.during.watch.checking.actions import Evidence
-from boucle.during.watch.checking.notices import actions
 from boucle.during.watch.enums import FirstHand
 from boucle.during.watch.models import Notice
+from boucle.during.watch.verification import actions as verification_actions
+from boucle.during.watch.verification.actions import Evidence
+from boucle.during.watch.verification.notices import actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import jobs
 from tests import scenes
@@ -26,14 +26,14 @@ def tell(crew: Crew) -> dict[str, Notice]:
     rumour = watch.signal(crew.room, f"{PRIVATE} dit que l’eau est empoisonnée")
     watch.signal(crew.room, f"{PRIVATE} a besoin d’insuline")
     held = watch.signal(crew.room, f"Incendie chez {PRIVATE}")
-    checking.take_signal(signal=held, user=crew.phone)
-    confirmed = checking.confirm_signal(signal=road, user=crew.checker, evidence=SEEN)
-    denied = checking.deny_signal(signal=rumour, user=crew.checker, evidence=SEEN)
+    verification_actions.claim_signal(signal=held, user=crew.phone)
+    confirmed = verification_actions.confirm_signal(signal=road, user=crew.checker, evidence=SEEN)
+    denied = verification_actions.deny_signal(signal=rumour, user=crew.checker, evidence=SEEN)
     made = {
         "road": actions.publish_notice(signal=confirmed, user=crew.press, content=CLOSED),
         "water": actions.publish_notice(signal=denied, user=crew.press, content=DENIAL),
     }
-    while jobs.work():
+    while jobs.process_outbox():
         pass
     return made
 
@@ -153,7 +153,7 @@ def test_a_notice_is_written_on_its_own_page(crew: Crew, told: dict[str, Notice]
 def test_what_is_taken_back_says_so_at_its_address(crew: Crew, told: dict[str, Notice]) -> None:
     signal = told["water"].signal
     assert signal is not None
-    checking.take_back(signal=signal, user=crew.mayor, reason=f"{PRIVATE} s’est trompé")
+    verification_actions.retract_decision(signal=signal, user=crew.mayor, reason=f"{PRIVATE} s’est trompé")
     page = read(reverse("watch:notice", args=[told["water"].contribution.reference]))
     assert "Nous retirons ceci" in page and PRIVATE not in page and "Prêt à coller" not in page
     assert "Retiré à" in read(reverse("watch:notices", args=[crew.room.situation.territory.slug]))

@@ -7,10 +7,11 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.during.watch.log.offline import files, keys
-from boucle.during.watch.log.offline.files import bring_file
+from boucle.during.watch.log.offline import actions as offline_actions
+from boucle.during.watch.log.offline import keys
+from boucle.during.watch.log.offline.actions import import_entries
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
@@ -30,14 +31,14 @@ def crew() -> Crew:
     return watch.crew()
 
 
-def bring(crew: Crew, text: str = KEPT) -> list[files.Brought]:
+def bring(crew: Crew, text: str = KEPT) -> list[offline_actions.RowResult]:
     file = io.BytesIO(text.encode())
-    return files.bring_file(room=crew.room, file=file, name="lignes.csv", user=crew.mayor, role="mayor")
+    return offline_actions.import_entries(room=crew.room, file=file, name="lignes.csv", user=crew.mayor, role="mayor")
 
 
 def test_kept_lines_come_by_a_file_once_with_their_hour_and_who_wrote_them(crew: Crew) -> None:
     brought = bring(crew)
-    assert [(one.number, one.was_there, bool(one.refusal)) for one in brought] == [
+    assert [(one.number, one.is_duplicate, bool(one.refusal)) for one in brought] == [
         (1, False, False),
         (None, False, True),
         (2, False, False),
@@ -47,7 +48,7 @@ def test_kept_lines_come_by_a_file_once_with_their_hour_and_who_wrote_them(crew:
     assert (first.role, first.written_by, first.sender) == ("Radio", crew.mayor, "Pompiers")
     assert first.happened_at.isoformat() == "2026-07-15T20:40:00+00:00"
     assert (last.text, last.kind) == ("=Rappeler le 04", "promise")
-    assert [one.was_there for one in bring(crew)] == [True, False, True]
+    assert [one.is_duplicate for one in bring(crew)] == [True, False, True]
     assert crew.room.entries.count() == 2
 
 
@@ -59,7 +60,7 @@ def test_what_somebody_typed_in_a_spreadsheet_is_one_line_however_often_it_is_br
 
 @pytest.mark.parametrize("text", ["", "a;b\n1;2\n", "\x00\x01", "Quoi\n"])
 def test_a_file_without_lines_is_refused_with_a_sentence(crew: Crew, text: str) -> None:
-    with pytest.raises(NotPossible) as refusal:
+    with pytest.raises(NotAllowedError) as refusal:
         bring(crew, text)
     assert str(refusal.value).endswith(".")
 
@@ -82,18 +83,22 @@ def test_a_page_that_slept_learns_who_is_signed_in(crew: Crew) -> None:
     assert client.get(address).status_code == 401
     client.force_login(crew.phone)
     said = client.get(address).json()
-    assert said["reader"] == keys.find_reader(crew.phone) != keys.find_reader(crew.mayor)
+    assert said["reader"] == keys.compute_user_fingerprint(crew.phone) != keys.compute_user_fingerprint(crew.mayor)
     assert abs(said["now"] - clock.now().timestamp() * 1000) < 60_000 and said["token"]
     client.force_login(crew.outsider)
     assert client.get(address).status_code == 403
 
 
 def test_a_key_is_of_one_person(crew: Crew) -> None:
-    assert keys.make_key(crew.phone) == keys.make_key(crew.phone) != keys.make_key(crew.mayor)
+    assert (
+        keys.derive_encryption_key(crew.phone)
+        == keys.derive_encryption_key(crew.phone)
+        != keys.derive_encryption_key(crew.mayor)
+    )
 
 
 def test_a_log_typed_in_a_spreadsheet_keeps_its_days_and_hours(crew: Crew) -> None:
     typed = "Date;Heure;Quoi\n14/07/2021;23h10;Le pont ferme\n15/07/2021;vers l’aube;Il rouvre\n".encode("cp1252")
-    brought = bring_file(room=crew.room, file=BytesIO(typed), name="main.csv", user=crew.phone, role="")
+    brought = import_entries(room=crew.room, file=BytesIO(typed), name="main.csv", user=crew.phone, role="")
     assert [row.number for row in brought] == [1, None]
     assert crew.room.entries.get().happened_at.isoformat() == "2021-07-14T21:10:00+00:00"

@@ -9,8 +9,8 @@ from playwright.sync_api import Browser, Page, Route, expect
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.during.watch.enums import EntryKind
-from boucle.during.watch.log import lines
-from boucle.during.watch.log.lines import LineDraft
+from boucle.during.watch.log.actions import entries as log_entries
+from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import LogEntry
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Invitation, User
@@ -153,10 +153,10 @@ def test_after_a_session_ended_lines_wait_for_their_writer_and_nobody_else_reads
 
 def invite_somebody_else(crew: Crew) -> str:
     """The address in their letter."""
-    secret, now = ids.secret(), clock.now()
+    secret, now = ids.generate_secret(), clock.now()
     Invitation.objects.create(
         email="nouvelle@bron.example",
-        secret_hash=ids.digest(secret),
+        secret_hash=ids.hash_secret(secret),
         territory=crew.room.situation.territory,
         post=Post.REFERENT,
         invited_by=crew.mayor,
@@ -232,7 +232,7 @@ def test_a_server_that_answers_badly_loses_nothing(browser: Browser, live_server
 
 def test_two_shifts_hand_over_on_a_telephone(page: Page, live_server: LiveServer, crew: Crew) -> None:
     for text, kind in (("Rappeler Mme Roux", EntryKind.PROMISE), ("Le lycée a-t-il des lits ?", EntryKind.QUESTION)):
-        lines.write_line(room=crew.room, draft=LineDraft(text, kind=kind), user=crew.phone, role="phone")
+        log_entries.create_entry(room=crew.room, draft=EntryDraft(text, kind=kind), user=crew.phone, role="phone")
     page.set_viewport_size({"width": 375, "height": 800})
     sign_in(page, live_server, crew.checker)
     page.goto(f"/room/{crew.room.pk}/handover/")

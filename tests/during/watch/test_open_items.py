@@ -7,22 +7,22 @@ from django.core import mail
 from django.test import Client, override_settings
 
 from boucle.during.exchange import actions as exchange_actions
-from boucle.during.watch import actions as rooms
-from boucle.during.watch.closing.actions import close_situation
+from boucle.during.watch import actions as watch_actions
+from boucle.during.watch.closure.actions.situation import close_situation
 from boucle.during.watch.enums import Origin
-from boucle.during.watch.log.entry import submit_entry
-from boucle.during.watch.log.handover.queries import read_handover
-from boucle.during.watch.log.lines import LineDraft
+from boucle.during.watch.log.actions.entries import EntryDraft
+from boucle.during.watch.log.actions.submission import submit_entry
+from boucle.during.watch.log.handover.queries import load_handover
 from boucle.during.watch.models import Escalation
-from boucle.during.watch.open_items import escalation
+from boucle.during.watch.open_items.actions import escalation
 from boucle.during.watch.open_items.queries import list_open_items
-from boucle.during.watch.signals import arriving, sorting
-from boucle.during.watch.signals.arriving import MessageDraft
+from boucle.during.watch.signals.actions import ingest, triage
+from boucle.during.watch.signals.actions.ingest import MessageDraft
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
-from boucle.foundation.messages import jobs as post
+from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages.models import Letter
-from boucle.foundation.tasks import actions as tasks
+from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
 from tests.factories import accounts, contributions, exchange, situations, watch
 
@@ -36,7 +36,7 @@ def crew() -> watch.Crew:
 
 
 def receive(room, text, **options):
-    return arriving.receive_messages(room=room, drafts=[MessageDraft(text, Origin.PHONE, **options)])[0].signal
+    return ingest.ingest_messages(room=room, drafts=[MessageDraft(text, Origin.PHONE, **options)])[0].signal
 
 
 def get(user, path):
@@ -50,19 +50,19 @@ def get(user, path):
 def escalate_after(minutes):
     """The members who are emailed that much later."""
     last = Letter.objects.order_by("-pk").values_list("pk", flat=True).first() or 0
-    with clock.at(clock.now() + timedelta(minutes=minutes)):
+    with clock.freeze(clock.now() + timedelta(minutes=minutes)):
         escalation.escalate_items()
     return {email.user for email in Letter.objects.filter(pk__gt=last)}
 
 
 def test_wall_handover_and_staff_home_list_the_same_items(crew):
     signal = receive(crew.room, DROWNING)
-    sorting.give_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
+    triage.assign_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
     exchange.need(crew.room.situation.territory, "Monter mes courses")
     for path in (f"/room/{crew.room.pk}/", f"/room/{crew.room.pk}/handover/", "/moderation/", "/open-items/"):
         page = get(crew.mayor, path)
         assert [text in page for text in (DROWNING, "Y aller en barque", "Monter mes courses")] == [True] * 3, path
-    assert read_handover(crew.room).count == 3
+    assert load_handover(crew.room).count == 3
 
 
 def test_the_staff_home_shows_a_running_situation_even_with_nothing_open(crew):
@@ -81,7 +81,7 @@ def test_items_are_hidden_from_members_of_other_places_and_from_strangers(crew):
 
 def test_every_item_of_a_long_list_is_on_one_of_its_pages(crew):
     drafts = [MessageDraft(f"Arbre {number} couché route {number * 13}", Origin.PHONE) for number in range(100, 161)]
-    arriving.receive_messages(room=crew.room, drafts=drafts)
+    ingest.ingest_messages(room=crew.room, drafts=drafts)
     [group] = list_open_items(situation=crew.room.situation)
     pages = get(crew.mayor, group.url) + get(crew.mayor, f"{group.url}&page=9")
     assert (group.count, [draft.text for draft in drafts if draft.text not in pages]) == (61, [])
@@ -91,7 +91,7 @@ def test_an_emergency_is_emailed_at_once_without_its_words(crew):
     signal = receive(crew.room, DROWNING)
     assert "Personne n’a encore été prévenu" in get(crew.mayor, "/open-items/")
     assert [escalation.escalate_emergencies() for _round in range(2)] == [1, 0]
-    post.send_all_due()
+    messages_jobs.send_all_due()
     [email] = [each for each in mail.outbox if each.to == [crew.mayor.email]]
     assert email.subject.startswith("URGENT") and f"/signals/{signal.pk}/" in email.body
     assert "Brindavoine" not in email.body + str(list(Letter.objects.values()))
@@ -104,7 +104,7 @@ def test_reminders_widen_and_stop_when_the_signal_ends(crew):
     assert escalate_after(0) == {crew.mayor, crew.phone, crew.checker, crew.press}
     assert escalate_after(9) == set()
     assert above in escalate_after(11)
-    sorting.end_signal(signal=signal, user=crew.phone, outcome="Secourue")
+    triage.end_signal(signal=signal, user=crew.phone, outcome="Secourue")
     assert escalate_after(600) == set()
 
 
@@ -115,10 +115,10 @@ def test_an_unread_calm_message_escalates_too(crew):
 
 def test_reading_an_emergency_or_giving_a_task_only_delays_the_reminder(crew):
     signal = receive(crew.room, DROWNING)
-    sorting.mark_signal_read(signal=signal, user=crew.phone)
+    triage.mark_signal_read(signal=signal, user=crew.phone)
     assert (escalate_after(29), crew.mayor in escalate_after(31)) == (set(), True)
-    sorting.give_task(signal=signal, user=crew.mayor, title="Y aller", to="Pompiers")
-    sorting.end_signal(signal=signal, user=crew.phone, outcome="Équipe partie")
+    triage.assign_task(signal=signal, user=crew.mayor, title="Y aller", to="Pompiers")
+    triage.end_signal(signal=signal, user=crew.phone, outcome="Équipe partie")
     assert crew.mayor in escalate_after(40)
     assert Escalation.objects.filter(key__startswith="task:", is_urgent=True).exists()
 
@@ -128,7 +128,7 @@ def test_with_mail_down_the_pages_give_the_number_to_call(crew, mail_down):
     receive(crew.room, DROWNING)
     escalation.escalate_items()
     with override_settings(**mail_down):
-        post.send_all_due()
+        messages_jobs.send_all_due()
     page = get(crew.phone, f"/room/{crew.room.pk}/")
     assert "non envoyé" in page and 'href="tel:0639980001"' in page and "Courriel envoyé" not in page
 
@@ -158,7 +158,7 @@ def test_an_exercise_notifies_nobody_and_stays_off_the_staff_home():
 
 
 def test_a_room_shows_the_emergencies_of_an_overlapping_crisis(crew):
-    other = rooms.open_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
+    other = watch_actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
     receive(other, DROWNING)
     receive(other, "Un lampadaire est éteint")
     wall = get(crew.phone, f"/room/{crew.room.pk}/")
@@ -169,7 +169,7 @@ def test_a_team_can_still_be_sent_after_closing(crew):
     signal = receive(crew.room, DROWNING)
     close_situation(situation=crew.room.situation, user=crew.mayor)
     assert 'value="task"' in get(crew.mayor, f"/room/{crew.room.pk}/signals/{signal.pk}/")
-    sorting.give_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
+    triage.assign_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
     assert "Y aller en barque" in get(crew.mayor, "/moderation/")
 
 
@@ -177,14 +177,14 @@ def test_reminders_of_an_emergency_do_not_hold_back_other_items(crew):
     receive(crew.room, DROWNING)
     calm = receive(crew.room, "La déchetterie ouvre-t-elle dimanche ?")
     escalation.escalate_emergencies()
-    with clock.at(clock.now() + timedelta(minutes=20)):
+    with clock.freeze(clock.now() + timedelta(minutes=20)):
         assert (escalation.escalate_emergencies(), escalation.escalate_items()) == (0, 2)
     assert Escalation.objects.filter(key=f"signal:{calm.pk}").exists()
 
 
 def test_an_urgent_log_entry_typed_during_the_closing_still_arrives(crew):
     close_situation(situation=crew.room.situation, user=crew.mayor)
-    submit_entry(room=crew.room, draft=LineDraft("Trois personnes au moulin", priority=1), user=crew.phone)
+    submit_entry(room=crew.room, draft=EntryDraft("Trois personnes au moulin", priority=1), user=crew.phone)
     assert "Trois personnes au moulin" in get(crew.mayor, "/moderation/")
 
 
@@ -192,17 +192,17 @@ def test_the_sending_time_is_that_of_the_email_not_of_the_alarm(crew):
     receive(crew.room, DROWNING)
     escalation.escalate_items()
     later = clock.now() + timedelta(hours=13)
-    with clock.at(later):
-        post.send_all_due()
+    with clock.freeze(later):
+        messages_jobs.send_all_due()
     assert Escalation.objects.get().sent_at == later
 
 
 def test_a_cancelled_task_is_logged_and_its_unsent_instruction_replaced(crew):
     signal = receive(crew.room, DROWNING)
-    sorting.give_task(signal=signal, user=crew.mayor, title="Y aller", to="Pompiers")
-    task = tasks.give(task=signal.tasks.get(), by=crew.mayor, to=crew.phone)
-    tasks.drop_task(task=task, by=crew.mayor, reason="Déjà secourue")
-    post.send_all_due()
+    triage.assign_task(signal=signal, user=crew.mayor, title="Y aller", to="Pompiers")
+    task = tasks_actions.assign_task(task=signal.tasks.get(), by=crew.mayor, to=crew.phone)
+    tasks_actions.drop_task(task=task, by=crew.mayor, reason="Déjà secourue")
+    messages_jobs.send_all_due()
     [email] = mail.outbox
     assert email.subject.startswith("Annulé") and "Déjà secourue" in email.body
     assert "abandonnée" in crew.room.entries.first().text

@@ -8,13 +8,13 @@ from boucle.during.exchange import actions as exchange_actions
 from boucle.during.watch.models import Signal
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
-from boucle.during.watch.signals import sorting
+from boucle.during.watch.signals.actions import triage
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.tasks import actions as tasks
-from boucle.foundation.tasks.queries import make_answer_link
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.queries import build_contact_path
+from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.factories import accounts, contributions, exchange, situations, watch
 
@@ -25,7 +25,7 @@ TRAPPED = "Mon père est bloqué dans sa cave"
 def crew() -> watch.Crew:
     contributions.theme()
     made = watch.crew()
-    territories.open_territory(territory=made.room.situation.territory.parent)
+    territories_actions.open_territory(territory=made.room.situation.territory.parent)
     return made
 
 
@@ -65,8 +65,8 @@ def test_a_situation_report_counts_emergencies_of_every_kind(crew):
 
 def test_an_emergency_is_not_ended_without_saying_what_was_done(crew):
     report("bron")
-    with pytest.raises(NotPossible, match="ce qui a été fait"):
-        sorting.end_signal(signal=Signal.objects.get(), user=crew.phone)
+    with pytest.raises(NotAllowedError, match="ce qui a été fait"):
+        triage.end_signal(signal=Signal.objects.get(), user=crew.phone)
 
 
 def test_the_pages_of_an_exercise_warn_of_a_real_emergency(crew, client):
@@ -85,15 +85,17 @@ def test_a_rescue_comes_first_and_never_under_the_exercise_ribbon(crew, client):
     contact = Contact.objects.create(purpose="directory", email="a@example.org", consent_at=now, keep_until=now.date())
     exercise = situations.exercise(real.territory, by=crew.mayor)
     for situation, title in ((exercise, "Simuler"), (real, "Barrer")):
-        draft = tasks.Draft(title=title, role="Travaux", due_at=now)
-        tasks.entrust(
-            tasks=[tasks.make(territory=real.territory, draft=draft, by=crew.mayor, situation=situation)],
+        draft = tasks_actions.TaskDraft(title=title, role="Travaux", due_at=now)
+        tasks_actions.assign_to_contact(
+            tasks=[
+                tasks_actions.create_task(territory=real.territory, draft=draft, by=crew.mayor, situation=situation)
+            ],
             contact=contact,
         )
     report(real.territory.slug)
-    sorting.give_task(signal=Signal.objects.get(), user=crew.mayor, title="Évacuer", to="Travaux")
-    tasks.entrust(tasks=list(Signal.objects.get().tasks.all()), contact=contact)
-    page = client.get(make_answer_link(contact))
+    triage.assign_task(signal=Signal.objects.get(), user=crew.mayor, title="Évacuer", to="Travaux")
+    tasks_actions.assign_to_contact(tasks=list(Signal.objects.get().tasks.all()), contact=contact)
+    page = client.get(build_contact_path(contact))
     assert [task.title for task in page.context["tasks"]] == ["Évacuer", "Barrer", "Simuler"]
     assert 'class="ribbon"' not in page.text and ">Urgence<" in page.text
 

@@ -11,8 +11,8 @@ from pathlib import Path
 import pytest
 
 from benchmarks.reading import score_french
-from boucle.during.watch.enums import Reading, Urgency
-from boucle.during.watch.reading import first
+from boucle.during.watch.classification import classifier
+from boucle.during.watch.enums import MessageCategory, Urgency
 
 MESSAGES = Path(__file__).parent / "data" / "messages-fr.csv"
 
@@ -24,15 +24,17 @@ def read_rows(part: str) -> list[dict[str, str]]:
 
 def test_three_french_messages_of_four_are_read_as_what_they_are() -> None:
     rows = read_rows("apart")
-    readings = first.read_texts([row["text"] for row in rows])
+    readings = classifier.classify_with_danger([row["text"] for row in rows])
     right = sum(reading.reading == row["reading"] for reading, row in zip(readings, rows, strict=True))
     assert right >= 0.7 * len(rows)
 
 
 def test_each_message_has_its_reading_in_the_same_order() -> None:
-    offer, request = first.read_texts(["Je peux héberger deux personnes chez moi", "Nous avons besoin d’eau potable"])
-    assert (offer.reading, request.reading, request.topic) == (Reading.OFFER, Reading.REQUEST, "water")
-    assert first.read_texts([]) == []
+    offer, request = classifier.classify_with_danger(
+        ["Je peux héberger deux personnes chez moi", "Nous avons besoin d’eau potable"]
+    )
+    assert (offer.reading, request.reading, request.topic) == (MessageCategory.OFFER, MessageCategory.REQUEST, "water")
+    assert classifier.classify_with_danger([]) == []
 
 
 @pytest.mark.parametrize(
@@ -46,19 +48,19 @@ def test_each_message_has_its_reading_in_the_same_order() -> None:
     ],
 )
 def test_a_word_of_danger_is_never_noise(text: str) -> None:
-    assert first.read_texts([text])[0].reading != Reading.NOISE
+    assert classifier.classify_with_danger([text])[0].reading != MessageCategory.NOISE
 
 
 def test_somebody_trapped_comes_first() -> None:
     text = "On est coincés au premier étage avec un bébé, l’eau monte encore"
-    assert first.read_texts([text])[0].urgency == Urgency.HIGH
+    assert classifier.classify_with_danger([text])[0].urgency == Urgency.HIGH
 
 
 @pytest.mark.parametrize("text", ["", " ", "\x00", "👍", "?", "é" * 100_000, "ⵣⵣ ⵣ", "1234"])
 def test_any_text_is_read(text: str) -> None:
-    assert 0 <= first.read_texts([text])[0].certainty <= 1
+    assert 0 <= classifier.classify_with_danger([text])[0].certainty <= 1
 
 
 def test_the_quality_on_the_page_is_that_of_the_shipped_weights() -> None:
-    shown = json.loads(first.SHIPPED.with_suffix(".json").read_bytes())
-    assert score_french(first.load_shipped()) == shown["french"]
+    shown = json.loads(classifier.WEIGHTS_PATH.with_suffix(".json").read_bytes())
+    assert score_french(classifier.load_bundled_weights()) == shown["french"]

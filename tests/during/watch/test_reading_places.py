@@ -2,7 +2,7 @@
 
 import pytest
 
-from boucle.during.watch.reading import first
+from boucle.during.watch.classification import classifier
 from boucle.foundation.territories.models import Territory
 from tests.factories import addresses, territories
 
@@ -32,7 +32,7 @@ def lyon(db: None) -> Territory:
     ],
 )
 def test_a_place_is_found_in_what_people_write(lyon: Territory, text: str, name: str) -> None:
-    place = first.find_place(text, lyon)
+    place = classifier.geocode_text(text, lyon)
     assert place is not None
     assert place.name == name
 
@@ -51,14 +51,14 @@ def test_a_place_is_found_in_what_people_write(lyon: Territory, text: str, name:
     ],
 )
 def test_no_place_is_better_than_a_wrong_one(lyon: Territory, text: str) -> None:
-    assert first.find_place(text, lyon) is None
+    assert classifier.geocode_text(text, lyon) is None
 
 
 def test_a_commune_is_found_without_addresses(db: None) -> None:
     metropole = territories.load()["200046977"]
-    place = first.find_place("12 rue du Port à Bron, la cave est pleine d’eau", metropole)
-    assert place == first.FoundPlace("Bron", 45.7344, 4.9117, is_exact=False)
+    place = classifier.geocode_text("12 rue du Port à Bron, la cave est pleine d’eau", metropole)
+    assert place == classifier.GeocodedPlace("Bron", 45.7344, 4.9117, is_exact=False)
 
 
 def test_its_own_name_says_nothing_of_where_in_a_commune(db: None) -> None:
-    assert first.find_place("Plus de courant à Bron", territories.load()["69029"]) is None
+    assert classifier.geocode_text("Plus de courant à Bron", territories.load()["69029"]) is None

@@ -11,10 +11,12 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.during.watch.models import Reader, SituationReport
-from boucle.during.watch.reports import engine, formats, letters, paper, readers, signing, writing
-from boucle.during.watch.reports.writing import ReportDraft, Typed
+from boucle.during.watch.reports import engine
+from boucle.during.watch.reports.actions import drafts, emails, readers, signatures
+from boucle.during.watch.reports.actions.drafts import ReportDraft, SectionEdit
+from boucle.during.watch.reports.exports import edxl, pdf
 from boucle.foundation.lifecycle.models import Contact, ContactReading
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import Letter
 from tests import scenes
@@ -30,11 +32,11 @@ def crew() -> Crew:
 
 
 def signed(crew: Crew) -> SituationReport:
-    report = writing.begin_report(room=crew.room, user=crew.phone)
-    typed = {name: Typed(text, engine.digest("")) for name, text in WORDS.items()}
-    writing.write_report(report=report, user=crew.phone, draft=ReportDraft(typed))
+    report = drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+    typed = {name: SectionEdit(text, engine.hash_text("")) for name, text in WORDS.items()}
+    drafts.update_draft(report=report, user=crew.phone, draft=ReportDraft(typed))
     version = SituationReport.objects.get(pk=report.pk).version
-    return signing.sign_report(report=report, user=crew.mayor, version=version)
+    return signatures.sign_report(report=report, user=crew.mayor, version=version)
 
 
 def enrol(crew: Crew, function: str, *, is_for_exercises: bool = False) -> Reader:
@@ -60,8 +62,8 @@ def find_links(sent: mail.EmailMessage) -> list[str]:
 def test_a_letter_says_the_sentences_and_opens_the_report_without_an_account(crew: Crew) -> None:
     enrol(crew, "Secours")
     report = signed(crew)
-    assert letters.send_report(report=report, user=crew.mayor) == 1
-    assert letters.send_report(report=report, user=crew.mayor) == 0  # pressed twice
+    assert emails.send_report(report=report, user=crew.mayor) == 1
+    assert emails.send_report(report=report, user=crew.mayor) == 0  # pressed twice
     assert SituationReport.objects.get(pk=report.pk).sent_to == 1
     (sent,) = post()
     assert "La Vesdre monte.\n- au pont\n- à l’école" in str(sent.body) and "=10 pompes <script>" in str(sent.body)
@@ -76,12 +78,15 @@ def test_a_letter_says_the_sentences_and_opens_the_report_without_an_account(cre
 def test_an_old_letter_says_that_a_newer_report_is_there(crew: Crew) -> None:
     reader, first = enrol(crew, "Secours"), signed(crew)
     second = signed(crew)
-    assert readers.make_link(reader, second) in Client().get(readers.make_link(reader, first)).content.decode()
+    assert (
+        readers.build_report_url(reader, second)
+        in Client().get(readers.build_report_url(reader, first)).content.decode()
+    )
 
 
 def test_a_reader_leaves_in_one_click_and_their_links_open_nothing_any_more(crew: Crew) -> None:
     enrol(crew, "Secours")
-    letters.send_report(report=signed(crew), user=crew.mayor)
+    emails.send_report(report=signed(crew), user=crew.mayor)
     (sent,) = post()
     leave = urlsplit(sent.extra_headers["List-Unsubscribe"].strip("<>")).path
     browser = Client(enforce_csrf_checks=True)
@@ -106,24 +111,24 @@ def test_the_list_is_kept_by_whoever_decides_and_reading_its_addresses_is_noted(
     client.post(page, {"do": "remove", "reader": Reader.objects.get().pk})
     assert not Reader.objects.exists()
     with pytest.raises(PermissionDenied):
-        readers.keep_readers(territory=crew.room.situation.territory, user=crew.phone)
+        readers.confirm_readers(territory=crew.room.situation.territory, user=crew.phone)
     enrol(crew, "Secours")
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         enrol(crew, "SECOURS")
 
 
 def test_a_report_is_data_with_the_names_of_the_standard(crew: Crew) -> None:
     signed(crew)
     report = signed(crew)
-    data = orjson.loads(formats.write_json(report))
+    data = orjson.loads(edxl.export_json(report))
     assert (data["distributionStatus"], data["reportNumber"], data["reportVersion"]) == ("Actual", 2, "Update")
     assert data["figures"][0]["at"] == data["forTimePeriod"]["toDateTime"]
-    root = ElementTree.fromstring(formats.write_xml(report))
-    sitrep = next(root.iter(f"{{{formats.SITREP}}}sitRep"))
+    root = ElementTree.fromstring(edxl.export_xml(report))
+    sitrep = next(root.iter(f"{{{edxl.SITREP}}}sitRep"))
     names = [child.tag.partition("}")[2] for child in sitrep]
     assert names == [name for name in ORDER if name in names]
     assert set(names) >= REQUIRED
-    assert "=10 pompes <script>" in str(sitrep.findtext(f".//{{{formats.SITREP}}}immediateNeeds"))
+    assert "=10 pompes <script>" in str(sitrep.findtext(f".//{{{edxl.SITREP}}}immediateNeeds"))
 
 
 ORDER = (  # of the elements of a SitRep, OASIS, Committee Specification 02, 2016
@@ -135,7 +140,7 @@ REQUIRED = set(ORDER[:7]) | {"incidentID", "reportConfidence", "severity", "repo
 
 
 def test_a_draft_is_read_on_paper_and_is_no_data_yet(crew: Crew) -> None:
-    report = writing.begin_report(room=crew.room, user=crew.phone)
+    report = drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     client = Client()
     client.force_login(crew.phone)
     found = {
@@ -151,11 +156,11 @@ def test_an_exercise_goes_to_those_who_take_part_and_says_so_everywhere() -> Non
     enrol(crew, "Secours")
     enrol(crew, "Mairie", is_for_exercises=True)
     report = signed(crew)
-    assert letters.send_report(report=report, user=crew.mayor) == 1
+    assert emails.send_report(report=report, user=crew.mayor) == 1
     (sent,) = post()
     assert sent.to == ["mairie@boucle.example"] and sent.subject.startswith("[Exercice]")
     assert "CECI EST UN EXERCICE" in str(sent.body)
     assert 'class="work exercise"' in Client().get(find_links(sent)[0]).content.decode()
-    assert orjson.loads(formats.write_json(report))["distributionStatus"] == "Exercise"
-    assert b"<de:distributionStatus>Exercise</de:distributionStatus>" in formats.write_xml(report)
-    assert paper.print_report(report).startswith(b"%PDF")
+    assert orjson.loads(edxl.export_json(report))["distributionStatus"] == "Exercise"
+    assert b"<de:distributionStatus>Exercise</de:distributionStatus>" in edxl.export_xml(report)
+    assert pdf.export_pdf(report).startswith(b"%PDF")

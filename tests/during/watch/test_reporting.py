@@ -11,20 +11,20 @@ from django.test import Client
 from django.urls import reverse
 from PIL import Image
 
-from boucle.during.watch.checking import actions as checking
 from boucle.during.watch.models import Observation, Signal
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
-from boucle.during.watch.signals import sorting
+from boucle.during.watch.signals.actions import triage
 from boucle.during.watch.signals.reporting import actions
-from boucle.during.watch.signals.reporting.actions import forget_photos
+from boucle.during.watch.signals.reporting.actions import purge_photos
+from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages.models import Letter
-from boucle.foundation.situations import actions as situations
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import initiatives, watch
@@ -116,7 +116,7 @@ def test_a_form_opened_before_the_closing_still_arrives(crew: Crew) -> None:
 def test_a_correction_is_unread_again_and_can_raise_urgency(crew: Crew) -> None:
     link = find_link(send(crew))
     assert "Personne ne l’a encore lu" in read(link)
-    sorting.end_signal(signal=Signal.objects.get(), user=crew.phone, outcome="Vu")
+    triage.end_signal(signal=Signal.objects.get(), user=crew.phone, outcome="Vu")
     assert "l’a clos" in read(link)
     read(f"{link}revise/", text=f"{BRIDGE}, un enfant se noie")
     signal = Signal.objects.get()
@@ -143,29 +143,29 @@ def test_a_report_is_corrected_taken_back_brought_back_and_erased(crew: Crew) ->
     signal.refresh_from_db()
     assert (signal.title, signal.place) == ("Le pont de la rue Vieille est sous l’eau", "rue Vieille")
     read(f"{link}withdraw/", sure="1")
-    jobs.work()
+    jobs.process_outbox()
     signal.refresh_from_db()
     assert "Vieille" not in signal.title + signal.place and signal.ended_at and not signal.messages.exists()
     read(f"{link}restore/", sure="1")
-    jobs.work()
+    jobs.process_outbox()
     back = Signal.objects.get(ended_at=None)
     assert "Vieille" in back.title
     read(f"{link}erase/", sure="1")
-    jobs.work()
+    jobs.process_outbox()
     assert not Signal.objects.filter(title__contains="Vieille").exists() and not Observation.objects.exists()
     assert Client().get(link).status_code == 410
     assert Contribution.objects.get(kind="observation").text == ""
 
 
 def test_where_nothing_goes_on_the_page_says_whom_to_call(crew: Crew) -> None:
-    situations.close(situation=crew.room.situation, by=crew.mayor, report={})
+    situations_actions.close(situation=crew.room.situation, by=crew.mayor, report={})
     page = read(reverse("watch:report_signal", args=[crew.room.situation.territory.slug]))
     assert 'href="tel:112"' in page and "<textarea" not in page
 
 
 def test_a_commune_without_a_home_is_heard_and_read_from_the_territory_around_it(crew: Crew) -> None:
     bron = crew.room.situation.territory
-    around = territories.open_territory(territory=Territory.objects.get(code="200046977"))
+    around = territories_actions.open_territory(territory=Territory.objects.get(code="200046977"))
     Territory.objects.filter(pk=bron.pk).update(is_open=False)
     typed = {"text": BRIDGE, "stamp": initiatives.stamp(), "commune": "Bron"}
     assert Client().post(reverse("watch:report_signal", args=[around.slug]), typed).status_code == 200
@@ -178,9 +178,9 @@ def test_a_commune_without_a_home_is_heard_and_read_from_the_territory_around_it
 def test_a_photo_is_deleted_some_months_after_the_end_of_its_situation(crew: Crew) -> None:
     send(crew, photo=SimpleUploadedFile("pont.png", initiatives.picture(form="PNG"), "image/png"))
     Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor, phase="after")
-    assert forget_photos() == 0
-    with clock.at(clock.now() + timedelta(days=91)):
-        assert forget_photos() == 1
+    assert purge_photos() == 0
+    with clock.freeze(clock.now() + timedelta(days=91)):
+        assert purge_photos() == 1
     assert Observation.objects.get().photo is None
 
 
@@ -188,19 +188,19 @@ def test_a_photo_is_deleted_some_months_after_the_end_of_its_situation(crew: Cre
 def test_a_withdrawn_emergency_stays_until_somebody_has_checked(crew: Crew, verb: str) -> None:
     link = find_link(send(crew, in_danger="yes", phone="06 39 98 00 01"))
     assert "le garde jusqu’à" in read(f"{link}{verb}/", sure="1")
-    jobs.work()
+    jobs.process_outbox()
     assert actions.finish_withdrawals() == 0
     [item] = list_open_items(user=crew.mayor)[0].items
     assert (item.is_urgent, item.status, BRIDGE in item.title) == (True, "retiré par son auteur, à vérifier", True)
-    sorting.end_signal(signal=Signal.objects.get(), user=crew.phone, outcome="Rappelé")
+    triage.end_signal(signal=Signal.objects.get(), user=crew.phone, outcome="Rappelé")
     assert (actions.finish_withdrawals(), crew.room.messages.count()) == (1, 0)
     assert Client().get(link).status_code == (410 if verb == "erase" else 200)
 
 
 def test_a_denial_that_has_not_left_is_replaced_by_the_confirmation(crew: Crew) -> None:
     send(crew, email="odile@example.org")
-    signal, evidence = Signal.objects.get(), checking.Evidence(first_hand="team", note="Patrouille")
-    checking.deny_signal(signal=signal, user=crew.checker, evidence=evidence)
-    checking.take_back(signal=signal, user=crew.checker, reason="Erreur")
-    checking.confirm_signal(signal=signal, user=crew.checker, evidence=evidence)
+    signal, evidence = Signal.objects.get(), verification_actions.Evidence(first_hand="team", note="Patrouille")
+    verification_actions.deny_signal(signal=signal, user=crew.checker, evidence=evidence)
+    verification_actions.retract_decision(signal=signal, user=crew.checker, reason="Erreur")
+    verification_actions.confirm_signal(signal=signal, user=crew.checker, evidence=evidence)
     assert [email.context["rung"] for email in Letter.objects.filter(template="signal_checked")] == ["confirmed"]

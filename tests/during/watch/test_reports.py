@@ -9,16 +9,19 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.during.watch.enums import EntryKind, Origin, Priority
-from boucle.during.watch.log import lines
-from boucle.during.watch.log.lines import LineDraft
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import LogEntry, SituationReport
-from boucle.during.watch.reports import engine, figures, finding, sections, signing, writing
-from boucle.during.watch.reports.writing import ReportDraft, Typed
-from boucle.during.watch.signals import arriving
-from boucle.during.watch.signals.arriving import MessageDraft
+from boucle.during.watch.reports import engine, figures, sections
+from boucle.during.watch.reports import queries as reports_queries
+from boucle.during.watch.reports.actions import drafts as reports_drafts
+from boucle.during.watch.reports.actions import signatures
+from boucle.during.watch.reports.actions.drafts import ReportDraft, SectionEdit
+from boucle.during.watch.signals.actions import ingest
+from boucle.during.watch.signals.actions.ingest import MessageDraft
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live.models import Event
 from tests import scenes
 from tests.factories import watch
@@ -32,40 +35,40 @@ def crew() -> Crew:
 
 def write(report: SituationReport, user: User, **texts: str) -> list[str]:
     """Over what stands there at this moment."""
-    there = sections.read_sentences(SituationReport.objects.get(pk=report.pk))
-    typed = {name: Typed(text, engine.digest(there[name].text)) for name, text in texts.items()}
-    return writing.write_report(report=report, user=user, draft=ReportDraft(typed, is_ready=True))
+    there = sections.load_texts(SituationReport.objects.get(pk=report.pk))
+    typed = {name: SectionEdit(text, engine.hash_text(there[name].text)) for name, text in texts.items()}
+    return reports_drafts.update_draft(report=report, user=user, draft=ReportDraft(typed, is_ready=True))
 
 
 def sign(report: SituationReport, user: User) -> SituationReport:
     version = SituationReport.objects.get(pk=report.pk).version
-    return signing.sign_report(report=report, user=user, version=version)
+    return signatures.sign_report(report=report, user=user, version=version)
 
 
 def signed(crew: Crew, **texts: str) -> SituationReport:
-    report = writing.begin_report(room=crew.room, user=crew.phone)
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     write(report, crew.phone, **(texts or {"worries": "La Vesdre monte."}))
     return sign(report, crew.mayor)
 
 
-def read(report: SituationReport) -> dict[str, sections.Sentences]:
-    return sections.read_sentences(SituationReport.objects.get(pk=report.pk))
+def read(report: SituationReport) -> dict[str, sections.SectionText]:
+    return sections.load_texts(SituationReport.objects.get(pk=report.pk))
 
 
 def count(report: SituationReport) -> dict[str, float]:
-    return {figure.name: figure.value for figure in figures.read_figures(report)}
+    return {figure.name: figure.value for figure in figures.load_figures(report)}
 
 
 def test_a_report_writes_its_figures_itself_and_they_stay_as_they_were(crew: Crew) -> None:
-    lines.write_line(room=crew.room, draft=LineDraft("Pont coupé", priority=Priority.URGENT), user=crew.phone)
-    arriving.receive_messages(room=crew.room, drafts=[MessageDraft("De l’eau dans la rue", Origin.PHONE)])
-    report = writing.begin_report(room=crew.room, user=crew.phone)
+    entries.create_entry(room=crew.room, draft=EntryDraft("Pont coupé", priority=Priority.URGENT), user=crew.phone)
+    ingest.ingest_messages(room=crew.room, drafts=[MessageDraft("De l’eau dans la rue", Origin.PHONE)])
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     found = count(report)
     assert (found["log.lines"], found["log.urgent"], found["signals.reported"], found["signals.unheld"]) == (1, 1, 1, 1)
-    lines.write_line(room=crew.room, draft=LineDraft("Il pleut"), user=crew.phone)
+    entries.create_entry(room=crew.room, draft=EntryDraft("Il pleut"), user=crew.phone)
     assert count(SituationReport.objects.get(pk=report.pk))["log.lines"] == 1
     write(report, crew.phone, worries="La Vesdre monte.")
-    again = writing.take_figures(report=report, user=crew.phone)
+    again = reports_drafts.refresh_figures(report=report, user=crew.phone)
     assert count(again)["log.lines"] == 2 and again.to_at > report.to_at
     assert read(report)["worries"].text == "La Vesdre monte."
 
@@ -73,30 +76,30 @@ def test_a_report_writes_its_figures_itself_and_they_stay_as_they_were(crew: Cre
 def test_each_figure_leads_to_a_page_that_opens_for_whoever_sits_in_the_room(crew: Crew) -> None:
     client = Client()
     client.force_login(crew.phone)
-    own = figures.read_figures(writing.begin_report(room=crew.room, user=crew.phone))
+    own = figures.load_figures(reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone))
     addresses = {figure.address for figure in own if figure.group != "more"}
     assert len(addresses) > 10
     assert {address: client.get(address).status_code for address in addresses} == dict.fromkeys(addresses, 200)
 
 
 def test_the_page_of_a_figure_of_the_log_shows_as_many_lines(crew: Crew) -> None:
-    lines.write_line(room=crew.room, draft=LineDraft("Pont coupé", priority=Priority.URGENT), user=crew.phone)
-    lines.write_line(room=crew.room, draft=LineDraft("Il pleut"), user=crew.phone)
-    report = writing.begin_report(room=crew.room, user=crew.phone)
-    lines.write_line(room=crew.room, draft=LineDraft("Le pont tient", priority=Priority.URGENT), user=crew.phone)
+    entries.create_entry(room=crew.room, draft=EntryDraft("Pont coupé", priority=Priority.URGENT), user=crew.phone)
+    entries.create_entry(room=crew.room, draft=EntryDraft("Il pleut"), user=crew.phone)
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+    entries.create_entry(room=crew.room, draft=EntryDraft("Le pont tient", priority=Priority.URGENT), user=crew.phone)
     client = Client()
     client.force_login(crew.phone)
     pages = {
         each.name: client.get(each.address).content.decode()
-        for each in figures.read_figures(report)
+        for each in figures.load_figures(report)
         if each.name in ("log.lines", "log.urgent")
     }
     assert {name: page.count('id="ligne-') for name, page in pages.items()} == {"log.lines": 2, "log.urgent": 1}
 
 
 def test_pressed_twice_a_report_is_begun_once(crew: Crew) -> None:
-    first = writing.begin_report(room=crew.room, user=crew.phone)
-    assert writing.begin_report(room=crew.room, user=crew.checker) == first
+    first = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+    assert reports_drafts.get_or_create_draft(room=crew.room, user=crew.checker) == first
     with pytest.raises(IntegrityError), transaction.atomic():
         SituationReport.objects.create(
             room=crew.room,
@@ -108,45 +111,45 @@ def test_pressed_twice_a_report_is_begun_once(crew: Crew) -> None:
 
 
 def test_two_people_write_at_once_and_no_words_are_lost(crew: Crew) -> None:
-    report = writing.begin_report(room=crew.room, user=crew.phone)
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     write(report, crew.phone, worries="La Vesdre monte.")
-    base = engine.digest("La Vesdre monte.")
+    base = engine.hash_text("La Vesdre monte.")
     mine = {
-        "worries": Typed("La Vesdre monte.\nLa crèche n’a plus d’eau.", base),
-        "missing": Typed("", engine.digest("")),
+        "worries": SectionEdit("La Vesdre monte.\nLa crèche n’a plus d’eau.", base),
+        "missing": SectionEdit("", engine.hash_text("")),
     }
     theirs = {
-        "worries": Typed("La Vesdre monte.\nLe pont tremble.", base),
-        "missing": Typed("Des pompes", engine.digest("")),
+        "worries": SectionEdit("La Vesdre monte.\nLe pont tremble.", base),
+        "missing": SectionEdit("Des pompes", engine.hash_text("")),
     }
-    assert writing.write_report(report=report, user=crew.phone, draft=ReportDraft(mine)) == []
-    assert writing.write_report(report=report, user=crew.checker, draft=ReportDraft(theirs)) == ["worries"]
-    assert writing.write_report(report=report, user=crew.phone, draft=ReportDraft(mine)) == ["worries"]
+    assert reports_drafts.update_draft(report=report, user=crew.phone, draft=ReportDraft(mine)) == []
+    assert reports_drafts.update_draft(report=report, user=crew.checker, draft=ReportDraft(theirs)) == ["worries"]
+    assert reports_drafts.update_draft(report=report, user=crew.phone, draft=ReportDraft(mine)) == ["worries"]
     there = read(report)
     assert there["missing"].text == "Des pompes"
     assert there["worries"].text.split("\n") == ["La Vesdre monte.", "La crèche n’a plus d’eau.", "Le pont tremble."]
 
 
 def test_somebody_else_signs_and_a_few_words_make_nobody_the_writer(crew: Crew) -> None:
-    report = writing.begin_report(room=crew.room, user=crew.phone)
-    with pytest.raises(NotPossible):
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+    with pytest.raises(NotAllowedError):
         sign(report, crew.mayor)  # nothing is written
     write(report, crew.checker, worries="La Vesdre monte vite, la crèche est sans eau.")
     with pytest.raises(PermissionDenied):
         sign(report, crew.phone)
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         sign(report, crew.checker)
     write(report, crew.mayor, worries="La Vesdre monte vite, l’école est sans eau.")
     assert sign(report, crew.mayor).signed_by == crew.mayor
 
 
 def test_whoever_signs_has_read_the_latest_words(crew: Crew) -> None:
-    report = writing.begin_report(room=crew.room, user=crew.phone)
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     write(report, crew.phone, worries="La Vesdre monte.")
     seen = SituationReport.objects.get(pk=report.pk).version
     write(report, crew.phone, worries="La Vesdre baisse.")
-    with pytest.raises(NotPossible):
-        signing.sign_report(report=report, user=crew.mayor, version=seen)
+    with pytest.raises(NotAllowedError):
+        signatures.sign_report(report=report, user=crew.mayor, version=seen)
 
 
 def test_signed_it_has_a_number_without_a_gap_a_line_in_the_log_and_changes_no_more(crew: Crew) -> None:
@@ -155,7 +158,7 @@ def test_signed_it_has_a_number_without_a_gap_a_line_in_the_log_and_changes_no_m
     assert sign(second, crew.mayor).number == 2  # pressed twice
     assert LogEntry.objects.filter(room=crew.room, written_by=crew.mayor).count() == 2
     assert '"state":"signed"' in Event.objects.filter(text__contains="report").latest("pk").text
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         write(first, crew.phone, worries="Tout va bien.")
     for change in (lambda: SituationReport.objects.filter(pk=first.pk).update(sentences={}), first.delete):
         with pytest.raises(DatabaseError), transaction.atomic():
@@ -163,52 +166,56 @@ def test_signed_it_has_a_number_without_a_gap_a_line_in_the_log_and_changes_no_m
 
 
 def test_the_database_refuses_the_signature_of_the_writer(crew: Crew) -> None:
-    report = writing.begin_report(room=crew.room, user=crew.phone)
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     with pytest.raises(IntegrityError), transaction.atomic():
         SituationReport.objects.filter(pk=report.pk).update(number=1, signed_by=crew.phone, signed_at=clock.now())
 
 
 def test_the_next_report_begins_with_the_sentences_of_the_last_until_somebody_reads_them_again(crew: Crew) -> None:
     signed(crew, worries="La Vesdre monte.", changed="Le pont est coupé.", public="Restez chez vous.")
-    report = writing.begin_report(room=crew.room, user=crew.phone)
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     there = read(report)
-    assert there["worries"] == sections.Sentences("La Vesdre monte.", crew.phone.pk, since=1, is_taken=True)
+    assert there["worries"] == sections.SectionText("La Vesdre monte.", crew.phone.pk, since=1, is_taken=True)
     assert there["changed"].text == ""  # what changed then is no news now
-    base = engine.digest("La Vesdre monte.")
-    typed = {"worries": Typed("La Vesdre monte.", base, is_read=True)}
-    writing.write_report(report=report, user=crew.checker, draft=ReportDraft(typed))
+    base = engine.hash_text("La Vesdre monte.")
+    typed = {"worries": SectionEdit("La Vesdre monte.", base, is_read=True)}
+    reports_drafts.update_draft(report=report, user=crew.checker, draft=ReportDraft(typed))
     there = read(report)
     assert (there["worries"].is_taken, there["worries"].since, there["public"].is_taken) == (False, 1, True)
     assert not any(each.is_taken for each in read(sign(report, crew.mayor)).values())
 
 
 def test_decisions_and_urgent_lines_are_taken_over_once_with_their_numbers(crew: Crew) -> None:
-    decision = LineDraft("On évacue", kind=EntryKind.DECISION, sender="Maire", reason="L’eau monte")
-    for draft in (decision, LineDraft("Il pleut"), LineDraft("Le pont tremble", priority=Priority.URGENT)):
-        lines.write_line(room=crew.room, draft=draft, user=crew.phone)
-    report = writing.begin_report(room=crew.room, user=crew.phone)
-    assert [entry.number for entry in finding.list_offered_lines(report)] == [1, 3]
+    decision = EntryDraft("On évacue", kind=EntryKind.DECISION, sender="Maire", reason="L’eau monte")
+    for draft in (decision, EntryDraft("Il pleut"), EntryDraft("Le pont tremble", priority=Priority.URGENT)):
+        entries.create_entry(room=crew.room, draft=draft, user=crew.phone)
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+    assert [entry.number for entry in reports_queries.list_suggested_entries(report)] == [1, 3]
     for _press in range(2):
-        writing.write_report(report=report, user=crew.phone, draft=ReportDraft(lines=[1]))
+        reports_drafts.update_draft(report=report, user=crew.phone, draft=ReportDraft(lines=[1]))
     assert read(report)["decided"].text == "- Maire\u00a0: On évacue (ligne 1)"
     report.refresh_from_db()
-    assert [entry.number for entry in finding.list_offered_lines(report)] == [3]
+    assert [entry.number for entry in reports_queries.list_suggested_entries(report)] == [3]
 
 
 def test_the_list_says_who_is_awaited(crew: Crew) -> None:
-    report = writing.begin_report(room=crew.room, user=crew.phone)
-    assert finding.find_awaited(report).names == ["Telephone (phone)"]
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+    assert reports_queries.get_pending_step(report).names == ["Telephone (phone)"]
     write(report, crew.checker, worries="La Vesdre monte.")
-    awaited = finding.find_awaited(SituationReport.objects.select_related("room__situation").get(pk=report.pk))
-    assert awaited.is_to_sign and awaited.names == ["Mayor (mayor)", "Communication (press)"]
+    awaited = reports_queries.get_pending_step(
+        SituationReport.objects.select_related("room__situation").get(pk=report.pk)
+    )
+    assert awaited.needs_signature and awaited.names == ["Mayor (mayor)", "Communication (press)"]
 
 
 def test_the_next_report_is_announced_as_long_after_as_the_last_one_said(crew: Crew) -> None:
-    report = writing.begin_report(room=crew.room, user=crew.phone)
-    draft = ReportDraft({"worries": Typed("L’eau", engine.digest(""))}, next_at=clock.now() + timedelta(hours=2))
-    writing.write_report(report=report, user=crew.phone, draft=draft)
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+    draft = ReportDraft(
+        {"worries": SectionEdit("L’eau", engine.hash_text(""))}, next_at=clock.now() + timedelta(hours=2)
+    )
+    reports_drafts.update_draft(report=report, user=crew.phone, draft=draft)
     sign(report, crew.mayor)
-    following = writing.begin_report(room=crew.room, user=crew.phone)
+    following = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     assert following.next_at is not None
     assert abs(following.next_at - following.to_at - timedelta(hours=2)) <= timedelta(minutes=3)
 
@@ -216,19 +223,19 @@ def test_the_next_report_is_announced_as_long_after_as_the_last_one_said(crew: C
 def test_what_moved_is_said_with_its_difference(crew: Crew) -> None:
     signed(crew)
     drafts = [MessageDraft(f"Message {number}", Origin.PHONE) for number in range(3)]
-    arriving.receive_messages(room=crew.room, drafts=drafts)
-    report = writing.begin_report(room=crew.room, user=crew.phone)
-    rows = figures.compare_figures(report, finding.find_last(crew.room))
-    moved = {row.figure.name: row.change for row in figures.list_moved(rows)}
-    assert moved["signals.reported"] == "+3" and len(moved) <= figures.MOVED
+    ingest.ingest_messages(room=crew.room, drafts=drafts)
+    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+    rows = figures.compare_figures(report, reports_queries.find_last_signed(crew.room))
+    moved = {row.figure.name: row.change for row in figures.list_highlights(rows)}
+    assert moved["signals.reported"] == "+3" and len(moved) <= figures.MAX_HIGHLIGHTS
 
 
 def test_a_closed_situation_has_no_new_report(crew: Crew) -> None:
     situation = crew.room.situation
     situation.closed_at, situation.closed_by = clock.now(), crew.mayor
     situation.save()
-    with pytest.raises(NotPossible):
-        writing.begin_report(room=crew.room, user=crew.phone)
+    with pytest.raises(NotAllowedError):
+        reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
 
 
 def test_the_pages_of_a_report_from_its_beginning_to_its_signature(crew: Crew) -> None:
@@ -237,7 +244,7 @@ def test_the_pages_of_a_report_from_its_beginning_to_its_signature(crew: Crew) -
     signer.force_login(crew.mayor)
     page = writer.post(reverse("watch:begin_report", args=[crew.room.pk]), follow=True)
     address = page.redirect_chain[-1][0]
-    typed = {"worries": "<b>La Vesdre</b> monte.", "base-worries": engine.digest(""), "next_at": "demain"}
+    typed = {"worries": "<b>La Vesdre</b> monte.", "base-worries": engine.hash_text(""), "next_at": "demain"}
     refused = writer.post(address, typed)
     assert refused.status_code == 422 and "La Vesdre" in refused.content.decode()
     typed |= {"next_at": "2030-01-01T10:00", "do": "ready", "kept": "1"}

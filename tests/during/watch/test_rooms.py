@@ -10,10 +10,10 @@ from django.urls import reverse
 
 from boucle.during.watch import actions, queries
 from boucle.during.watch.enums import EntryKind
-from boucle.during.watch.log import lines
-from boucle.during.watch.log.lines import LineDraft
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import LogEntry
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
@@ -37,23 +37,23 @@ def test_somebody_fills_one_role_at_a_time(crew: Crew) -> None:
     actions.take_seat(room=crew.room, user=crew.phone, role="Radio")
     seats = {seat.user: seat.role for seat in queries.list_seats(crew.room)}
     assert seats[crew.phone] == "Radio" and len(seats) == 4
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         actions.take_seat(room=crew.room, user=crew.phone, role=" ")
 
 
 def test_lines_are_numbered_without_a_gap_and_sent_twice_they_are_one(crew: Crew) -> None:
-    draft = LineDraft("Le pont est coupé")
-    first = lines.write_line(room=crew.room, draft=draft, user=crew.phone, role="Telephone")
-    with pytest.raises(NotPossible):
-        lines.write_line(room=crew.room, draft=LineDraft("On évacue", kind=EntryKind.DECISION), user=crew.mayor)
-    assert lines.write_line(room=crew.room, draft=draft, user=crew.phone) == first
-    assert lines.write_line(room=crew.room, draft=LineDraft("Il pleut"), user=crew.mayor).number == 2
+    draft = EntryDraft("Le pont est coupé")
+    first = entries.create_entry(room=crew.room, draft=draft, user=crew.phone, role="Telephone")
+    with pytest.raises(NotAllowedError):
+        entries.create_entry(room=crew.room, draft=EntryDraft("On évacue", kind=EntryKind.DECISION), user=crew.mayor)
+    assert entries.create_entry(room=crew.room, draft=draft, user=crew.phone) == first
+    assert entries.create_entry(room=crew.room, draft=EntryDraft("Il pleut"), user=crew.mayor).number == 2
     with pytest.raises(PermissionDenied):
-        lines.write_line(room=crew.room, draft=LineDraft("Bonjour"), user=crew.outsider)
+        entries.create_entry(room=crew.room, draft=EntryDraft("Bonjour"), user=crew.outsider)
 
 
 def test_the_database_refuses_to_change_a_line(crew: Crew) -> None:
-    entry = lines.write_line(room=crew.room, draft=LineDraft("Le pont est coupé"), user=crew.phone)
+    entry = entries.create_entry(room=crew.room, draft=EntryDraft("Le pont est coupé"), user=crew.phone)
     for change in (lambda: LogEntry.objects.filter(pk=entry.pk).update(text="…"), entry.delete):
         with pytest.raises(DatabaseError), transaction.atomic():
             change()
@@ -61,5 +61,5 @@ def test_the_database_refuses_to_change_a_line(crew: Crew) -> None:
 
 @pytest.mark.parametrize("now", ["2026-07-15T03:00Z", "2026-07-15T20:00Z"])
 def test_an_hour_that_is_still_to_come_is_of_the_evening_before(now: str) -> None:
-    moment = lines.find_moment(datetime.fromisoformat("2026-07-15T23:00Z"), datetime.fromisoformat(now))
+    moment = entries.resolve_happened_at(datetime.fromisoformat("2026-07-15T23:00Z"), datetime.fromisoformat(now))
     assert moment == datetime.fromisoformat("2026-07-14T23:00Z")

@@ -8,12 +8,13 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from boucle.during.watch.enums import Origin, Reading
+from boucle.during.watch.enums import MessageCategory, Origin
 from boucle.during.watch.models import LogEntry, Message, Signal
-from boucle.during.watch.signals import arriving, belonging, similar, sorting
-from boucle.during.watch.signals.arriving import MessageDraft
+from boucle.during.watch.signals import suggestions
+from boucle.during.watch.signals.actions import ingest, membership, triage
+from boucle.during.watch.signals.actions.ingest import MessageDraft
 from boucle.foundation.lifecycle.models import ContactReading
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
@@ -25,7 +26,7 @@ def crew() -> Crew:
 
 
 def test_the_queue_and_its_signals_are_for_those_of_the_room(crew: Crew) -> None:
-    message = arriving.receive_messages(room=crew.room, drafts=[MessageDraft("Le pont est coupé", Origin.PHONE)])[0]
+    message = ingest.ingest_messages(room=crew.room, drafts=[MessageDraft("Le pont est coupé", Origin.PHONE)])[0]
     client = Client()
     client.force_login(crew.phone)
     addresses = [
@@ -39,19 +40,19 @@ def test_the_queue_and_its_signals_are_for_those_of_the_room(crew: Crew) -> None
 
 
 def test_one_press_corrects_the_first_reading(crew: Crew) -> None:
-    message = arriving.receive_messages(room=crew.room, drafts=[MessageDraft("Le pont est coupé", Origin.PHONE)])[0]
+    message = ingest.ingest_messages(room=crew.room, drafts=[MessageDraft("Le pont est coupé", Origin.PHONE)])[0]
     client = Client()
     client.force_login(crew.phone)
     client.post(reverse("watch:sort_signal", args=[crew.room.pk, message.signal_id]), {"reading": "damage"})
     message.signal.refresh_from_db()
-    assert (message.signal.reading, message.signal.is_sorted) == (Reading.DAMAGE, True)
-    with pytest.raises(NotPossible):
-        sorting.sort_signal(signal=message.signal, user=crew.phone, changes={"reading": "poem"})
+    assert (message.signal.reading, message.signal.is_sorted) == (MessageCategory.DAMAGE, True)
+    with pytest.raises(NotAllowedError):
+        triage.triage_signal(signal=message.signal, user=crew.phone, changes={"reading": "poem"})
 
 
 def receive(crew: Crew, *said: str, origin: Origin = Origin.WATCHED, author: str = "") -> list[Message]:
     drafts = [MessageDraft(text, origin, author=author) for text in said]
-    return arriving.receive_messages(room=crew.room, drafts=drafts)
+    return ingest.ingest_messages(room=crew.room, drafts=drafts)
 
 
 def test_messages_that_say_the_same_thing_are_one_signal(crew: Crew) -> None:
@@ -80,9 +81,9 @@ def test_the_same_author_is_one_voice_and_nobody_can_tell_who(crew: Crew) -> Non
 
 def test_a_message_that_comes_again_is_one(crew: Crew) -> None:
     drafts = [MessageDraft("Il neige", Origin.FILE, external_id=number) for number in ("1", "2", "1")]
-    messages = arriving.receive_messages(room=crew.room, drafts=drafts)
+    messages = ingest.ingest_messages(room=crew.room, drafts=drafts)
     assert messages[0] == messages[2] != messages[1]
-    assert arriving.receive_messages(room=crew.room, drafts=drafts[:2]) == messages[:2]
+    assert ingest.ingest_messages(room=crew.room, drafts=drafts[:2]) == messages[:2]
     assert crew.room.messages.count() == 2
 
 
@@ -148,27 +149,27 @@ def test_people_join_signals_and_take_messages_out(crew: Crew) -> None:
     bridge, ford, gas = (
         message.signal for message in receive(crew, "Pont coupé", "Le gué ne passe plus", "Odeur de gaz")
     )
-    kept = belonging.join_signals(signal=bridge, other=ford, user=crew.checker)
+    kept = membership.merge_signals(signal=bridge, other=ford, user=crew.checker)
     assert (kept.messages_count, kept.voices) == (2, 2)
     assert receive(crew, "Le gué ne passe plus du tout", origin=Origin.PHONE)[0].signal_id == bridge.pk
     client = Client()
     client.force_login(crew.checker)
     assert client.get(f"/room/{crew.room.pk}/signals/{ford.pk}/").headers["Location"].endswith(f"/{bridge.pk}/")
-    out = belonging.take_message_out(message=Message.objects.get(text="Pont coupé"), user=crew.checker)
+    out = membership.split_message(message=Message.objects.get(text="Pont coupé"), user=crew.checker)
     bridge.refresh_from_db()
     assert (out.title, bridge.title, bridge.voices) == ("Pont coupé", "Le gué ne passe plus", 2)
-    with pytest.raises(NotPossible):
-        belonging.take_message_out(message=gas.messages.get(), user=crew.checker)
+    with pytest.raises(NotAllowedError):
+        membership.split_message(message=gas.messages.get(), user=crew.checker)
     Signal.objects.filter(pk=gas.pk).update(rung="denied")
     Signal.objects.filter(pk=out.pk).update(rung="confirmed")
-    with pytest.raises(NotPossible):
-        belonging.join_signals(signal=out, other=gas, user=crew.checker)
+    with pytest.raises(NotAllowedError):
+        membership.merge_signals(signal=out, other=gas, user=crew.checker)
 
 
 def test_what_is_over_comes_back_when_it_is_said_anew_and_not_when_it_is_repeated(crew: Crew) -> None:
     said = "Le pont de la rue Neuve est sous l'eau, on ne passe plus"
     signal = receive(crew, said)[0].signal
-    sorting.end_signal(signal=signal, user=crew.phone, outcome="Déviation en place")
+    triage.end_signal(signal=signal, user=crew.phone, outcome="Déviation en place")
     assert receive(crew, f"RT @bron: {said}")[0].signal_id == signal.pk
     signal.refresh_from_db()
     assert signal.ended_at is not None
@@ -181,4 +182,4 @@ def test_signals_that_may_be_the_same_are_shown_to_a_person(crew: Crew) -> None:
     receive(crew, *(f"Maison {number} sans courant impasse {number * 11}" for number in range(10, 20)))
     one, other = receive(crew, "Le gymnase Pagnol est ouvert, 60 lits", "On peut dormir au gymnase Marcel Pagnol")
     assert one.signal_id != other.signal_id
-    assert similar.list_similar(one.signal) == [other.signal]
+    assert suggestions.list_similar_signals(one.signal) == [other.signal]

@@ -11,7 +11,7 @@ from aiosmtpd.smtp import Envelope
 from django.core.cache import cache
 from pytest_django import Settings
 
-from boucle.foundation.situations import actions as situations
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -43,7 +43,7 @@ def metropole(places: dict[str, Territory]) -> Territory:
 
 @scenes.scene
 def themes() -> dict[str, Theme]:
-    situations.load_themes()
+    situations_actions.load_themes()
     return {theme.slug: theme for theme in Theme.objects.all()}
 
 

@@ -16,7 +16,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.messages import jobs
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests.factories import accounts
 from tests.foundation.accounts.conftest import Mailbox
 
@@ -114,11 +114,11 @@ def test_a_link_older_than_seven_days_is_closed(link: str, monkeypatch: pytest.M
     assert "plus de sept jours" in answer.content.decode()
     invitation = Invitation.objects.get()
     with pytest.raises(ValidationError, match="plus de sept jours"):
-        actions.join(invitation_id=invitation.pk, name="Late", password=None)
+        actions.sign_up_with_invitation(invitation_id=invitation.pk, name="Late", password=None)
 
 
 def test_a_forged_link_is_closed(db: None) -> None:
-    assert Client().get(f"/account/invitation/{ids.secret()}/").status_code == 410
+    assert Client().get(f"/account/invitation/{ids.generate_secret()}/").status_code == 410
 
 
 def test_a_member_accepts_with_their_own_account(link: str) -> None:
@@ -137,29 +137,29 @@ def test_somebody_else_cannot_accept(link: str) -> None:
     assert "Cette invitation a été envoyée à" in page
     assert Invitation.objects.get().accepted_at is None
     with pytest.raises(PermissionDenied, match="une autre adresse"):
-        actions.accept(invitation_id=Invitation.objects.get().pk, user=accounts.stranger())
+        actions.accept_invitation(invitation_id=Invitation.objects.get().pk, user=accounts.stranger())
 
 
 def test_a_coordinator_gives_nothing_outside_their_territory(metropole: Territory) -> None:
     status, page = invite(signed_in(accounts.coordinator(metropole)), territory="Arboys en Bugey")
     assert status == 422
-    assert hold_signs("« Arboys en Bugey » n’est pas un lieu que vous coordonnez") in page
+    assert insert_no_break_spaces("« Arboys en Bugey » n’est pas un lieu que vous coordonnez") in page
     assert f'value="{ADDRESS}"' in page and not Invitation.objects.exists()
 
 
 def test_a_forged_scope_is_refused_below_the_form_too(places: dict[str, Territory], bron: Territory) -> None:
     coordinator = accounts.coordinator(bron)
     with pytest.raises(PermissionDenied, match="Vous ne coordonnez pas Villeurbanne"):
-        actions.invite(by=coordinator, email=ADDRESS, offer=rules.Offer(places["69266"]))
+        actions.invite(by=coordinator, email=ADDRESS, offer=rules.ScopeOffer(places["69266"]))
     with pytest.raises(PermissionDenied, match="Vous ne coordonnez pas Bron"):
-        actions.invite(by=accounts.referent(bron), email=ADDRESS, offer=rules.Offer(bron))
+        actions.invite(by=accounts.referent(bron), email=ADDRESS, offer=rules.ScopeOffer(bron))
 
 
 def test_a_coordinator_gives_no_right_that_they_do_not_hold(bron: Territory) -> None:
     coordinator = accounts.coordinator(bron, rights=frozenset({Right.SEE, Right.DECIDE}))
     status, page = invite(signed_in(coordinator), rights=["see", "export"])
     assert status == 422
-    assert hold_signs("Vous ne pouvez pas donner le droit « exporter »") in page
+    assert insert_no_break_spaces("Vous ne pouvez pas donner le droit « exporter »") in page
 
 
 def test_deciding_without_seeing_is_refused_with_a_sentence(bron: Territory) -> None:
@@ -204,12 +204,12 @@ def test_an_invitation_that_cannot_be_emailed_gives_its_sender_a_link(
     assert Client().post(link, {"name": "Nour"}).status_code == 422  # without a password they could not come back
     Client().post(link, {"name": "Nour", "password": "une longue phrase", "phone": "06 39 98 00 02"})
     user = User.objects.get(email=ADDRESS, phone="06 39 98 00 02", scopes__territory=bron)
-    actions.erase(user=user)
+    actions.erase_account(user=user)
     assert not User.objects.exclude(phone="").exists()
 
 
 def test_inviting_again_closes_the_earlier_link(bron: Territory) -> None:
-    coordinator, offer = accounts.coordinator(bron), rules.Offer(bron)
+    coordinator, offer = accounts.coordinator(bron), rules.ScopeOffer(bron)
     first = actions.invite(by=coordinator, email=ADDRESS, offer=offer)
     second = actions.invite(by=coordinator, email=ADDRESS.upper(), offer=offer)
     assert list(Invitation.objects.all()) == [second] and first.secret_hash != second.secret_hash
@@ -224,7 +224,7 @@ def test_who_has_the_scope_already_is_not_invited_again(bron: Territory) -> None
 
 def test_an_invitation_is_withdrawn_by_its_coordinators_only(bron: Territory, places: dict[str, Territory]) -> None:
     coordinator = accounts.coordinator(bron)
-    invitation = actions.invite(by=coordinator, email=ADDRESS, offer=rules.Offer(bron))
+    invitation = actions.invite(by=coordinator, email=ADDRESS, offer=rules.ScopeOffer(bron))
     url = f"/account/invitation/{invitation.pk}/withdraw/"
     assert signed_in(accounts.coordinator(places["69266"])).post(url).status_code == 403
     assert signed_in(coordinator).get(url).status_code == 405
@@ -251,7 +251,7 @@ def test_the_database_refuses_what_no_scope_may_be(bron: Territory, themes: Them
 
 
 def test_the_database_refuses_an_invitation_accepted_by_nobody(bron: Territory) -> None:
-    invitation = actions.invite(by=accounts.coordinator(bron), email=ADDRESS, offer=rules.Offer(bron))
+    invitation = actions.invite(by=accounts.coordinator(bron), email=ADDRESS, offer=rules.ScopeOffer(bron))
     invitation.accepted_at = clock.now()
     with pytest.raises(IntegrityError), transaction.atomic():
         invitation.save()

@@ -50,7 +50,7 @@ def test_a_link_is_refused_after_a_day_when_cut_and_for_nobody(
 
 def test_a_link_dies_with_the_next_sign_in(bron: Territory) -> None:
     user = accounts.coordinator(bron, email=ADDRESS)
-    secret = rules.link_secret(user)
-    assert rules.user_of_link(secret) == user
+    secret = rules.build_sign_in_secret(user)
+    assert rules.find_link_user(secret) == user
     Client().force_login(user)
-    assert rules.user_of_link(secret) is None
+    assert rules.find_link_user(secret) is None

@@ -8,7 +8,7 @@ from django.core.management import CommandError, call_command
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests.factories import accounts
 
 ADDRESS = "premiere@lyon.example"
@@ -78,7 +78,7 @@ def test_a_password_that_is_given_to_an_existing_member_is_set_or_refused(
 def test_a_refusal_is_one_sentence_and_makes_nothing(
     arguments: list[str], sentence: str, bron: Territory, themes: dict[str, Theme]
 ) -> None:
-    with pytest.raises(CommandError, match=hold_signs(sentence)):
+    with pytest.raises(CommandError, match=insert_no_break_spaces(sentence)):
         member(*arguments)
     assert not User.objects.exists()
 

@@ -11,11 +11,11 @@ from django.test.utils import CaptureQueriesContext
 from boucle.foundation.accounts import queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
-from boucle.foundation.accounts.views import people
+from boucle.foundation.accounts.views import members
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests.factories import accounts
 
 Places = dict[str, Territory]
@@ -58,9 +58,9 @@ def test_an_absence_is_noted_and_ended(bron: Territory) -> None:
     assert client.post("/account/absence/", {"until": day.isoformat()}).status_code == 302
     assert "Absence jusqu’au" in client.get("/account/").content.decode()
     assert f'value="{day.isoformat()}"' in client.get("/account/absence/").content.decode()
-    assert queries.holders(bron.pk, None) == []
+    assert queries.list_assignees(bron.pk, None) == []
     client.post("/account/absence/", {"until": ""})
-    assert queries.holders(bron.pk, None) == [user]
+    assert queries.list_assignees(bron.pk, None) == [user]
 
 
 @pytest.mark.parametrize(("typed", "sentence"), [("2020-01-01", "Ce jour est passé"), ("hier", "Écrivez une date")])
@@ -125,7 +125,7 @@ def test_people_are_for_coordinators_of_that_place(places: Places) -> None:
 
 
 def test_many_people_cost_no_more_queries_than_two(bron: Territory, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(people, "ROWS", 10)
+    monkeypatch.setattr(members, "PAGE_SIZE", 10)
     client = signed_in(accounts.coordinator(bron))
     accounts.referent(bron)
     with CaptureQueriesContext(connection) as for_two:
@@ -158,7 +158,7 @@ def test_rights_that_one_does_not_hold_cannot_be_given(bron: Territory) -> None:
     held = accounts.referent(bron).scopes.get()
     answer = client.post(f"/account/people/{held.pk}/", {"rights": ["see", "edit"]})
     assert answer.status_code == 422
-    assert hold_signs("Vous ne pouvez pas donner le droit « corriger »") in answer.content.decode()
+    assert insert_no_break_spaces("Vous ne pouvez pas donner le droit « corriger »") in answer.content.decode()
 
 
 def test_a_scope_elsewhere_or_above_is_out_of_reach(bron: Territory, metropole: Territory) -> None:

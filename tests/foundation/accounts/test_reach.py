@@ -44,7 +44,7 @@ def test_pages_of_a_coordinator(
     page.set_viewport_size({"width": width, "height": 800})
     user = accounts.coordinator(metropole, email=ADDRESS, name="Coordination du Grand Lyon")
     accounts.referent(metropole, themes["eau"], name="Référente eau, une très longue mission " + "x" * 30)
-    actions.invite(by=user, email="invitee@lyon.example", offer=rules.Offer(metropole, themes["manger"]))
+    actions.invite(by=user, email="invitee@lyon.example", offer=rules.ScopeOffer(metropole, themes["manger"]))
     sign_in(page)
     for path in [*INSIDE, f"people/{user.scopes.get().pk}/"]:
         look(page, path)

@@ -90,7 +90,7 @@ def is_covered(user: User, right: Right, territory: Territory, theme_id: int | N
     somebody = accounts.stranger()
     post = Post.REFERENT
     row = Scope.objects.create(user=somebody, territory=territory, theme_id=theme_id, post=post, can_decide=False)
-    return Scope.objects.filter(queries.covered(user, right), pk=row.pk).exists()
+    return Scope.objects.filter(queries.build_permission_filter(user, right), pk=row.pk).exists()
 
 
 def test_a_check_is_one_query(
@@ -107,9 +107,9 @@ def test_a_list_is_three_queries_whatever_its_length(
     places: Places, themes: Themes, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
     user = accounts.referent(places["200046977"], themes["manger"])
-    actions.give(user=user, offer=rules.Offer(places["01015"], themes["eau"]))
+    actions.grant_scope(user=user, offer=rules.ScopeOffer(places["01015"], themes["eau"]))
     with django_assert_num_queries(3):
-        list(Scope.objects.filter(queries.covered(user, Right.SEE)))
+        list(Scope.objects.filter(queries.build_permission_filter(user, Right.SEE)))
 
 
 @pytest.mark.parametrize("forged", [0, -1, 999_999_999, 2**70])
@@ -127,7 +127,7 @@ def test_nobody_anonymous_or_inactive_can_anything(bron: Territory) -> None:
     for somebody in (user, AnonymousUser()):
         assert not any(rules.can(somebody, right, territory_id=bron.pk, theme_id=None) for right in Right)
         assert not rules.can_coordinate(somebody, bron.pk)
-        assert not Scope.objects.filter(queries.covered(somebody, Right.SEE)).exists()
+        assert not Scope.objects.filter(queries.build_permission_filter(somebody, Right.SEE)).exists()
 
 
 def test_the_staff_that_installs_decides_nothing(bron: Territory) -> None:
@@ -138,7 +138,7 @@ def test_the_staff_that_installs_decides_nothing(bron: Territory) -> None:
 def test_a_refusal_is_a_sentence(bron: Territory) -> None:
     stranger = accounts.stranger()
     with pytest.raises(PermissionDenied, match="demandez ce droit à la coordination"):
-        rules.check(stranger, Right.DECIDE, territory_id=bron.pk, theme_id=None)
+        rules.check_right(stranger, Right.DECIDE, territory_id=bron.pk, theme_id=None)
     with pytest.raises(PermissionDenied, match="réservée"):
         rules.check_coordinate(stranger, bron.pk)
 
@@ -150,7 +150,9 @@ def test_an_absent_member_keeps_their_rights(bron: Territory) -> None:
 
 def test_territories_of_a_right(places: Places) -> None:
     user = accounts.coordinator(places["200046977"], rights=frozenset({Right.SEE}))
-    assert queries.territories(user, Right.SEE).count() == 8
-    assert queries.territories(user, Right.DECIDE).count() == 0
-    assert set(queries.coordinated(user)) == set(queries.territories(user, Right.SEE, post=Post.COORDINATOR))
-    assert queries.coordinated(accounts.stranger()).count() == 0
+    assert queries.list_permitted_territories(user, Right.SEE).count() == 8
+    assert queries.list_permitted_territories(user, Right.DECIDE).count() == 0
+    assert set(queries.list_coordinated_territories(user)) == set(
+        queries.list_permitted_territories(user, Right.SEE, post=Post.COORDINATOR)
+    )
+    assert queries.list_coordinated_territories(accounts.stranger()).count() == 0

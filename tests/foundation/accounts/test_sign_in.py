@@ -54,7 +54,7 @@ def test_a_wrong_password_is_said_and_the_address_stays(db: None) -> None:
 
 
 def test_an_erased_account_does_not_sign_in(db: None) -> None:
-    actions.erase(user=accounts.user(ADDRESS))
+    actions.erase_account(user=accounts.user(ADDRESS))
     assert sign_in(Client())[0] == 200
 
 

@@ -10,15 +10,15 @@ from django.core import mail
 from django.db import IntegrityError, transaction
 
 from boucle.foundation.actors import actions
-from boucle.foundation.actors import rules as actor_rules
-from boucle.foundation.actors.actions import agreement
-from boucle.foundation.actors.enums import Answer
+from boucle.foundation.actors import rules as actors_rules
+from boucle.foundation.actors.actions import consent
+from boucle.foundation.actors.enums import RequestStatus
 from boucle.foundation.actors.models import Actor, Meeting, Tie
-from boucle.foundation.actors.queries import joined
+from boucle.foundation.actors.queries import ties
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.models import Link
-from boucle.foundation.messages import jobs as letters
+from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages.models import Letter
 from tests import scenes
 from tests.factories import actors
@@ -41,7 +41,7 @@ def regie() -> Made:
 def delivered() -> list[tuple[str, str]]:
     """Whom letters went to, with all their text."""
     mail.outbox.clear()
-    letters.send_due()
+    messages_jobs.send_due()
     return [(letter.to[0], f"{letter.subject}\n{letter.body}") for letter in mail.outbox]
 
 
@@ -75,21 +75,21 @@ def test_declined_nothing_is_told_and_the_words_are_gone(lea: Made, regie: Made)
     actions.decline_meeting(meeting=meeting)
     assert delivered() == []
     meeting.refresh_from_db()
-    assert (meeting.answer, meeting.words) == (Answer.DECLINED, "")
+    assert (meeting.answer, meeting.words) == (RequestStatus.DECLINED, "")
     assert "réservoir" not in kept()
 
 
 def test_silence_discloses_nothing_and_is_forgotten(lea: Made, regie: Made) -> None:
     meeting = actors.asked_meeting(lea, regie[0])
     delivered()
-    with clock.at(clock.now() + timedelta(days=31)):
-        with pytest.raises(rules.NotPossible):
+    with clock.freeze(clock.now() + timedelta(days=31)):
+        with pytest.raises(rules.NotAllowedError):
             actions.accept_meeting(meeting=meeting)
-        actions.let_go()
-        assert Meeting.objects.get().answer == Answer.EXPIRED
+        actions.expire_and_purge_requests()
+        assert Meeting.objects.get().answer == RequestStatus.EXPIRED
     assert delivered() == []
-    with clock.at(clock.now() + timedelta(days=122)):
-        actions.let_go()
+    with clock.freeze(clock.now() + timedelta(days=122)):
+        actions.expire_and_purge_requests()
     assert Meeting.objects.count() == 0
 
 
@@ -97,7 +97,7 @@ def test_a_question_is_answered_once(lea: Made, regie: Made) -> None:
     meeting = actors.asked_meeting(lea, regie[0])
     actions.accept_meeting(meeting=meeting)
     for again in (actions.accept_meeting, actions.decline_meeting):
-        with pytest.raises(rules.NotPossible):
+        with pytest.raises(rules.NotAllowedError):
             again(meeting=meeting)
     assert Letter.objects.filter(template="meeting_made").count() == 2
 
@@ -111,96 +111,96 @@ def test_the_same_form_twice_asks_once(lea: Made, regie: Made) -> None:
 
 def test_nobody_is_written_to_twice_by_the_same(lea: Made, regie: Made) -> None:
     actions.decline_meeting(meeting=actors.asked_meeting(lea, regie[0]))
-    with pytest.raises(rules.NotPossible, match="déjà écrit"):
+    with pytest.raises(rules.NotAllowedError, match="déjà écrit"):
         actors.asked_meeting(lea, regie[0])
     actors.asked_meeting(regie, lea[0])
 
 
 def test_two_who_write_at_the_same_time_are_told(lea: Made, regie: Made) -> None:
     actors.asked_meeting(lea, regie[0])
-    with pytest.raises(rules.NotPossible, match="Entre-temps"):
+    with pytest.raises(rules.NotAllowedError, match="Entre-temps"):
         actors.asked_meeting(regie, lea[0])
 
 
 def test_nobody_writes_to_a_whole_directory(lea: Made) -> None:
-    for number in range(actor_rules.MOST_WAITING):
+    for number in range(actors_rules.MAX_PENDING_REQUESTS):
         actors.asked_meeting(lea, actors.actor(f"Fontaine {number}"))
-    with pytest.raises(rules.NotPossible, match="attendent une réponse"):
+    with pytest.raises(rules.NotAllowedError, match="attendent une réponse"):
         actors.asked_meeting(lea, actors.actor("La fontaine de trop"))
 
 
 @pytest.mark.parametrize("who", ["stranger", "other"])
 def test_nobody_writes_in_the_name_of_another(lea: Made, regie: Made, who: str) -> None:
     secret = regie[1] if who == "other" else "un-secret-faux"
-    with pytest.raises(rules.NotAllowed):
+    with pytest.raises(rules.ForbiddenError):
         actors.asked_meeting((lea[0], secret), regie[0])
 
 
 def test_whoever_left_the_directory_neither_asks_nor_is_asked(lea: Made, regie: Made) -> None:
     meeting = actors.asked_meeting(lea, regie[0])
-    agreement.take_agreement_back(contribution=lea[0].contribution, by=rules.By(secret=lea[1]))
-    with pytest.raises(rules.NotPossible, match="close"):
+    consent.withdraw_consent(contribution=lea[0].contribution, by=rules.Principal(secret=lea[1]))
+    with pytest.raises(rules.NotAllowedError, match="close"):
         actions.accept_meeting(meeting=meeting)
     assert Meeting.objects.get().words == ""
     gone = actors.find(lea[0].pk)
-    with pytest.raises(rules.NotPossible, match="n’est plus dans l’annuaire"):
+    with pytest.raises(rules.NotAllowedError, match="n’est plus dans l’annuaire"):
         actors.asked_meeting(regie, gone)
-    with pytest.raises(rules.NotPossible, match="Dès que vous serez"):
+    with pytest.raises(rules.NotAllowedError, match="Dès que vous serez"):
         actors.asked_meeting((gone, lea[1]), regie[0])
 
 
 def test_a_tie_is_shown_once_the_other_has_confirmed(lea: Made, regie: Made) -> None:
     delivered()
     tie = actors.asked_tie(lea, regie[0], actors.theme("eau"))
-    assert joined.of_actor(lea[0]) == []
+    assert ties.list_actor_ties(lea[0]) == []
     [(to, text)] = delivered()
     assert to == REGIE and "Travaillez-vous avec Léa Pré" in text and LEA not in text
     actions.accept_tie(tie=tie)
-    assert joined.of_actor(regie[0]) == [tie]
+    assert ties.list_actor_ties(regie[0]) == [tie]
 
 
 def test_a_tie_that_is_declined_is_never_shown(lea: Made, regie: Made) -> None:
     actions.decline_tie(tie=actors.asked_tie(lea, regie[0]))
-    assert joined.of_actor(lea[0]) == []
+    assert ties.list_actor_ties(lea[0]) == []
 
 
 def test_after_a_no_the_same_one_is_not_asked_again_but_may_ask(lea: Made, regie: Made) -> None:
     actions.decline_tie(tie=actors.asked_tie(lea, regie[0]))
-    with pytest.raises(rules.NotPossible, match="une fois suffit"):
+    with pytest.raises(rules.NotAllowedError, match="une fois suffit"):
         actors.asked_tie(lea, regie[0])
-    assert actors.asked_tie(regie, lea[0]).answer == Answer.ASKED
+    assert actors.asked_tie(regie, lea[0]).answer == RequestStatus.ASKED
 
 
 def test_either_of_the_two_ends_a_tie_and_a_stranger_does_not(lea: Made, regie: Made) -> None:
     tie = actors.tied(lea, regie[0])
     stranger, secret = actors.practitioner("Puits du Bourg")
-    with pytest.raises(rules.NotPossible):
-        actions.end_tie(tie=tie, actor=stranger, by=rules.By(secret=secret))
-    actions.end_tie(tie=tie, actor=regie[0], by=rules.By(secret=regie[1]))
-    assert joined.of_actor(lea[0]) == [] and Link.objects.count() == 0
-    assert actors.tied(regie, lea[0]).answer == Answer.ACCEPTED
+    with pytest.raises(rules.NotAllowedError):
+        actions.end_tie(tie=tie, actor=stranger, by=rules.Principal(secret=secret))
+    actions.end_tie(tie=tie, actor=regie[0], by=rules.Principal(secret=regie[1]))
+    assert ties.list_actor_ties(lea[0]) == [] and Link.objects.count() == 0
+    assert actors.tied(regie, lea[0]).answer == RequestStatus.ACCEPTED
 
 
 def test_two_are_joined_once_whoever_asks(lea: Made, regie: Made) -> None:
     actors.asked_tie(lea, regie[0])
-    with pytest.raises(rules.NotPossible, match="existe déjà"):
+    with pytest.raises(rules.NotAllowedError, match="existe déjà"):
         actors.asked_tie(regie, lea[0])
 
 
 def test_the_ties_of_somebody_who_left_are_shown_no_more(lea: Made, regie: Made) -> None:
     actors.tied(lea, regie[0])
-    agreement.take_agreement_back(contribution=lea[0].contribution, by=rules.By(secret=lea[1]))
-    assert joined.of_actor(regie[0]) == []
-    assert joined.list_ties_of(actors.place()) == []
+    consent.withdraw_consent(contribution=lea[0].contribution, by=rules.Principal(secret=lea[1]))
+    assert ties.list_actor_ties(regie[0]) == []
+    assert ties.list_territory_ties(actors.place()) == []
 
 
 @pytest.mark.parametrize(
     "change",
     [
         {"answer": "perhaps"},
-        {"answer": Answer.ACCEPTED, "words": ""},
+        {"answer": RequestStatus.ACCEPTED, "words": ""},
         {"answered_at": "2026-01-01T00:00Z"},
-        {"answer": Answer.DECLINED, "answered_at": "2026-01-01T00:00Z"},
+        {"answer": RequestStatus.DECLINED, "answered_at": "2026-01-01T00:00Z"},
     ],
 )
 def test_the_database_refuses_what_a_meeting_cannot_be(lea: Made, regie: Made, change: dict[str, Any]) -> None:
@@ -218,6 +218,6 @@ def test_the_database_refuses_a_question_to_oneself(lea: Made, regie: Made, mode
 
 def test_the_database_refuses_a_tie_without_a_known_answer_or_a_date(lea: Made, regie: Made) -> None:
     tie = actors.asked_tie(lea, regie[0])
-    for change in ({"answer": "perhaps"}, {"answer": Answer.ACCEPTED}):
+    for change in ({"answer": "perhaps"}, {"answer": RequestStatus.ACCEPTED}):
         with pytest.raises(IntegrityError), transaction.atomic():
             Tie.objects.filter(pk=tie.pk).update(**change)

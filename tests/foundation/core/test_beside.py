@@ -6,7 +6,7 @@ import pytest
 from django.core.management import call_command
 from django.db import transaction
 
-from boucle.foundation.core import beside, clock
+from boucle.foundation.core import background, clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.running.models import Heartbeat
 
@@ -22,27 +22,27 @@ def test_it_begins_once_the_turn_is_written_and_is_busy_until_it_is_done() -> No
         door.wait(60)
 
     with transaction.atomic():
-        beside.start("some", work)
+        background.start("some", work)
         Heartbeat.objects.create(name="written", at=clock.now())
-        assert (found, beside.is_busy("some")) == ([], False)
-    assert beside.is_busy("some")
+        assert (found, background.is_running("some")) == ([], False)
+    assert background.is_running("some")
     door.set()
-    assert beside.wait() <= 1
-    assert (found, beside.is_busy("some"), beside.wait()) == ([True], False, 0)
+    assert background.join_all() <= 1
+    assert (found, background.is_running("some"), background.join_all()) == ([True], False, 0)
 
 
 def test_of_a_turn_that_is_undone_nothing_begins() -> None:
     found: list[str] = []
     with transaction.atomic():
-        beside.start("undone", lambda: found.append("begun"))
+        background.start("undone", lambda: found.append("begun"))
         transaction.set_rollback(True)
-    assert (found, beside.is_busy("undone"), beside.wait()) == ([], False, 0)
+    assert (found, background.is_running("undone"), background.join_all()) == ([], False, 0)
 
 
 def test_a_worker_that_runs_once_waits_for_what_it_began(monkeypatch: pytest.MonkeyPatch) -> None:
     done: list[str] = []
-    monkeypatch.setattr(registry, "PERIODIC", {})
-    turn = registry.Periodic("long", 60, lambda: beside.start("long", lambda: done.append("done")))
+    monkeypatch.setattr(registry, "PERIODIC_TASKS", {})
+    turn = registry.PeriodicTask("long", 60, lambda: background.start("long", lambda: done.append("done")))
     registry.register_periodic(turn)
     call_command("work", once=True)
     assert done == ["done"]

@@ -10,13 +10,13 @@ def test_uuids_follow_their_moment_of_creation() -> None:
 
 
 def test_a_reference_has_seven_signs_that_cannot_be_confused() -> None:
-    reference = ids.reference()
+    reference = ids.generate_reference()
     assert len(reference) == 7
     assert not set(reference) & set("ILOU")
 
 
 def test_what_is_kept_of_a_secret_does_not_reveal_it() -> None:
-    secret = ids.secret()
-    assert secret not in ids.digest(secret)
-    assert ids.digest(secret) == ids.digest(secret)
-    assert len(ids.digest(secret)) == 64
+    secret = ids.generate_secret()
+    assert secret not in ids.hash_secret(secret)
+    assert ids.hash_secret(secret) == ids.hash_secret(secret)
+    assert len(ids.hash_secret(secret)) == 64

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from boucle.foundation.core import outside
+from boucle.foundation.core import http_client
 from tests.factories import web
 from tests.factories.web import Reply, Web
 
@@ -19,12 +19,12 @@ def server() -> Iterator[Web]:
         yield made
 
 
-def ask(server: Web, path: str, **options: Any) -> outside.Answer:
-    return outside.ask_server(server.address(path), name="Test", **{"allows": server.allows, "timeout": 5, **options})
+def ask(server: Web, path: str, **options: Any) -> http_client.Response:
+    return http_client.fetch(server.address(path), name="Test", **{"allows": server.allows, "timeout": 5, **options})
 
 
 def refuse(server: Web, path: str, **options: Any) -> str:
-    with pytest.raises(outside.Unreachable) as refused:
+    with pytest.raises(http_client.FetchError) as refused:
         ask(server, path, **options)
     return refused.value.reason
 
@@ -38,7 +38,7 @@ def test_who_asks_is_said_and_a_packed_answer_is_unpacked(server: Web) -> None:
 
 
 def test_this_machine_is_not_asked_by_default(server: Web) -> None:
-    assert refuse(server, "/a", allows=outside.is_public) == "inner"
+    assert refuse(server, "/a", allows=http_client.is_public_ip) == "inner"
     assert server.asked == []
 
 
@@ -99,7 +99,7 @@ def test_a_proxy_of_this_machine_is_used(server: Web, monkeypatch: pytest.Monkey
         for name in ("no_proxy", "NO_PROXY"):
             monkeypatch.delenv(name, raising=False)
         assert ask(server, "/a").content == b"by the proxy"
-        assert refuse(server, "/a", allows=outside.is_public) == "inner"
+        assert refuse(server, "/a", allows=http_client.is_public_ip) == "inner"
 
 
 @pytest.mark.parametrize(
@@ -118,4 +118,4 @@ def test_a_proxy_of_this_machine_is_used(server: Web, monkeypatch: pytest.Monkey
     ],
 )
 def test_an_address_is_read_as_a_browser_does(written: str, address: str) -> None:
-    assert outside.tidy_address(written) == address
+    assert http_client.normalize_url(written) == address

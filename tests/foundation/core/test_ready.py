@@ -20,9 +20,9 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import include, path
 from django.utils import translation
 
-from boucle.foundation.core import clock, counters, ready
-from boucle.foundation.core.ready import ways
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.core import clock, counters, page_cache
+from boucle.foundation.core.page_cache import fast_path
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions
 
@@ -35,11 +35,13 @@ def plain(request: HttpRequest, slug: str) -> HttpResponse:
     place = get_object_or_404(Territory, slug=slug)
     name = request.user.name if request.user.is_authenticated else "everybody"  # type: ignore[union-attr]
     said = f"<p>{next(made)} {translation.get_language()} {name} {WORDS}"
-    return ready.public(HttpResponse(said), place)
+    return page_cache.mark_public(HttpResponse(said), place)
 
 
 def with_token(request: HttpRequest, slug: str) -> HttpResponse:
-    return ready.public(HttpResponse(f"{next(made)} {get_token(request)}"), get_object_or_404(Territory, slug=slug))
+    return page_cache.mark_public(
+        HttpResponse(f"{next(made)} {get_token(request)}"), get_object_or_404(Territory, slug=slug)
+    )
 
 
 def unmarked(request: HttpRequest) -> HttpResponse:
@@ -47,7 +49,7 @@ def unmarked(request: HttpRequest) -> HttpResponse:
 
 
 def refusal(request: HttpRequest, slug: str) -> HttpResponse:
-    return ready.public(HttpResponse(f"{next(made)}", status=404), get_object_or_404(Territory, slug=slug))
+    return page_cache.mark_public(HttpResponse(f"{next(made)}", status=404), get_object_or_404(Territory, slug=slug))
 
 
 def stream(request: HttpRequest) -> StreamingHttpResponse:
@@ -65,7 +67,7 @@ urlpatterns = [
 
 
 class Answer:
-    def __init__(self, application: ready.Application, address: str, **headers: str) -> None:
+    def __init__(self, application: page_cache.Application, address: str, **headers: str) -> None:
         environ: dict[str, Any] = {"REQUEST_METHOD": headers.pop("METHOD", "GET")}
         environ["PATH_INFO"], _, environ["QUERY_STRING"] = address.partition("?")
         setup_testing_defaults(environ)
@@ -88,19 +90,19 @@ def place() -> Iterator[Territory]:
 
 
 @pytest.fixture
-def site() -> ready.Ready:
-    return ready.Ready(WSGIHandler())
+def site() -> page_cache.PageCache:
+    return page_cache.PageCache(WSGIHandler())
 
 
-def test_the_same_bytes_are_given_until_the_revision_moves(site: ready.Ready, place: Territory) -> None:
+def test_the_same_bytes_are_given_until_the_revision_moves(site: page_cache.PageCache, place: Territory) -> None:
     first, second = Answer(site, f"/plain/{place.slug}"), Answer(site, f"/plain/{place.slug}")
     assert (second.status, second.body, second.headers["etag"]) == ("200 OK", first.body, first.headers["etag"])
-    territories.bump_revision(territory_id=place.pk)
+    territories_actions.bump_revision(territory_id=place.pk)
     site.revisions.clear()  # as if a twentieth of a second had passed
     assert Answer(site, f"/plain/{place.slug}").body != first.body
 
 
-def test_a_ready_page_asks_the_database_for_one_number(site: ready.Ready, place: Territory) -> None:
+def test_a_ready_page_asks_the_database_for_one_number(site: page_cache.PageCache, place: Territory) -> None:
     Answer(site, f"/plain/{place.slug}")
     site.revisions.clear()
     with CaptureQueriesContext(connection) as queries:
@@ -110,7 +112,7 @@ def test_a_ready_page_asks_the_database_for_one_number(site: ready.Ready, place:
 
 
 def test_a_page_is_made_again_when_its_minute_is_over(
-    site: ready.Ready, place: Territory, monkeypatch: pytest.MonkeyPatch
+    site: page_cache.PageCache, place: Territory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     first = Answer(site, f"/plain/{place.slug}")
     later = time.time() + 60
@@ -118,7 +120,7 @@ def test_a_page_is_made_again_when_its_minute_is_over(
     assert Answer(site, f"/plain/{place.slug}").body != first.body
 
 
-def test_each_language_has_its_page_by_cookie_and_by_browser(site: ready.Ready, place: Territory) -> None:
+def test_each_language_has_its_page_by_cookie_and_by_browser(site: page_cache.PageCache, place: Territory) -> None:
     french = Answer(site, f"/plain/{place.slug}", ACCEPT_LANGUAGE="fr-FR,fr;q=0.9")
     english = Answer(site, f"/plain/{place.slug}", ACCEPT_LANGUAGE="en-GB,en;q=0.9")
     chosen = Answer(site, f"/plain/{place.slug}", ACCEPT_LANGUAGE="fr", COOKIE="language=en")
@@ -128,7 +130,7 @@ def test_each_language_has_its_page_by_cookie_and_by_browser(site: ready.Ready, 
     assert Answer(site, f"/plain/{place.slug}").body == french.body
 
 
-def test_who_has_a_session_or_a_message_gets_a_page_of_their_own(site: ready.Ready, place: Territory) -> None:
+def test_who_has_a_session_or_a_message_gets_a_page_of_their_own(site: page_cache.PageCache, place: Territory) -> None:
     common = Answer(site, f"/plain/{place.slug}")
     for cookie in (f"{settings.SESSION_COOKIE_NAME}=abc", "a=b; messages=hello"):
         own = Answer(site, f"/plain/{place.slug}", COOKIE=cookie)
@@ -139,7 +141,7 @@ def test_who_has_a_session_or_a_message_gets_a_page_of_their_own(site: ready.Rea
     assert Answer(site, f"/plain/{place.slug}", COOKIE="consent=1").body == common.body
 
 
-def test_a_page_with_a_token_is_never_kept(site: ready.Ready, place: Territory) -> None:
+def test_a_page_with_a_token_is_never_kept(site: page_cache.PageCache, place: Territory) -> None:
     first, second = Answer(site, f"/token/{place.slug}"), Answer(site, f"/token/{place.slug}")
     assert "set-cookie" in first.headers
     assert first.body != second.body
@@ -148,7 +150,7 @@ def test_a_page_with_a_token_is_never_kept(site: ready.Ready, place: Territory) 
     assert site.pages == {}
 
 
-def test_posts_refusals_streams_and_unmarked_pages_are_never_kept(site: ready.Ready, place: Territory) -> None:
+def test_posts_refusals_streams_and_unmarked_pages_are_never_kept(site: page_cache.PageCache, place: Territory) -> None:
     assert Answer(site, f"/plain/{place.slug}", METHOD="POST").status.startswith("403")
     assert Answer(site, f"/refusal/{place.slug}").status == "404 Not Found"
     assert Answer(site, "/nowhere").status == "404 Not Found"
@@ -157,12 +159,12 @@ def test_posts_refusals_streams_and_unmarked_pages_are_never_kept(site: ready.Re
     assert site.pages == {}
 
 
-def test_the_mark_never_leaves(site: ready.Ready, place: Territory) -> None:
+def test_the_mark_never_leaves(site: page_cache.PageCache, place: Territory) -> None:
     for address in (f"/plain/{place.slug}", f"/refusal/{place.slug}", f"/token/{place.slug}"):
         assert "x-ready" not in Answer(site, address).headers
 
 
-def test_a_known_page_is_a_304_without_a_body(site: ready.Ready, place: Territory) -> None:
+def test_a_known_page_is_a_304_without_a_body(site: page_cache.PageCache, place: Territory) -> None:
     first = Answer(site, f"/plain/{place.slug}")
     again = Answer(site, f"/plain/{place.slug}", IF_NONE_MATCH=first.headers["etag"])
     assert (again.status, again.body) == ("304 Not Modified", b"")
@@ -170,7 +172,7 @@ def test_a_known_page_is_a_304_without_a_body(site: ready.Ready, place: Territor
     assert Answer(site, f"/plain/{place.slug}", IF_NONE_MATCH='"other"').status == "200 OK"
 
 
-def test_bytes_are_compressed_once_for_who_accepts_it(site: ready.Ready, place: Territory) -> None:
+def test_bytes_are_compressed_once_for_who_accepts_it(site: page_cache.PageCache, place: Territory) -> None:
     raw = Answer(site, f"/plain/{place.slug}")
     packed = Answer(site, f"/plain/{place.slug}", ACCEPT_ENCODING="gzip, br")
     assert gzip.decompress(packed.body) == raw.body
@@ -180,12 +182,12 @@ def test_bytes_are_compressed_once_for_who_accepts_it(site: ready.Ready, place: 
     assert seen.status == "304 Not Modified"
 
 
-def test_a_head_has_the_headers_of_the_page_and_no_body(site: ready.Ready, place: Territory) -> None:
+def test_a_head_has_the_headers_of_the_page_and_no_body(site: page_cache.PageCache, place: Territory) -> None:
     whole, head = Answer(site, f"/plain/{place.slug}"), Answer(site, f"/plain/{place.slug}", METHOD="HEAD")
     assert (head.status, head.body, head.headers["content-length"]) == ("200 OK", b"", str(len(whole.body)))
 
 
-def test_the_order_of_parameters_makes_no_other_page(site: ready.Ready, place: Territory) -> None:
+def test_the_order_of_parameters_makes_no_other_page(site: page_cache.PageCache, place: Territory) -> None:
     one = Answer(site, f"/plain/{place.slug}?q=soupe&theme=manger")
     assert Answer(site, f"/plain/{place.slug}?theme=manger&q=soupe").body == one.body
     assert Answer(site, f"/plain/{place.slug}?theme=manger&q=soupes").body != one.body
@@ -194,7 +196,7 @@ def test_the_order_of_parameters_makes_no_other_page(site: ready.Ready, place: T
 
 
 def test_memory_is_bounded_and_the_page_read_last_stays(place: Territory) -> None:
-    site = ready.Ready(WSGIHandler(), most_bytes=20_000)
+    site = page_cache.PageCache(WSGIHandler(), most_bytes=20_000)
     kept = Answer(site, f"/plain/{place.slug}?q=0").body
     for number in range(1, 30):
         Answer(site, f"/plain/{place.slug}?q={number}")
@@ -203,14 +205,14 @@ def test_memory_is_bounded_and_the_page_read_last_stays(place: Territory) -> Non
     assert site.bytes == sum(page.size for page in site.pages.values())
 
 
-def test_pages_read_are_counted_and_nobody_with_them(site: ready.Ready, place: Territory) -> None:
+def test_pages_read_are_counted_and_nobody_with_them(site: page_cache.PageCache, place: Territory) -> None:
     first = Answer(site, f"/plain/{place.slug}")
     Answer(site, f"/plain/{place.slug}", IF_NONE_MATCH=first.headers["etag"])
     Answer(site, f"/plain/{place.slug}", HX_REQUEST="true")
-    assert counters.counts[ready.VISITS] == {(place.pk, clock.today()): 2}
+    assert counters.counts[page_cache.VISITS_COUNTER] == {(place.pk, clock.today()): 2}
 
 
-def test_during_maintenance_django_answers(site: ready.Ready, place: Territory, tmp_path: Any) -> None:
+def test_during_maintenance_django_answers(site: page_cache.PageCache, place: Territory, tmp_path: Any) -> None:
     first = Answer(site, f"/plain/{place.slug}")
     site.maintenance, site.closed = tmp_path, (0.0, False)
     assert Answer(site, f"/plain/{place.slug}").body != first.body
@@ -219,7 +221,9 @@ def test_during_maintenance_django_answers(site: ready.Ready, place: Territory, 
 @pytest.fixture
 def short(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(
-        ways, "data", [ways.Data(re.compile("/(plain|token|refusal|lost)/(?P<slug>[a-z]+)"), "d=1", short_view)]
+        fast_path,
+        "routes",
+        [fast_path.FastRoute(re.compile("/(plain|token|refusal|lost)/(?P<slug>[a-z]+)"), "d=1", short_view)],
     )
 
 
@@ -230,10 +234,12 @@ def short_view(request: HttpRequest, slug: str) -> HttpResponse:
 
 def shorter(request: HttpRequest, slug: str) -> HttpResponse:
     said = f"short {translation.get_language()} {request.get_full_path()}"
-    return ready.public(HttpResponse(said), get_object_or_404(Territory, slug=slug))
+    return page_cache.mark_public(HttpResponse(said), get_object_or_404(Territory, slug=slug))
 
 
-def test_data_take_the_short_way_in_the_right_language(site: ready.Ready, place: Territory, short: None) -> None:
+def test_data_take_the_short_way_in_the_right_language(
+    site: page_cache.PageCache, place: Territory, short: None
+) -> None:
     first = Answer(site, f"/plain/{place.slug}?d=1", ACCEPT_LANGUAGE="en")
     assert first.body == f"short en /plain/{place.slug}?d=1".encode()
     assert (first.status, first.headers["x-content-type-options"]) == ("200 OK", "nosniff")
@@ -243,7 +249,9 @@ def test_data_take_the_short_way_in_the_right_language(site: ready.Ready, place:
     assert b"everybody" in Answer(site, f"/plain/{place.slug}").body
 
 
-def test_what_the_short_way_cannot_give_django_answers(site: ready.Ready, place: Territory, short: None) -> None:
+def test_what_the_short_way_cannot_give_django_answers(
+    site: page_cache.PageCache, place: Territory, short: None
+) -> None:
     assert b"everybody" not in Answer(site, f"/plain/{place.slug}?d=1").body
     assert Answer(site, "/plain/nowhere?d=1").status == "404 Not Found"
     assert Answer(site, f"/refusal/{place.slug}?d=1").status == "404 Not Found"
@@ -254,7 +262,9 @@ def test_what_the_short_way_cannot_give_django_answers(site: ready.Ready, place:
     assert own.headers["cache-control"] == "private, no-cache"
 
 
-def test_a_host_that_is_not_ours_is_refused(site: ready.Ready, place: Territory, short: None, settings: Any) -> None:
+def test_a_host_that_is_not_ours_is_refused(
+    site: page_cache.PageCache, place: Territory, short: None, settings: Any
+) -> None:
     settings.ALLOWED_HOSTS = ["127.0.0.1"]
     assert Answer(site, f"/plain/{place.slug}?d=1", HOST="evil.example").status == "400 Bad Request"
     assert Answer(site, f"/plain/{place.slug}?d=1", HOST="127.0.0.1").status == "200 OK"

@@ -4,7 +4,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from boucle.foundation.core import rows
+from boucle.foundation.core import fast_select
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions
@@ -16,8 +16,8 @@ def test_a_row_is_read_whole_in_one_query() -> None:
     place = contributions.commune()
     made = contributions.proposed().contribution
     with CaptureQueriesContext(connection) as run:
-        found = rows.by_key(Territory, "slug", place.slug)
-        row = rows.by_key(Contribution, "reference", made.reference)
+        found = fast_select.get_by_unique_field(Territory, "slug", place.slug)
+        row = fast_select.get_by_unique_field(Contribution, "reference", made.reference)
     assert (found, row, len(run)) == (place, made, 2)
     assert found is not None
     assert row is not None
@@ -30,4 +30,4 @@ def test_a_row_is_read_whole_in_one_query() -> None:
 @pytest.mark.parametrize("slug", ["", "nowhere", "' OR 1=1 --", "%s", "😀"])
 def test_an_unknown_key_gives_none(slug: str) -> None:
     contributions.commune()
-    assert rows.by_key(Territory, "slug", slug) is None
+    assert fast_select.get_by_unique_field(Territory, "slug", slug) is None

@@ -2,14 +2,14 @@
 
 import pytest
 
-from boucle.foundation.core import short_messages
+from boucle.foundation.core import sms
 
 
 def test_five_parts_make_sentences_and_an_address_stays_whole() -> None:
     parts = ["INONDATION", "Commune de Trooz", "", "Montez à l’étage !", "trooz.be/crue"]
-    assert short_messages.compose_message(parts) == "INONDATION. Commune de Trooz. Montez à l’étage ! trooz.be/crue"
-    assert short_messages.compose_message(["Appelez le 1771"]) == "Appelez le 1771"
-    assert short_messages.compose_message(["", " "]) == ""
+    assert sms.compose_message(parts) == "INONDATION. Commune de Trooz. Montez à l’étage ! trooz.be/crue"
+    assert sms.compose_message(["Appelez le 1771"]) == "Appelez le 1771"
+    assert sms.compose_message(["", " "]) == ""
 
 
 @pytest.mark.parametrize(
@@ -30,17 +30,17 @@ def test_five_parts_make_sentences_and_an_address_stays_whole() -> None:
     ],
 )
 def test_a_text_is_cut_as_the_standard_says(text: str, signs: int, texts: int) -> None:
-    size = short_messages.measure_message(text)
-    assert (size.signs, size.texts) == (signs, texts)
+    size = sms.measure_message(text)
+    assert (size.characters, size.texts) == (signs, texts)
 
 
 def test_french_signs_that_halve_the_room_are_named_once() -> None:
-    assert short_messages.measure_message("À l’étage, la fenêtre et l’être : ça").costly == ("À", "’", "ê", "ç")
-    assert short_messages.measure_message("Montez à l'étage, près de l'école, où Ève éteint").costly == ("È",)
-    assert short_messages.measure_message("Coupure de 18 h à 20 h. Rechargez vos téléphones.").costly == ()
+    assert sms.measure_message("À l’étage, la fenêtre et l’être : ça").non_gsm == ("À", "’", "ê", "ç")
+    assert sms.measure_message("Montez à l'étage, près de l'école, où Ève éteint").non_gsm == ("È",)
+    assert sms.measure_message("Coupure de 18 h à 20 h. Rechargez vos téléphones.").non_gsm == ()
 
 
 @pytest.mark.parametrize(("sign", "most"), [("a", 1395), ("ê", 615)])
 def test_a_cell_broadcast_holds_fifteen_pages(sign: str, most: int) -> None:
-    assert short_messages.measure_message(sign * most).fits_broadcast
-    assert not short_messages.measure_message(sign * (most + 1)).fits_broadcast
+    assert sms.measure_message(sign * most).fits_broadcast
+    assert not sms.measure_message(sign * (most + 1)).fits_broadcast

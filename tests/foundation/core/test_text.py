@@ -22,11 +22,11 @@ def test_folding_forgives_accents_capitals_and_ligatures() -> None:
     [("repas", "REPAS"), ("téléphones", "téléphone"), ("chargeait", "charger"), ("solidarités", "solidarité")],
 )
 def test_plurals_and_conjugations_share_a_stem(one: str, other: str) -> None:
-    assert text.stems(one) == text.stems(other)
+    assert text.list_stems(one) == text.list_stems(other)
 
 
 def test_words_that_say_nothing_are_left_out() -> None:
-    assert text.stems("où est le repas chaud pour les enfants") == text.stems("repas chaud enfants")
+    assert text.list_stems("où est le repas chaud pour les enfants") == text.list_stems("repas chaud enfants")
 
 
 @pytest.mark.parametrize(
@@ -43,5 +43,5 @@ def test_words_that_say_nothing_are_left_out() -> None:
     ],
 )
 def test_a_high_sign_never_begins_a_line_alone(typed: str, shown: str) -> None:
-    assert text.spaced(typed) == shown
-    assert text.spaced(shown) == shown
+    assert text.apply_french_spacing(typed) == shown
+    assert text.apply_french_spacing(shown) == shown

@@ -10,7 +10,7 @@ SVG = "{http://www.w3.org/2000/svg}"
 
 
 def test_a_code_is_one_path_inside_its_quiet_zone() -> None:
-    side, path = engine.qr_path("https://boucle.example/f/7Q4K2ZB/")
+    side, path = engine.build_qr_path("https://boucle.example/f/7Q4K2ZB/")
     assert side == 37  # version 3 (29 modules) and four empty modules on each side
     assert re.match(r"^M4 4\.5h7m", path)
 
@@ -23,4 +23,4 @@ def test_a_code_is_named_for_whoever_does_not_see_it() -> None:
 
 
 def test_two_addresses_have_two_codes() -> None:
-    assert engine.qr_path("https://boucle.example/f/A") != engine.qr_path("https://boucle.example/f/B")
+    assert engine.build_qr_path("https://boucle.example/f/A") != engine.build_qr_path("https://boucle.example/f/B")

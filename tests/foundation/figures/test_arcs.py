@@ -2,14 +2,14 @@
 
 from xml.etree import ElementTree as Xml
 
-from boucle.foundation.figures.engine.arcs import Arcs, Node
-from boucle.foundation.figures.engine.shapes import text_of
+from boucle.foundation.figures.engine.arcs import ArcDiagram, Node
+from boucle.foundation.figures.engine.shapes import serialize
 
 NAMES = ("recherche", "terrain")
 
 
-def drawn(*pairs: tuple[int, int], count: int = 5) -> tuple[Arcs, Xml.Element]:
-    picture = Arcs([Node(f"Acteur {rank}", rank % 2) for rank in range(count)], pairs, NAMES)
+def drawn(*pairs: tuple[int, int], count: int = 5) -> tuple[ArcDiagram, Xml.Element]:
+    picture = ArcDiagram([Node(f"Acteur {rank}", rank % 2) for rank in range(count)], pairs, NAMES)
     svg = Xml.Element("svg")
     picture.draw(svg)
     return picture, svg
@@ -25,7 +25,7 @@ def test_every_pair_has_its_arc_and_every_actor_its_mark() -> None:
 
 def test_those_who_are_joined_stand_together_from_the_most_joined_outward() -> None:
     picture, _svg = drawn((3, 0), (3, 4), (1, 2))
-    assert picture.order() == [3, 0, 4, 1, 2]
+    assert picture.order_nodes() == [3, 0, 4, 1, 2]
 
 
 def test_an_arc_never_leaves_the_picture_however_far_its_ends() -> None:
@@ -35,8 +35,8 @@ def test_an_arc_never_leaves_the_picture_however_far_its_ends() -> None:
 
 
 def test_a_long_name_is_cut_and_the_legend_names_both_marks() -> None:
-    picture = Arcs([Node("Régie intercommunale des eaux du plateau", 0), Node("Léa", 1)], [(0, 1)], NAMES)
+    picture = ArcDiagram([Node("Régie intercommunale des eaux du plateau", 0), Node("Léa", 1)], [(0, 1)], NAMES)
     svg = Xml.Element("svg")
     picture.draw(svg)
-    assert "…" in text_of(svg)
+    assert "…" in serialize(svg)
     assert [name for _swatch, name in picture.legend] == list(NAMES)

@@ -6,7 +6,7 @@ import zipfile
 import pytest
 from odfdo import Document, Header, Link, List, ListItem, Paragraph
 
-from boucle.foundation.core import sentences
+from boucle.foundation.core import errors
 from boucle.foundation.files.engine import documents
 
 WORD = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
@@ -80,7 +80,7 @@ def test_a_plain_text_is_read_in_any_encoding(encoding: str) -> None:
     "data", [b"%PDF-1.7 x", b"{\\rtf1 x}", b"\xd0\xcf\x11\xe0", b"PK\x03\x04cut short", b"\x00\x01\x02\x00\xff\x00"]
 )
 def test_what_holds_no_text_is_refused_in_one_sentence(data: bytes) -> None:
-    with pytest.raises(sentences.Refusal, match="This file holds no text that can be read"):
+    with pytest.raises(errors.TranslatableError, match="This file holds no text that can be read"):
         documents.read_text(io.BytesIO(data))
 
 
@@ -88,7 +88,7 @@ def test_an_archive_with_declared_entities_is_refused() -> None:
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as archive:
         archive.writestr("word/document.xml", '<!DOCTYPE x [<!ENTITY a "b">]><x>&a;</x>')
-    with pytest.raises(sentences.Refusal):
+    with pytest.raises(errors.TranslatableError):
         documents.read_text(file)
 
 

@@ -102,7 +102,7 @@ def test_a_page_with_a_table_is_a_spreadsheet_to_some_sites() -> None:
     ],
 )  # fmt: skip
 def test_what_holds_no_list_is_refused_with_its_reason(data: bytes, code: str) -> None:
-    with pytest.raises(files.Unreadable) as refusal:
+    with pytest.raises(files.UnreadableFileError) as refusal:
         read(data, name="liste.json")
     assert refusal.value.code == code
 

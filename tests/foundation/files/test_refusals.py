@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from boucle.foundation import files
-from boucle.foundation.files.engine import reading
+from boucle.foundation.files.engine import readers
 from tests.foundation.files.sheets import write_xlsx
 from tests.foundation.files.test_tables import CELLS, COLUMNS, ROWS, TEXT, cells_of, codes, read
 
@@ -26,7 +26,7 @@ def pack(**members: str | bytes) -> bytes:
 def test_of_twenty_sheets_one_is_read_and_a_few_others_are_named() -> None:
     table, rows = read(write_xlsx({f"Quartier {number}": [COLUMNS, *ROWS] for number in range(20)}))
     assert [row.cells for row in rows] == CELLS
-    assert (table.sheet, len(table.sheets)) == ("Quartier 0", 20)
+    assert (table.worksheet, len(table.worksheets)) == ("Quartier 0", 20)
     assert [str(note) for note in table.notes] == [
         "The sheet “Quartier 0” was read. The workbook has others: Quartier 1, Quartier 2, Quartier 3, Quartier 4,"
         " Quartier 5 (+14)."
@@ -68,7 +68,7 @@ def test_the_one_file_of_an_archive_is_read() -> None:
     ],
 )  # fmt: skip
 def test_each_has_its_reason(data: bytes, code: str) -> None:
-    with pytest.raises(files.Unreadable) as refusal:
+    with pytest.raises(files.UnreadableFileError) as refusal:
         read(data)
     assert refusal.value.code == code
 
@@ -78,6 +78,6 @@ def test_a_file_that_is_too_heavy_is_refused_before_it_is_read(tmp_path: Path) -
     with path.open("wb") as file:
         file.write(TEXT.encode())
         file.truncate(300 * 1024 * 1024)  # takes no room on the disk
-    with path.open("rb") as file, pytest.raises(files.Unreadable, match="more than 256 MB: cut it in several"):
+    with path.open("rb") as file, pytest.raises(files.UnreadableFileError, match="more than 256 MB: cut it in several"):
         files.read_table(file)
-    assert reading.HEAVIEST == 256 * 1024 * 1024
+    assert readers.MAX_FILE_BYTES == 256 * 1024 * 1024

@@ -130,7 +130,7 @@ def test_a_quote_that_never_closes_costs_one_row() -> None:
 def test_a_workbook_gives_the_values_of_its_cells() -> None:
     table, rows = read(write_xlsx({"Fiches": [["nom", "code postal", "part"], ["Soupe", 69500, 0.1]]}))
     assert [(row.line, row.cells) for row in rows] == [(2, {"nom": "Soupe", "code postal": "69500", "part": "0.1"})]
-    assert (table.sheet, codes(table)) == ("Fiches", [])
+    assert (table.worksheet, codes(table)) == ("Fiches", [])
 
 
 def test_of_several_sheets_the_list_is_read_and_the_others_are_named() -> None:
@@ -139,14 +139,14 @@ def test_of_several_sheets_the_list_is_read_and_the_others_are_named() -> None:
     )
     table, rows = read(workbook)
     assert [row.cells for row in rows] == CELLS
-    assert (table.sheet, table.sheets) == ("Fiches", ("Notice", "Fiches", "Listes"))
+    assert (table.worksheet, table.worksheets) == ("Fiches", ("Notice", "Fiches", "Listes"))
     assert [note.values["others"] for note in table.notes] == ["Notice, Listes"]
 
 
 def test_another_sheet_can_be_asked_for() -> None:
     workbook = write_xlsx({"2026": [COLUMNS, *ROWS], "2025": [COLUMNS, ROWS[0]]})
     assert cells_of(workbook, sheet="2025") == CELLS[:1]
-    with pytest.raises(files.Unreadable, match="Its sheets: 2026, 2025"):
+    with pytest.raises(files.UnreadableFileError, match="Its sheets: 2026, 2025"):
         read(workbook, sheet="2024")
 
 
@@ -165,6 +165,6 @@ def test_a_cell_merged_over_rows_counts_for_each() -> None:
     ],
 )  # fmt: skip
 def test_a_file_that_is_no_list_is_refused_with_its_reason(data: bytes, code: str) -> None:
-    with pytest.raises(files.Unreadable) as refusal:
+    with pytest.raises(files.UnreadableFileError) as refusal:
         read(data)
     assert refusal.value.code == code

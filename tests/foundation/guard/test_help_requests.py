@@ -16,7 +16,7 @@ from tests.factories.initiatives import stamp
 
 @views.accepts_help_requests
 def ask(request: HttpRequest) -> JsonResponse:
-    form = HelpRequestForm(request.POST, visitor=rules.visitor(request))
+    form = HelpRequestForm(request.POST, visitor=rules.get_visitor(request))
     return JsonResponse({"valid": form.is_valid(), "review": form.needs_review, "user": request.user.pk})
 
 
@@ -31,11 +31,17 @@ def test_a_request_for_help_is_never_too_fast_or_too_old(seconds: int) -> None:
 
 @pytest.mark.parametrize(
     ("data", "sent"),
-    [({}, rules.WARM), ({}, rules.HOT), ({"website": "x"}, 0), ({"stamp": "\x00"}, 0), ({"key": "damaged"}, 0)],
+    [
+        ({}, rules.PROOF_THRESHOLD),
+        ({}, rules.BLOCK_THRESHOLD),
+        ({"website": "x"}, 0),
+        ({"stamp": "\x00"}, 0),
+        ({"key": "damaged"}, 0),
+    ],
 )
 def test_what_looks_like_spam_is_accepted_for_review_without_a_proof(data: dict[str, str], sent: int) -> None:
     form = HelpRequestForm({"stamp": stamp(10), **data}, visitor=rules.Visitor("", sent))
-    assert (form.is_valid(), form.needs_review, form.must_prove) == (True, True, False)
+    assert (form.is_valid(), form.needs_review, form.requires_proof) == (True, True, False)
     assert form.cleaned_data["key"]
 
 
@@ -61,7 +67,7 @@ def test_attempts_do_not_prolong_the_hour(db: None, monkeypatch: pytest.MonkeyPa
     start, counts = clock.now().replace(minute=0), []
     for minutes in range(0, 68, 4):
         monkeypatch.setattr(clock, "now", lambda minutes=minutes: start + timedelta(minutes=minutes))
-        counts.append(actions.count_sending(network="shelter"))
+        counts.append(actions.record_submission(network="shelter"))
     assert counts == [*range(1, 16), 1, 2]
 
 

@@ -8,7 +8,7 @@ from django.apps import apps
 from django.db import IntegrityError, models, transaction
 
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import LinkType, Purpose, State, Verb
 from boucle.foundation.lifecycle.models import Contact, Contribution, Delivery, Link, Revision, Transition
 from tests import scenes
@@ -105,8 +105,8 @@ def test_the_database_refuses_a_second_revision_of_a_number_or_waiting(
 
 
 def test_the_database_refuses_personal_data_without_a_known_purpose(db: None) -> None:
-    details = lifecycle.ContactDetails(email="a@bron.example")
-    contact = lifecycle.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
+    details = lifecycle_actions.ContactDetails(email="a@bron.example")
+    contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     assert contact is not None
     with pytest.raises(IntegrityError, match="contact_purpose_known"), transaction.atomic():
         Contact.objects.filter(pk=contact.pk).update(purpose="marketing")

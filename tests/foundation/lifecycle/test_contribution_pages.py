@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
@@ -17,7 +17,7 @@ KINDS = ("initiative", "note", "testimony", "sheet", "actor")
 
 
 def follow_path(kind: str, secret: str) -> str:
-    return reverse(registry.kind(kind).follow_name, args=[secret])
+    return reverse(registry.get_kind(kind).follow_name, args=[secret])
 
 
 @pytest.mark.parametrize("kind", KINDS)
@@ -44,8 +44,8 @@ def test_the_private_page_of_an_exercise_says_so(client: Client, kind: str) -> N
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_words_of_a_referent_and_the_way_to_answer_stand_on_the_private_page(client: Client, kind: str) -> None:
     made = contributions.proposed(kind=kind)
-    by = rules.By(user=contributions.standing_decider(made.contribution.territory))
-    lifecycle.return_to_author(contribution=made.contribution, by=by, question="À quelle heure ?")
+    by = rules.Principal(user=contributions.standing_decider(made.contribution.territory))
+    lifecycle_actions.return_to_author(contribution=made.contribution, by=by, question="À quelle heure ?")
     path = follow_path(kind, made.secret)
     html = client.get(path).content.decode()
     assert "À quelle heure ?" in html

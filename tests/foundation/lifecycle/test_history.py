@@ -10,7 +10,7 @@ from django.db import DatabaseError, connection, transaction
 from boucle.foundation.lifecycle import queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests.factories import contributions
 
 
@@ -47,7 +47,7 @@ def test_the_database_refuses_to_change_or_delete_a_line(db: None, sql: str) -> 
 def test_a_history_holds_after_every_verb(db: None) -> None:
     for state in State:
         row = contributions.contribution(state)
-        assert queries.broken_line(row) is None
+        assert queries.verify_history(row) is None
         hashes = list(row.transitions.order_by("number").values_list("previous_hash", "hash"))
         assert [previous for previous, _ in hashes] == ["", *[each for _, each in hashes[:-1]]]
 
@@ -69,28 +69,28 @@ def test_a_history_holds_after_every_verb(db: None) -> None:
 def test_a_changed_line_is_named(db: None, change: str) -> None:
     row = contributions.contribution(State.ARCHIVED)
     behind_the_triggers(f"UPDATE lifecycle_transition SET {change} WHERE number = 2")
-    assert queries.broken_line(row) == 2
+    assert queries.verify_history(row) == 2
 
 
 def test_a_line_taken_out_of_the_middle_is_named(db: None) -> None:
     row = contributions.contribution(State.ARCHIVED)
     execute("DELETE FROM lifecycle_delivery")
     behind_the_triggers("DELETE FROM lifecycle_transition WHERE number = 2")
-    assert queries.broken_line(row) == 2
+    assert queries.verify_history(row) == 2
 
 
 def test_a_line_taken_off_the_end_is_named(db: None) -> None:
     row = contributions.contribution(State.ARCHIVED)
     execute("DELETE FROM lifecycle_delivery")
     behind_the_triggers("DELETE FROM lifecycle_transition WHERE number = 3")
-    assert queries.broken_line(row) == 3
+    assert queries.verify_history(row) == 3
 
 
 def test_a_state_that_no_line_explains_is_named(db: None) -> None:
     row = contributions.contribution()
     Contribution.objects.filter(pk=row.pk).update(state=State.REJECTED)
     row.refresh_from_db()
-    assert queries.broken_line(row) == 2
+    assert queries.verify_history(row) == 2
 
 
 def run(*arguments: str) -> str:
@@ -113,7 +113,9 @@ def test_the_command_names_the_broken_histories_and_fails(db: None) -> None:
     out = StringIO()
     with pytest.raises(CommandError, match=r"1 historique sur 2 a été modifié"):
         call_command("history", stdout=out)
-    assert out.getvalue() == hold_signs(f"{row.reference} : la ligne 2 de l’historique ne suit pas la précédente.\n")
+    assert out.getvalue() == insert_no_break_spaces(
+        f"{row.reference} : la ligne 2 de l’historique ne suit pas la précédente.\n"
+    )
 
 
 def test_the_command_refuses_an_unknown_reference_in_a_sentence(db: None) -> None:

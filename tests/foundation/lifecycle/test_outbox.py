@@ -36,10 +36,10 @@ def test_each_job_is_given_the_transitions_whose_verb_it_wants(db: None, registe
     register(registry.Job("every", every.append))
     register(registry.Job("published", published.append, frozenset({Verb.PUBLISH})))
     row = contributions.contribution(State.PUBLISHED)
-    assert jobs.work() == 3
+    assert jobs.process_outbox() == 3
     ids = list(row.transitions.order_by("number").values_list("id", flat=True))
     assert (every, published) == (ids, ids[1:])
-    assert jobs.work() == 0
+    assert jobs.process_outbox() == 0
     assert not Delivery.objects.exists()
 
 
@@ -53,7 +53,7 @@ def test_a_failing_job_waits_longer_each_time_and_blocks_no_other(
     now, waits = clock.now(), []
     for _ in range(60):
         set_clock(monkeypatch, now)
-        assert jobs.work() >= 1
+        assert jobs.process_outbox() >= 1
         waits.append((Delivery.objects.get().next_at - now).total_seconds())
         now = Delivery.objects.get().next_at
     assert waits[:5] == [2, 4, 8, 16, 32]
@@ -65,7 +65,7 @@ def test_a_delivery_that_is_not_due_is_left_alone(db: None, register: Register) 
     register(registry.Job("later", fails))
     contributions.contribution()
     Delivery.objects.update(next_at=clock.now() + timedelta(minutes=1))
-    assert jobs.work() == 0
+    assert jobs.process_outbox() == 0
 
 
 def test_what_failed_is_noted_without_anybodys_address(
@@ -73,7 +73,7 @@ def test_what_failed_is_noted_without_anybodys_address(
 ) -> None:
     register(registry.Job("fails", fails))
     contributions.contribution()
-    jobs.work()
+    jobs.process_outbox()
     error = Delivery.objects.get().error
     assert error.startswith("ConnectionError, ")
     assert "test_outbox.py" in error
@@ -87,7 +87,7 @@ def test_what_a_failing_job_wrote_is_undone(db: None, register: Register) -> Non
 
     register(registry.Job("half", writes_then_fails))
     row = contributions.contribution()
-    jobs.work()
+    jobs.process_outbox()
     assert Delivery.objects.get().attempts == 1
     row.territory.refresh_from_db()
     assert row.territory.name == "Bron"
@@ -102,11 +102,11 @@ def test_a_worker_killed_between_the_job_and_its_end_leaves_the_delivery(
     register(registry.Job("killed", killed))
     contributions.contribution()
     with pytest.raises(SystemExit):
-        jobs.work()
+        jobs.process_outbox()
     assert Delivery.objects.get().attempts == 0
     done: list[int] = []
     register(registry.Job("killed", done.append))
-    assert jobs.work() == 1
+    assert jobs.process_outbox() == 1
     assert len(done) == 1
 
 
@@ -114,7 +114,7 @@ def test_a_job_that_no_longer_exists_leaves_nothing_behind(db: None, register: R
     register(registry.Job("former", fails))
     contributions.contribution()
     registry.JOBS.clear()
-    assert jobs.work() == 1
+    assert jobs.process_outbox() == 1
     assert not Delivery.objects.exists()
 
 
@@ -122,4 +122,4 @@ def test_the_work_of_one_call_is_bounded(db: None, register: Register) -> None:
     register(registry.Job("counted", lambda transition_id: None))
     for _ in range(3):
         contributions.contribution()
-    assert [jobs.work(limit=2), jobs.work(limit=2)] == [2, 1]
+    assert [jobs.process_outbox(limit=2), jobs.process_outbox(limit=2)] == [2, 1]

@@ -4,7 +4,7 @@ import uuid
 
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from tests.factories import contributions
 
@@ -15,12 +15,12 @@ def test_a_proposal_asks_the_database_fifteen_times_at_most(
     bron = contributions.commune()
     content = contributions.content(bron, hours="Mo-Fr 09:00-18:00")
     with django_assert_max_num_queries(15):
-        made = lifecycle.propose(
+        made = lifecycle_actions.propose(
             kind="initiative",
             territory=bron,
             content=content,
-            by=rules.STRANGER,
-            contact=lifecycle.ContactDetails(name="Nour", email="nour@example.org"),
+            by=rules.ANONYMOUS,
+            contact=lifecycle_actions.ContactDetails(name="Nour", email="nour@example.org"),
             form_key=uuid.uuid4(),
         )
     assert made.contribution.contacts.get().email == "nour@example.org"

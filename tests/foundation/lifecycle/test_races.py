@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db import connection, transaction
 
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, queries, registry, rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Delivery
@@ -38,33 +38,35 @@ def together(*calls: Callable[[], Any]) -> list[Any]:
 
 def test_of_two_that_publish_at_once_one_wins_and_the_other_is_told(transactional_db: None) -> None:
     row = contributions.contribution()
-    people = [rules.By(user=accounts.coordinator(row.territory)) for _ in range(2)]
-    results = together(*[lambda by=by: lifecycle.publish(contribution=row, by=by, seen=1) for by in people])
-    assert sorted(type(result) for result in results if not isinstance(result, Contribution)) == [rules.Stale]
+    people = [rules.Principal(user=accounts.coordinator(row.territory)) for _ in range(2)]
+    results = together(*[lambda by=by: lifecycle_actions.publish(contribution=row, by=by, seen=1) for by in people])
+    assert sorted(type(result) for result in results if not isinstance(result, Contribution)) == [rules.StaleError]
     row.refresh_from_db()
-    assert (row.state, row.transitions.count(), queries.broken_line(row)) == (State.PUBLISHED, 2, None)
+    assert (row.state, row.transitions.count(), queries.verify_history(row)) == (State.PUBLISHED, 2, None)
 
 
 def test_without_a_form_the_second_one_is_told_that_it_is_done(transactional_db: None) -> None:
     row = contributions.contribution()
-    by = rules.By(user=accounts.coordinator(row.territory))
-    results = together(*[lambda: lifecycle.publish(contribution=row, by=by)] * 2)
-    assert [type(result) for result in results if not isinstance(result, Contribution)] == [rules.NotPossible]
+    by = rules.Principal(user=accounts.coordinator(row.territory))
+    results = together(*[lambda: lifecycle_actions.publish(contribution=row, by=by)] * 2)
+    assert [type(result) for result in results if not isinstance(result, Contribution)] == [rules.NotAllowedError]
 
 
 def test_of_two_that_claim_at_once_one_holds(transactional_db: None) -> None:
     row = contributions.contribution()
     people = [accounts.referent(row.territory) for _ in range(2)]
-    results = together(*[lambda user=user: lifecycle.hold(contribution=row, user=user) for user in people])
-    assert [type(result) for result in results if not isinstance(result, Contribution)] == [rules.NotPossible]
+    results = together(*[lambda user=user: lifecycle_actions.claim(contribution=row, user=user) for user in people])
+    assert [type(result) for result in results if not isinstance(result, Contribution)] == [rules.NotAllowedError]
 
 
 def test_a_form_sent_twice_at_once_makes_one_row(transactional_db: None) -> None:
     bron, key = contributions.commune(), uuid.uuid4()
     content = contributions.content(bron)
 
-    def send() -> lifecycle.Proposed:
-        return lifecycle.propose(kind="initiative", territory=bron, content=content, by=rules.STRANGER, form_key=key)
+    def send() -> lifecycle_actions.ProposalResult:
+        return lifecycle_actions.propose(
+            kind="initiative", territory=bron, content=content, by=rules.ANONYMOUS, form_key=key
+        )
 
     results = together(send, send, send)
     assert sorted(result.is_new for result in results) == [False, False, True]
@@ -73,12 +75,12 @@ def test_a_form_sent_twice_at_once_makes_one_row(transactional_db: None) -> None
 
 def test_merging_each_into_the_other_at_once_ends_with_one_survivor(transactional_db: None) -> None:
     one, other = contributions.contribution(State.PUBLISHED), contributions.contribution(State.PUBLISHED)
-    by = rules.By(user=accounts.coordinator(one.territory))
+    by = rules.Principal(user=accounts.coordinator(one.territory))
     results = together(
-        lambda: lifecycle.merge(contribution=one, into=other, by=by),
-        lambda: lifecycle.merge(contribution=other, into=one, by=by),
+        lambda: lifecycle_actions.merge(contribution=one, into=other, by=by),
+        lambda: lifecycle_actions.merge(contribution=other, into=one, by=by),
     )
-    assert [type(result) for result in results if not isinstance(result, Contribution)] == [rules.NotPossible]
+    assert [type(result) for result in results if not isinstance(result, Contribution)] == [rules.NotAllowedError]
     assert Contribution.objects.filter(state=State.PUBLISHED).count() == 1
 
 
@@ -87,19 +89,19 @@ def test_two_workers_never_do_the_same_delivery(transactional_db: None, monkeypa
     monkeypatch.setattr(registry, "JOBS", {"counted": registry.Job("counted", done.append)})
     for _ in range(5):
         contributions.contribution()
-    taken = together(jobs.work, jobs.work)
+    taken = together(jobs.process_outbox, jobs.process_outbox)
     assert (sum(taken), len(set(done)), Delivery.objects.count()) == (5, 5, 0)
 
 
 def test_a_writer_that_gives_up_leaves_the_row_to_the_next(transactional_db: None) -> None:
     row = contributions.contribution()
-    by = rules.By(user=accounts.coordinator(row.territory))
+    by = rules.Principal(user=accounts.coordinator(row.territory))
 
     def gives_up() -> None:
         with transaction.atomic():
-            lifecycle.publish(contribution=row, by=by)
+            lifecycle_actions.publish(contribution=row, by=by)
             raise InterruptedError
 
     results = together(gives_up)
     assert isinstance(results[0], InterruptedError)
-    assert lifecycle.publish(contribution=row, by=by).state == State.PUBLISHED
+    assert lifecycle_actions.publish(contribution=row, by=by).state == State.PUBLISHED

@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, registry, rules, transitions
 from boucle.foundation.lifecycle.enums import Reason, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -39,7 +39,7 @@ class Cast:
 
     row: Contribution
     other: Contribution
-    by: dict[str, rules.By]
+    by: dict[str, rules.Principal]
 
     def does(self, verb: Verb) -> Callable[[str], Contribution]:
         extra: dict[Verb, dict[str, Any]] = {
@@ -48,8 +48,8 @@ class Cast:
             Verb.REJECT: {"reason": Reason.UNVERIFIABLE},
             Verb.MERGE: {"into": self.other},
         }
-        functions = {Verb.RETURN: lifecycle.return_to_author}
-        function = functions.get(verb) or getattr(lifecycle, verb.value)
+        functions = {Verb.RETURN: lifecycle_actions.return_to_author}
+        function = functions.get(verb) or getattr(lifecycle_actions, verb.value)
         return lambda who: function(contribution=self.row, by=self.by[who], **extra.get(verb, {}))
 
 
@@ -68,12 +68,12 @@ def people(bron: Territory) -> dict[str, User]:
 def cast(bron: Territory, people: dict[str, User], kind: str, start: str) -> Cast:
     decider = people["coordinator"]
     made = contributions.proposed(bron, kind=kind)
-    author = rules.By(secret=made.secret)
+    author = rules.Principal(secret=made.secret)
     state = State.PUBLISHED if start == WAITING else State(start)
     row = contributions.walk(made.contribution, state, author, decider)
     if start == WAITING:
         row = contributions.with_revision(row, author)
-    by = {"author": author, "system": rules.SYSTEM, **{who: rules.By(user=user) for who, user in people.items()}}
+    by = {"author": author, "system": rules.SYSTEM, **{who: rules.Principal(user=user) for who, user in people.items()}}
     other = contributions.contribution(State.PUBLISHED, territory=bron, kind=kind, decider=decider)
     return Cast(row, other, by)
 
@@ -88,10 +88,10 @@ def undone() -> Iterator[None]:
 def expected(start: str, verb: Verb, who: str) -> State | type[Exception]:
     """What the table says: the state reached, or the refusal."""
     state = State.PUBLISHED if start == WAITING else State(start)
-    move = transitions.find(verb, state)
+    move = transitions.find_move(verb, state)
     if move is None or (move.about_revision and start != WAITING):
-        return rules.NotPossible
-    return move.target if who in Role.values and Role(who) in move.roles else rules.NotAllowed
+        return rules.NotAllowedError
+    return move.target if who in Role.values and Role(who) in move.roles else rules.ForbiddenError
 
 
 @pytest.mark.parametrize("start", STARTS)
@@ -109,8 +109,8 @@ def test_each_verb_does_what_the_table_says_and_nothing_else(
                 assert rules.can_move(scene.row, verb, scene.by[who]), case
                 row = scene.does(verb)(who)
                 assert (row.state, row.transitions.count()) == (wanted, before + 1), case
-                assert queries.broken_line(row) is None, case
-                line = queries.last_transition(row)
+                assert queries.verify_history(row) is None, case
+                line = queries.get_last_transition(row)
                 assert line is not None
                 assert (line.verb, line.role) == (verb, who), case
             else:
@@ -127,38 +127,38 @@ def test_every_kind_of_the_registry_has_a_sample() -> None:
 def test_the_page_of_a_row_is_where_the_route_of_its_kind_says(monkeypatch: pytest.MonkeyPatch) -> None:
     for kind in registry.KINDS.values():
         address = reverse(kind.url_name, args=["A1B2C3D"]) if kind.url_name else ""
-        assert queries.kind_address(kind.code, "A1B2C3D") == address
-    without = dataclasses.replace(registry.kind("initiative"), url_name="")
+        assert queries.build_detail_path(kind.code, "A1B2C3D") == address
+    without = dataclasses.replace(registry.get_kind("initiative"), url_name="")
     monkeypatch.setitem(registry.KINDS, "initiative", without)
-    assert queries.kind_address("initiative", "A1B2C3D") == ""
+    assert queries.build_detail_path("initiative", "A1B2C3D") == ""
 
 
 def test_the_table_leaves_no_state_without_a_way_out() -> None:
     for state in State:
-        assert any(transitions.find(verb, state) for verb in VERBS), state
+        assert any(transitions.find_move(verb, state) for verb in VERBS), state
 
 
 @pytest.mark.parametrize("right", [Right.SEE, Right.DECIDE, Right.EDIT, Right.EXPORT])
 def test_the_four_rights_are_separate(bron: Territory, db: None, right: Right) -> None:
-    by = rules.By(user=accounts.referent(bron, contributions.theme(), rights=frozenset({Right.SEE, right})))
+    by = rules.Principal(user=accounts.referent(bron, contributions.theme(), rights=frozenset({Right.SEE, right})))
     row = contributions.contribution(territory=bron)
     assert rules.can_see(row, by)
     assert rules.can_move(row, Verb.PUBLISH, by) is (right == Right.DECIDE)
     assert rules.can_move(row, Verb.REVISE, by) is (right == Right.EDIT)
-    assert rules.holds(row, by.user, Right.EXPORT) is (right == Right.EXPORT)
+    assert rules.has_right(row, by.user, Right.EXPORT) is (right == Right.EXPORT)
 
 
 def test_a_coordinator_without_the_right_to_decide_does_not_decide(bron: Territory, db: None) -> None:
-    by = rules.By(user=accounts.coordinator(bron, rights=frozenset({Right.SEE})))
+    by = rules.Principal(user=accounts.coordinator(bron, rights=frozenset({Right.SEE})))
     row = contributions.contribution(territory=bron)
     assert not rules.can_move(row, Verb.PUBLISH, by)
 
 
 def test_what_a_referent_archived_does_not_come_back_by_its_author(bron: Territory, db: None) -> None:
-    referent = rules.By(user=accounts.referent(bron, rights=EVERY_RIGHT))
+    referent = rules.Principal(user=accounts.referent(bron, rights=EVERY_RIGHT))
     made = contributions.proposed(bron)
-    row = lifecycle.publish(contribution=made.contribution, by=referent)
-    row = lifecycle.archive(contribution=row, by=referent, reason=Reason.DANGEROUS)
-    with pytest.raises(rules.NotPossible):
-        lifecycle.restore(contribution=row, by=rules.By(secret=made.secret))
-    assert lifecycle.restore(contribution=row, by=referent).state == State.PUBLISHED
+    row = lifecycle_actions.publish(contribution=made.contribution, by=referent)
+    row = lifecycle_actions.archive(contribution=row, by=referent, reason=Reason.DANGEROUS)
+    with pytest.raises(rules.NotAllowedError):
+        lifecycle_actions.restore(contribution=row, by=rules.Principal(secret=made.secret))
+    assert lifecycle_actions.restore(contribution=row, by=referent).state == State.PUBLISHED

@@ -17,10 +17,10 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture(autouse=True)
 def forgotten_tails(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Each test begins with nothing in memory, and sees at once what is told."""
-    monkeypatch.setattr(queries, "READ_EVERY", 0)
-    queries.tails.clear()
+    monkeypatch.setattr(queries, "REFRESH_SECONDS", 0)
+    queries.buffers.clear()
     yield
-    queries.tails.clear()
+    queries.buffers.clear()
 
 
 def read_events(body: bytes) -> list[tuple[int, dict[str, object]]]:
@@ -31,38 +31,38 @@ def read_events(body: bytes) -> list[tuple[int, dict[str, object]]]:
 
 def test_a_page_gets_what_came_after_its_last_event() -> None:
     for word in ("one", "two", "three"):
-        actions.tell_channel("board 7", word=word)
-    assert read_events(queries.answer("board 7", 1)) == [(2, {"word": "two"}), (3, {"word": "three"})]
-    assert read_events(queries.answer("board 7", 3)) == []
-    actions.tell_channel("board 7", word="four")
-    assert read_events(queries.answer("board 7", 3)) == [(4, {"word": "four"})]
-    assert queries.find_last_number("board 7") == 4
+        actions.broadcast("board 7", word=word)
+    assert read_events(queries.render_events("board 7", 1)) == [(2, {"word": "two"}), (3, {"word": "three"})]
+    assert read_events(queries.render_events("board 7", 3)) == []
+    actions.broadcast("board 7", word="four")
+    assert read_events(queries.render_events("board 7", 3)) == [(4, {"word": "four"})]
+    assert queries.get_last_event_number("board 7") == 4
 
 
 def test_channels_hear_nothing_of_one_another() -> None:
-    actions.tell_channel("board 7", word="here")
-    assert read_events(queries.answer("board 8", 0)) == []
+    actions.broadcast("board 7", word="here")
+    assert read_events(queries.render_events("board 8", 0)) == []
 
 
 def test_what_is_not_written_in_the_end_is_not_told() -> None:
     with pytest.raises(ZeroDivisionError), transaction.atomic():
-        actions.tell_channel("board 7", word="never")
+        actions.broadcast("board 7", word="never")
         1 / 0  # noqa: B018
-    assert read_events(queries.answer("board 7", 0)) == []
+    assert read_events(queries.render_events("board 7", 0)) == []
 
 
 def test_a_page_that_slept_too_long_is_read_again_whole() -> None:
-    with clock.at(clock.now() - timedelta(days=1)):
+    with clock.freeze(clock.now() - timedelta(days=1)):
         for word in ("one", "two"):
-            actions.tell_channel("board 7", word=word)
-    assert actions.forget_events() == 1  # the latest stays: it says how far the others are behind
-    assert queries.answer("board 7", 0) == queries.STALE
-    assert read_events(queries.answer("board 7", 2)) == []
+            actions.broadcast("board 7", word=word)
+    assert actions.purge_events() == 1  # the latest stays: it says how far the others are behind
+    assert queries.render_events("board 7", 0) == queries.STALE_EVENT
+    assert read_events(queries.render_events("board 7", 2)) == []
 
 
 def test_only_a_ticket_of_ours_opens_a_channel(client: Client) -> None:
-    actions.tell_channel("board 7", word="one")
-    ticket = queries.make_ticket("board 7")
+    actions.broadcast("board 7", word="one")
+    ticket = queries.sign_ticket("board 7")
     answer = client.get(f"/live/{ticket}/?after=0")
     assert answer["Content-Type"] == "text/event-stream; charset=utf-8"
     assert read_events(answer.content) == [(1, {"word": "one"})]
@@ -71,10 +71,10 @@ def test_only_a_ticket_of_ours_opens_a_channel(client: Client) -> None:
 
 
 def test_the_server_answers_before_django_and_hands_the_rest_on() -> None:
-    actions.tell_channel("board 7", word="one")
+    actions.broadcast("board 7", word="one")
     heard: list[str] = []
-    application = middleware.Live(lambda environ, start: [b"a page"])
-    environ = {"PATH_INFO": f"/live/{queries.make_ticket('board 7')}/", "QUERY_STRING": "after=0"}
+    application = middleware.LiveMiddleware(lambda environ, start: [b"a page"])
+    environ = {"PATH_INFO": f"/live/{queries.sign_ticket('board 7')}/", "QUERY_STRING": "after=0"}
     body = application({**environ, "REQUEST_METHOD": "GET"}, lambda status, headers, failure=None: heard.append(status))
     assert heard == ["200 OK"]
     assert read_events(b"".join(body)) == [(1, {"word": "one"})]

@@ -7,9 +7,9 @@ from playwright.sync_api import Browser, Page, Route, expect
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.plans.models import Activation
-from boucle.during.watch.log import lines
-from boucle.foundation.tasks import actions as tasks
-from boucle.foundation.territories import actions as territories
+from boucle.during.watch.log.actions import entries
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.territories import actions as territories_actions
 from tests.before.plans.test_active_journey import PHONE, sign_in
 from tests.factories import contributions, plan_active, plans, watch
 
@@ -50,7 +50,7 @@ def phone(browser: Browser, live_server: LiveServer) -> Iterator[Page]:
 
 @pytest.fixture
 def activation(phone: Page, live_server: LiveServer) -> Activation:
-    plan = plans.plan(territories.open_territory(territory=contributions.commune("Bron")))
+    plan = plans.plan(territories_actions.open_territory(territory=contributions.commune("Bron")))
     activation = plan_active.activation(plan_active.scenario(plan))
     sign_in(phone, live_server, activation.started_by)
     phone.goto(f"/activations/{activation.pk}/board/")
@@ -84,7 +84,7 @@ def test_a_pending_tick_survives_a_reload_and_its_refusal_is_shown(phone: Page, 
     network.fault = FAULTS["502"]
     phone.locator(f"#fait-{task.pk}").click()
     phone.reload()
-    tasks.drop_task(task=task, by=activation.started_by, reason="Route coupée")
+    tasks_actions.drop_task(task=task, by=activation.started_by, reason="Route coupée")
     network.fault = None
     advance_until(phone, phone.locator("#live-status li", has_text="Non enregistré").is_visible)
 
@@ -122,7 +122,7 @@ def test_the_log_shows_an_outage_and_catches_up(phone: Page, live_server: LiveSe
     phone.goto(f"/room/{crew.room.pk}/log/")
     network.fault = FAULTS["502"]
     advance_until(phone, phone.locator("#kept").is_visible)
-    lines.write_line(room=crew.room, draft=lines.LineDraft("La digue a cédé"))
+    entries.create_entry(room=crew.room, draft=entries.EntryDraft("La digue a cédé"))
     network.fault = None
     advance_until(phone, phone.locator("#lines").get_by_text("La digue a cédé").is_visible)
     advance_until(phone, phone.locator("#kept").is_hidden)

@@ -14,7 +14,7 @@ from aiosmtpd.smtp import SMTP, Envelope, Session
 from django.core.cache import cache
 from pytest_django.fixtures import Settings
 
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 
@@ -77,8 +77,8 @@ def post(settings: Settings) -> Iterator[Post]:
 
 @pytest.fixture
 def somebody(db: None) -> Contact:
-    details = lifecycle.ContactDetails(email="awa@bron.example")
-    contact = lifecycle.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
+    details = lifecycle_actions.ContactDetails(email="awa@bron.example")
+    contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     assert contact is not None
     return contact
 

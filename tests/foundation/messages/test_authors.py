@@ -7,8 +7,8 @@ from django.core import mail
 from django.test import Client
 
 from boucle.foundation.core import ids
-from boucle.foundation.lifecycle import actions as lifecycle
-from boucle.foundation.lifecycle import jobs as outbox
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contribution
@@ -17,31 +17,31 @@ from boucle.foundation.messages.models import Letter
 from config import translations
 from tests.factories import accounts, contributions
 
-AWA = lifecycle.ContactDetails(email="awa@bron.example")
+AWA = lifecycle_actions.ContactDetails(email="awa@bron.example")
 
 
 @pytest.fixture
-def fiche(db: None) -> lifecycle.Proposed:
+def fiche(db: None) -> lifecycle_actions.ProposalResult:
     return contributions.proposed(contact=AWA)
 
 
-def decider(row: Contribution) -> rules.By:
-    return rules.By(user=accounts.coordinator(row.territory))
+def decider(row: Contribution) -> rules.Principal:
+    return rules.Principal(user=accounts.coordinator(row.territory))
 
 
 def told() -> list[str]:
-    while outbox.work(limit=100):
+    while lifecycle_jobs.process_outbox(limit=100):
         pass
     return list(Letter.objects.order_by("id").values_list("template", flat=True))
 
 
-def test_each_decision_is_told_to_the_author_once(fiche: lifecycle.Proposed) -> None:
+def test_each_decision_is_told_to_the_author_once(fiche: lifecycle_actions.ProposalResult) -> None:
     row = fiche.contribution
     by = decider(row)
-    lifecycle.return_to_author(contribution=row, by=by, question="À quelle heure ?")
-    lifecycle.revise(contribution=row, content={"text": "À midi."}, by=rules.By(secret=fiche.secret))
-    lifecycle.publish(contribution=row, by=by)
-    lifecycle.archive(contribution=row, by=by, reason=Reason.OUTDATED)
+    lifecycle_actions.return_to_author(contribution=row, by=by, question="À quelle heure ?")
+    lifecycle_actions.revise(contribution=row, content={"text": "À midi."}, by=rules.Principal(secret=fiche.secret))
+    lifecycle_actions.publish(contribution=row, by=by)
+    lifecycle_actions.archive(contribution=row, by=by, reason=Reason.OUTDATED)
     assert told() == ["returned", "published", "archived"]
     assert told() == ["returned", "published", "archived"]
     assert jobs.send_due() == 3
@@ -49,36 +49,36 @@ def test_each_decision_is_told_to_the_author_once(fiche: lifecycle.Proposed) -> 
     assert "À quelle heure ?" in str(mail.outbox[0].body)
 
 
-def test_a_rejection_says_its_reason(fiche: lifecycle.Proposed) -> None:
+def test_a_rejection_says_its_reason(fiche: lifecycle_actions.ProposalResult) -> None:
     row = fiche.contribution
-    lifecycle.reject(contribution=row, by=decider(row), reason=Reason.ADVERTISING, note="Écrivez sans prix.")
+    lifecycle_actions.reject(contribution=row, by=decider(row), reason=Reason.ADVERTISING, note="Écrivez sans prix.")
     assert told() == ["rejected"]
     jobs.send_due()
     text = str(mail.outbox[0].body)
     assert "Écrivez sans prix." in text
-    assert queries.private_path(row) in text
-    lifecycle.revise(contribution=row, content={"text": "Sans prix."}, by=rules.By(secret=fiche.secret))
+    assert queries.build_private_path(row) in text
+    lifecycle_actions.revise(contribution=row, content={"text": "Sans prix."}, by=rules.Principal(secret=fiche.secret))
     row.refresh_from_db()
     assert row.state == State.PROPOSED, "the charter promises that it is read again"
 
 
-def test_a_correction_that_is_decided_is_told(fiche: lifecycle.Proposed) -> None:
+def test_a_correction_that_is_decided_is_told(fiche: lifecycle_actions.ProposalResult) -> None:
     row = fiche.contribution
     by = decider(row)
-    lifecycle.publish(contribution=row, by=by)
+    lifecycle_actions.publish(contribution=row, by=by)
     for decide in ("publish", "reject"):
-        lifecycle.revise(contribution=row, content={"text": decide}, by=rules.By(secret=fiche.secret))
+        lifecycle_actions.revise(contribution=row, content={"text": decide}, by=rules.Principal(secret=fiche.secret))
         if decide == "publish":
-            lifecycle.publish(contribution=row, by=by)
+            lifecycle_actions.publish(contribution=row, by=by)
         else:
-            lifecycle.reject(contribution=row, by=by, reason=Reason.UNVERIFIABLE)
+            lifecycle_actions.reject(contribution=row, by=by, reason=Reason.UNVERIFIABLE)
     assert told() == ["published", "revision_published", "revision_rejected"]
 
 
-def test_a_merge_leads_to_the_other_fiche(fiche: lifecycle.Proposed) -> None:
+def test_a_merge_leads_to_the_other_fiche(fiche: lifecycle_actions.ProposalResult) -> None:
     row = fiche.contribution
     other = contributions.contribution(State.PUBLISHED)
-    lifecycle.merge(contribution=row, into=other, by=decider(row))
+    lifecycle_actions.merge(contribution=row, into=other, by=decider(row))
     assert told() == ["merged"]
     jobs.send_due()
     assert other.reference in str(mail.outbox[0].body)
@@ -89,7 +89,7 @@ def test_an_author_without_an_address_is_told_nothing(db: None) -> None:
     assert told() == []
 
 
-def test_the_receipt_carries_the_private_link_and_the_table_forgets_it(fiche: lifecycle.Proposed) -> None:
+def test_the_receipt_carries_the_private_link_and_the_table_forgets_it(fiche: lifecycle_actions.ProposalResult) -> None:
     path = f"/follow/{fiche.secret}/"
     for _ in range(2):
         actions.send_receipt(contribution=fiche.contribution, path=path)
@@ -102,8 +102,8 @@ def test_those_whom_a_fiche_awaits_are_told(db: None) -> None:
     place = contributions.commune()
     referent = accounts.referent(place)
     row = contributions.proposed(place).contribution
-    assert [letter.user for letter in actions.tell_asked(contribution=row)] == [referent]
-    actions.tell_asked(contribution=row)
+    assert [letter.user for letter in actions.notify_assignees(contribution=row)] == [referent]
+    actions.notify_assignees(contribution=row)
     assert Letter.objects.count() == 1
 
 
@@ -114,55 +114,59 @@ def private_path() -> str:
     return found.group(1)
 
 
-def test_a_question_comes_with_the_link_by_which_its_author_answers(fiche: lifecycle.Proposed, client: Client) -> None:
+def test_a_question_comes_with_the_link_by_which_its_author_answers(
+    fiche: lifecycle_actions.ProposalResult, client: Client
+) -> None:
     row = fiche.contribution
-    lifecycle.return_to_author(contribution=row, by=decider(row), question="À quelle heure ?")
+    lifecycle_actions.return_to_author(contribution=row, by=decider(row), question="À quelle heure ?")
     assert told() == ["returned"]
     path = private_path()
     assert "À quelle heure ?" in client.get(path).content.decode()
     secret = path.split("/")[2]
-    lifecycle.revise(contribution=row, content={"text": "À midi."}, by=rules.By(secret=secret))
+    lifecycle_actions.revise(contribution=row, content={"text": "À midi."}, by=rules.Principal(secret=secret))
     row.refresh_from_db()
     assert (row.state, row.text) == (State.PROPOSED, "À midi.")
 
 
 def test_whoever_loses_the_receipt_has_a_new_link_in_the_letter_of_publication(
-    fiche: lifecycle.Proposed, client: Client
+    fiche: lifecycle_actions.ProposalResult, client: Client
 ) -> None:
     translations.compile_all()
     actions.send_receipt(contribution=fiche.contribution, path=f"/follow/{fiche.secret}/")
     jobs.send_due()
     assert "Si vous perdez ce mail, un prochain vous en apportera un autre." in str(mail.outbox[0].body)
-    lifecycle.publish(contribution=fiche.contribution, by=decider(fiche.contribution))
+    lifecycle_actions.publish(contribution=fiche.contribution, by=decider(fiche.contribution))
     assert told()[-1] == "published"
     path = private_path()
     assert fiche.secret not in path and client.get(path).status_code == 200
 
 
-def test_the_link_of_a_letter_opens_its_own_fiche_until_it_is_somebody_else_s(fiche: lifecycle.Proposed) -> None:
+def test_the_link_of_a_letter_opens_its_own_fiche_until_it_is_somebody_else_s(
+    fiche: lifecycle_actions.ProposalResult,
+) -> None:
     row, other = fiche.contribution, contributions.proposed().contribution
-    secret = queries.signed_secret(row)
-    assert queries.by_secret(secret) == row
-    assert not rules.is_author(other, rules.By(secret=secret))
+    secret = queries.build_signed_secret(row)
+    assert queries.find_by_secret(secret) == row
+    assert not rules.is_author(other, rules.Principal(secret=secret))
     for forged in (secret[:-1], f"{other.uid.hex}:{secret.split(':')[1]}", ":", "é:é"):
-        assert queries.by_secret(forged) is None
-    row.secret_hash = ids.digest("another")
+        assert queries.find_by_secret(forged) is None
+    row.secret_hash = ids.hash_secret("another")
     row.save()
-    assert queries.by_secret(secret) is None
+    assert queries.find_by_secret(secret) is None
 
 
 def test_a_letter_about_what_was_archived_offers_its_return_only_where_it_is_possible(
-    fiche: lifecycle.Proposed,
+    fiche: lifecycle_actions.ProposalResult,
 ) -> None:
     translations.compile_all()
     row = fiche.contribution
-    lifecycle.publish(contribution=row, by=decider(row))
-    lifecycle.archive(contribution=row, by=decider(row), reason=Reason.OUTDATED)
+    lifecycle_actions.publish(contribution=row, by=decider(row))
+    lifecycle_actions.archive(contribution=row, by=decider(row), reason=Reason.OUTDATED)
     told()
     private_path()
     assert "remettez-la" not in str(mail.outbox[-1].body), "a referent archived it: only a referent brings it back"
-    lifecycle.restore(contribution=row, by=decider(row))
-    lifecycle.archive(contribution=row, by=rules.SYSTEM)
+    lifecycle_actions.restore(contribution=row, by=decider(row))
+    lifecycle_actions.archive(contribution=row, by=rules.SYSTEM)
     told()
     private_path()
     assert "remettez-la" in str(mail.outbox[-1].body)

@@ -13,11 +13,11 @@ from django.test import Client
 from pytest_django.fixtures import Settings
 
 from boucle.foundation.core import clock, text
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions, backends, engine, jobs, queries
-from boucle.foundation.messages.enums import Trouble
+from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import Letter
 from tests.factories import accounts
 from tests.foundation.messages.conftest import Post
@@ -35,19 +35,19 @@ def found(letter: Letter) -> tuple[str, bool, bool]:
 @pytest.mark.parametrize(
     ("step", "answer", "trouble", "is_tried_again"),
     [
-        ("to_sender", "553 5.1.8 sender address rejected", Trouble.POST, True),
-        ("to_sender", "530 5.7.0 authentication required", Trouble.POST, True),
-        ("answer", "550 5.1.1 no such user", Trouble.MAILBOX, False),
-        ("answer", "553 mailbox name not allowed", Trouble.MAILBOX, False),
-        ("answer", "554 5.7.1 relay access denied", Trouble.SERVER, True),
-        ("answer", "554 relay access denied", Trouble.SERVER, True),
-        ("answer", "550 relaying denied", Trouble.SERVER, True),
-        ("answer", "552 5.2.2 mailbox full", Trouble.MAILBOX, True),
-        ("answer", "550 quota exceeded", Trouble.SERVER, True),
-        ("to_mail", "550 5.4.5 daily sending quota exceeded", Trouble.SERVER, True),
-        ("to_mail", "552 quota exceeded", Trouble.SERVER, True),
-        ("to_mail", "554 5.6.0 this text is refused", Trouble.LETTER, False),
-        ("to_mail", "451 4.3.0 come back later", Trouble.SERVER, True),
+        ("to_sender", "553 5.1.8 sender address rejected", ErrorType.CONNECTION, True),
+        ("to_sender", "530 5.7.0 authentication required", ErrorType.CONNECTION, True),
+        ("answer", "550 5.1.1 no such user", ErrorType.MAILBOX, False),
+        ("answer", "553 mailbox name not allowed", ErrorType.MAILBOX, False),
+        ("answer", "554 5.7.1 relay access denied", ErrorType.SERVER, True),
+        ("answer", "554 relay access denied", ErrorType.SERVER, True),
+        ("answer", "550 relaying denied", ErrorType.SERVER, True),
+        ("answer", "552 5.2.2 mailbox full", ErrorType.MAILBOX, True),
+        ("answer", "550 quota exceeded", ErrorType.SERVER, True),
+        ("to_mail", "550 5.4.5 daily sending quota exceeded", ErrorType.SERVER, True),
+        ("to_mail", "552 quota exceeded", ErrorType.SERVER, True),
+        ("to_mail", "554 5.6.0 this text is refused", ErrorType.MESSAGE, False),
+        ("to_mail", "451 4.3.0 come back later", ErrorType.SERVER, True),
     ],
 )
 def test_only_what_names_the_mailbox_or_the_letter_stops_it_and_its_words_stay(
@@ -59,15 +59,15 @@ def test_only_what_names_the_mailbox_or_the_letter_stops_it_and_its_words_stay(
     assert found(letter) == (trouble, is_tried_again, True)
     assert letter.error.split()[1] == answer.split()[0]
     setattr(post, step, "250 OK")
-    actions.try_again(queries.in_trouble())
+    actions.retry_emails(queries.list_failed_emails())
     assert jobs.send_due() == 1
     assert found(letter) == ("", False, False)
 
 
 def test_no_answer_below_500_is_final_for_a_letter() -> None:
     sayings = ("", "4.1.1 unknown", "4.3.4 too big", "no such user")
-    answers = [engine.sort("recipient", code, said) for code in range(200, 500) for said in sayings]
-    assert not any(answer.is_final for answer in answers)
+    answers = [engine.classify_smtp_error("recipient", code, said) for code in range(200, 500) for said in sayings]
+    assert not any(answer.is_permanent for answer in answers)
 
 
 def test_a_sign_that_nobody_sees_in_an_address_is_taken_out_and_the_letter_leaves(
@@ -77,11 +77,11 @@ def test_a_sign_that_nobody_sees_in_an_address_is_taken_out_and_the_letter_leave
     write(somebody)
     assert jobs.send_due() == 1
     assert post.mails[0]["To"] == "awa@bron.example"
-    details = lifecycle.ContactDetails(email=" \u200bpaul@bron.example\u202c")
-    kept = lifecycle.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
+    details = lifecycle_actions.ContactDetails(email=" \u200bpaul@bron.example\u202c")
+    kept = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     assert kept is not None
     assert kept.email == "paul@bron.example"
-    assert text.clean_address("\u2068zoé@bron.example\u00a0") == "zoé@bron.example"
+    assert text.clean_email("\u2068zoé@bron.example\u00a0") == "zoé@bron.example"
 
 
 def test_a_letter_that_cannot_be_written_stops_itself_alone(somebody: Contact, post: Post) -> None:
@@ -93,8 +93,8 @@ def test_a_letter_that_cannot_be_written_stops_itself_alone(somebody: Contact, p
     Letter.objects.filter(pk=unknown.pk).update(context={"reason": "a reason that was never there"})
     assert jobs.send_due() == 2
     assert [found(letter)[0] for letter in (first, last)] == ["", ""]
-    assert [found(letter) for letter in (poisoned, unknown)] == [(Trouble.LETTER, True, True)] * 2
-    assert queries.troubled() == {"letter": (2, "ValueError")}
+    assert [found(letter) for letter in (poisoned, unknown)] == [(ErrorType.MESSAGE, True, True)] * 2
+    assert queries.count_failures_by_type() == {"letter": (2, "ValueError")}
 
 
 def test_a_server_that_is_down_costs_no_letter_a_try_however_long(
@@ -103,24 +103,24 @@ def test_a_server_that_is_down_costs_no_letter_a_try_however_long(
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
     letters = [write(somebody, dedupe=str(number)) for number in range(3)]
-    for _ in range(2 * engine.MOST_ATTEMPTS):
+    for _ in range(2 * engine.MAX_ATTEMPTS):
         assert jobs.send_due() == 0
         Letter.objects.update(next_at=clock.now())
-    assert [found(letter) for letter in letters] == [(Trouble.POST, True, True)] * 3
+    assert [found(letter) for letter in letters] == [(ErrorType.CONNECTION, True, True)] * 3
     assert max(letter.attempts for letter in letters) == 0
 
 
 def test_a_letter_on_which_the_server_falls_silent_lets_the_others_leave(
     somebody: Contact, post: Post, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(backends, "PATIENCE", 0.2)
+    monkeypatch.setattr(backends, "DATA_TIMEOUT_SECONDS", 0.2)
     first = write(somebody, dedupe="a")
     assert jobs.send_due() == 1
     post.thinks = 1
     silent = write(somebody, dedupe="b")
     assert jobs.send_due() == 0
     assert found(first)[0] == ""
-    assert found(silent) == (Trouble.SERVER, True, True)
+    assert found(silent) == (ErrorType.SERVER, True, True)
 
 
 def test_a_server_that_says_nothing_to_a_greeting_has_nothing_against_the_letter(
@@ -131,14 +131,14 @@ def test_a_server_that_says_nothing_to_a_greeting_has_nothing_against_the_letter
     settings.EMAIL_TIMEOUT, post.wakes = 0.2, 1
     letters = [write(somebody, dedupe=each) for each in "bc"]
     assert jobs.send_due() == 0
-    assert [found(letter) for letter in letters] == [(Trouble.POST, True, True)] * 2
+    assert [found(letter) for letter in letters] == [(ErrorType.CONNECTION, True, True)] * 2
     assert [letter.attempts for letter in letters] == [0, 0]
 
 
 @pytest.mark.django_db(transaction=True)
 def test_others_write_while_a_server_thinks_about_a_letter(post: Post) -> None:
-    details = lifecycle.ContactDetails(email="awa@bron.example")
-    somebody = lifecycle.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
+    details = lifecycle_actions.ContactDetails(email="awa@bron.example")
+    somebody = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     assert somebody is not None
     post.thinks = 3
     write(somebody, dedupe="slow")
@@ -161,11 +161,11 @@ def test_others_write_while_a_server_thinks_about_a_letter(post: Post) -> None:
 
 def test_what_a_killed_worker_had_in_hand_is_due_at_the_next_start(somebody: Contact, post: Post) -> None:
     write(somebody)
-    actions.claim_next()
+    actions.claim_next_email()
     Letter.objects.update(taken_by=f"{letter_machine()} {2**22 + 1}")  # no process has so high a number
     other = write(somebody, dedupe="of another machine")
     Letter.objects.filter(pk=other.pk).update(taken_by="elsewhere 1", next_at=clock.now() + timedelta(minutes=5))
-    assert actions.free_left() == 1
+    assert actions.release_dead_claims() == 1
     assert jobs.send_due() == 1
 
 
@@ -174,7 +174,7 @@ def letter_machine() -> str:
 
 
 def test_a_letter_put_off_for_years_by_a_wrong_clock_leaves_once_it_is_right(somebody: Contact, post: Post) -> None:
-    with clock.at(clock.now() + timedelta(days=1500)):
+    with clock.freeze(clock.now() + timedelta(days=1500)):
         write(somebody)
     assert jobs.send_due() == 1
 

@@ -19,7 +19,7 @@ FACTS = {"title": "Soupe <chaude>", "reference": "7Q4K2ZB", "territory": "Bron",
 
 def write(contact: Contact, template: str = "receipt", **more: Any) -> Letter:
     given: dict[str, Any] = {"dedupe": f"{template}:1", "once": {"private_path": "/follow/abc/"}, "language": "en"}
-    return actions.send(template=template, contact=contact, context=FACTS, **{**given, **more})
+    return actions.enqueue_email(template=template, contact=contact, context=FACTS, **{**given, **more})
 
 
 def test_a_letter_leaves_as_plain_text_and_html(somebody: Contact, post: Post) -> None:
@@ -104,7 +104,7 @@ def test_a_letter_claimed_by_a_worker_that_died_leaves_later_with_the_same_ident
     somebody: Contact, post: Post
 ) -> None:
     letter = write(somebody)
-    claimed = actions.claim_next()
+    claimed = actions.claim_next_email()
     assert claimed == letter
     assert jobs.send_due() == 0, "nobody takes a claimed letter"
     Letter.objects.update(next_at=clock.now())
@@ -145,7 +145,9 @@ def test_every_letter_has_a_subject_and_a_text(somebody: Contact, post: Post, te
         "fiches": [{"title": "Soupe", "place": "Bron", "path": "/f/1/", "days": 3}],
     }
     once = {"private_path": "/follow/abc/", "message": "Bonjour"}
-    actions.send(template=template, contact=somebody, dedupe="x", context=context, once=once, language=language)
+    actions.enqueue_email(
+        template=template, contact=somebody, dedupe="x", context=context, once=once, language=language
+    )
     assert jobs.send_due() == 1
     plain = post.mails[0].get_body(("plain",)).get_content()  # type: ignore[union-attr]
     assert post.mails[0]["Subject"]
@@ -155,14 +157,14 @@ def test_every_letter_has_a_subject_and_a_text(somebody: Contact, post: Post, te
 
 def test_a_letter_needs_exactly_one_recipient(somebody: Contact) -> None:
     with pytest.raises(IntegrityError), transaction.atomic():
-        actions.send(template="receipt", dedupe="nobody")
+        actions.enqueue_email(template="receipt", dedupe="nobody")
 
 
 def test_waits_double_up_to_six_hours_then_end() -> None:
-    assert engine.wait(1) == timedelta(minutes=1)
-    assert engine.wait(4) == timedelta(minutes=8)
-    assert engine.wait(12) == timedelta(hours=6)
-    assert engine.wait(engine.MOST_ATTEMPTS) is None
+    assert engine.compute_retry_delay(1) == timedelta(minutes=1)
+    assert engine.compute_retry_delay(4) == timedelta(minutes=8)
+    assert engine.compute_retry_delay(12) == timedelta(hours=6)
+    assert engine.compute_retry_delay(engine.MAX_ATTEMPTS) is None
 
 
 def test_the_mailbox_keeps_what_the_demonstration_would_send(somebody: Contact, settings: Settings) -> None:

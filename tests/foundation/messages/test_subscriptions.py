@@ -8,16 +8,16 @@ from django.core import mail
 from django.test import Client
 
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions, jobs, queries
-from boucle.foundation.messages.enums import Rhythm
+from boucle.foundation.messages.enums import Frequency
 from boucle.foundation.messages.models import Letter, Subscription
-from boucle.foundation.situations import actions as situations
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.enums import Nature
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions
@@ -27,8 +27,8 @@ ASKED = {"email": "awa@bron.example", "theme": "manger", "commune": "", "rhythm"
 
 @scenes.scene
 def bron() -> Territory:
-    situations.load_themes()
-    return territories.open_territory(territory=contributions.commune("Bron"))
+    situations_actions.load_themes()
+    return territories_actions.open_territory(territory=contributions.commune("Bron"))
 
 
 @scenes.scene
@@ -37,11 +37,11 @@ def subscription(bron: Territory) -> Subscription:
         email="awa@bron.example",
         territory=bron,
         theme=contributions.theme("manger"),
-        rhythm=Rhythm.HOURLY,
+        rhythm=Frequency.HOURLY,
         language="fr",
     )
     assert made is not None
-    return actions.confirm(subscription=made)
+    return actions.confirm_subscription(subscription=made)
 
 
 def tell() -> list[Letter]:
@@ -86,9 +86,9 @@ def test_new_fiches_of_the_theme_are_told_once(subscription: Subscription) -> No
 def test_a_correction_is_no_news(subscription: Subscription) -> None:
     row = contributions.contribution(State.PUBLISHED, title="Soupe")
     tell()
-    by = lifecycle_rules.By(user=accounts.coordinator(row.territory))
+    by = lifecycle_rules.Principal(user=accounts.coordinator(row.territory))
     contributions.with_revision(row, by)
-    lifecycle.publish(contribution=row, by=by)
+    lifecycle_actions.publish(contribution=row, by=by)
     assert len(tell()) == 1
 
 
@@ -112,7 +112,7 @@ def test_at_most_one_mail_an_hour(subscription: Subscription) -> None:
 
 
 def test_a_daily_subscription_waits_for_the_morning(subscription: Subscription) -> None:
-    Subscription.objects.update(rhythm=Rhythm.DAILY)
+    Subscription.objects.update(rhythm=Frequency.DAILY)
     tell()
     subscription.refresh_from_db()
     assert subscription.next_at is not None
@@ -133,7 +133,7 @@ def test_the_mail_program_leaves_in_one_click(subscription: Subscription) -> Non
 
 
 def test_opening_the_leave_link_leaves_nothing_by_itself(subscription: Subscription, client: Client) -> None:
-    address = f"/subscriptions/leave/{queries.leave_token(subscription.pk)}/"
+    address = f"/subscriptions/leave/{queries.sign_unsubscribe_token(subscription.pk)}/"
     assert client.get(address).status_code == 200
     assert Subscription.objects.count() == 1
 
@@ -141,7 +141,7 @@ def test_opening_the_leave_link_leaves_nothing_by_itself(subscription: Subscript
 def test_a_forged_link_does_nothing(subscription: Subscription, client: Client) -> None:
     for name in ("leave", "confirm"):
         assert client.post(f"/subscriptions/{name}/{subscription.pk}:forged/").status_code == 404
-    leave = queries.leave_token(subscription.pk)
+    leave = queries.sign_unsubscribe_token(subscription.pk)
     assert client.post(f"/subscriptions/confirm/{leave}/").status_code == 404
     assert Subscription.objects.count() == 1
 
@@ -154,16 +154,16 @@ def test_the_page_does_not_tell_who_subscribes(subscription: Subscription, bron:
 
 def test_subscribing_again_takes_the_place_of_the_first(subscription: Subscription, bron: Territory) -> None:
     again = actions.subscribe(
-        email="AWA@bron.example", territory=bron, theme=subscription.theme, rhythm=Rhythm.DAILY, language="fr"
+        email="AWA@bron.example", territory=bron, theme=subscription.theme, rhythm=Frequency.DAILY, language="fr"
     )
     assert again is not None
-    actions.confirm(subscription=again)
+    actions.confirm_subscription(subscription=again)
     assert list(Subscription.objects.all()) == [again]
 
 
 def test_nobody_can_be_pestered_with_confirmations(bron: Territory) -> None:
     asked = [
-        actions.subscribe(email="x@bron.example", territory=bron, theme=None, rhythm=Rhythm.DAILY, language="fr")
+        actions.subscribe(email="x@bron.example", territory=bron, theme=None, rhythm=Frequency.DAILY, language="fr")
         for _ in range(5)
     ]
     assert [bool(each) for each in asked] == [True, True, True, False, False]
@@ -198,9 +198,9 @@ def test_a_mistake_keeps_what_was_typed(bron: Territory, client: Client, change:
 
 def test_an_unconfirmed_address_is_forgotten_in_a_week(bron: Territory, client: Client) -> None:
     client.post(f"/t/{bron.slug}/subscribe/", ASKED)
-    assert lifecycle.purge_contacts() == 0
+    assert lifecycle_actions.purge_contacts() == 0
     Contact.objects.update(keep_until=clock.today() - timedelta(days=1))
-    assert lifecycle.purge_contacts() == 1
+    assert lifecycle_actions.purge_contacts() == 1
     assert Subscription.objects.count() == 0
 
 

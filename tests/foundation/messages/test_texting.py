@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 from django.conf import settings
 
-from boucle.during.exchange.matching import actions
+from boucle.during.exchange.matching.actions import workflow
 from boucle.foundation.messages import engine, jobs
-from boucle.foundation.messages.enums import Trouble
+from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import Letter
 from tests.factories import exchange
 
@@ -49,7 +49,7 @@ def ask_somebody_without_mail(phone: str = "06 39 98 08 99") -> None:
     need, _ = exchange.need(place)
     need.contribution.contacts.update(email="", phone=phone)
     Letter.objects.all().delete()  # the receipt was for an address
-    actions.propose_match(need=need, offer=exchange.offer(place)[0], user=None)
+    workflow.propose_match(need=need, offer=exchange.offer(place)[0], user=None)
     jobs.send_due()
 
 
@@ -68,7 +68,7 @@ def test_a_gateway_that_refuses_is_asked_again_or_not(
     gateway.status = status
     ask_somebody_without_mail()
     letter = Letter.objects.exclude(trouble="").get()
-    assert (letter.trouble, letter.next_at is not None) == (Trouble(trouble), is_tried_again)
+    assert (letter.trouble, letter.next_at is not None) == (ErrorType(trouble), is_tried_again)
 
 
 def test_a_landline_gets_no_text_message(gateway: type[Gateway]) -> None:
@@ -92,4 +92,4 @@ def test_without_a_gateway_nothing_is_written_to_them() -> None:
     ],
 )
 def test_numbers_are_written_as_networks_do(typed: str, country: str, number: str) -> None:
-    assert engine.write_number(typed, country) == number
+    assert engine.format_e164(typed, country) == number

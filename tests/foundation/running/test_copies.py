@@ -20,8 +20,8 @@ from pytest_django import Settings
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import MailboxMail
-from boucle.foundation.running.copies import archive, making, restoring, tables
-from boucle.foundation.running.copies.archive import CopyError
+from boucle.foundation.running.backups import archive, dump, restore, tables
+from boucle.foundation.running.backups.archive import BackupError
 from boucle.foundation.territories.models import Territory
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -37,7 +37,7 @@ def changed(copy: Path) -> Iterator[Path]:
     """The folder of what is in a copy: what the test changes there is packed again."""
     folder = copy.parent / "opened"
     folder.mkdir()
-    archive.take_out(copy, folder)
+    archive.extract_files(copy, folder)
     yield folder
     with tarfile.open(copy, "w:gz") as packed:
         for file in folder.iterdir():
@@ -48,30 +48,32 @@ def test_what_was_there_comes_back_and_what_came_later_is_gone(tmp_path: Path, s
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "kept")}
     add_places("A", "B")
     User.objects.create_user("ana@example.org", name="Ana")
-    manifest = making.make_copy(target=tmp_path / "copy.tar.gz")
+    manifest = dump.create_backup(target=tmp_path / "copy.tar.gz")
     assert (manifest["rows"]["territories_territory"], manifest["engine"]) == (2, connection.vendor)
     assert (tmp_path / "copy.tar.gz").stat().st_mode & 0o077 == 0
     Territory.objects.filter(code="A").delete()
     add_places("C")
-    restored = restoring.restore_copy(source=tmp_path / "copy.tar.gz")
+    restored = restore.restore_backup(source=tmp_path / "copy.tar.gz")
     assert list(Territory.objects.values_list("name", flat=True)) == ["Lieu « A »\t\\ fin", "Lieu « B »\t\\ fin"]
     assert list(User.objects.values_list("name", flat=True)) == ["Ana"]
     assert Territory.objects.filter(revision=0).count() == 0  # a page that was kept meanwhile is not "still the same"
     add_places("D")  # numbers go on
     with connection.cursor() as cursor:  # those of migrations too: the next version can be installed
-        cursor.execute(f"INSERT INTO {tables.MIGRATIONS} (app, name, applied) VALUES ('next', '0001', '2027-01-01')")
-        cursor.execute(f"DELETE FROM {tables.MIGRATIONS} WHERE app = 'next'")
-    assert restored.before is not None
-    assert making.prove_copy(source=restored.before)["rows"]["territories_territory"] == 2
+        cursor.execute(
+            f"INSERT INTO {tables.MIGRATIONS_TABLE} (app, name, applied) VALUES ('next', '0001', '2027-01-01')"
+        )
+        cursor.execute(f"DELETE FROM {tables.MIGRATIONS_TABLE} WHERE app = 'next'")
+    assert restored.safety_backup is not None
+    assert dump.verify_backup(source=restored.safety_backup)["rows"]["territories_territory"] == 2
 
 
 def test_links_in_letters_open_after_a_restore_into_another_folder(tmp_path: Path, settings: Settings) -> None:
     link = signing.dumps("7Q4K2ZB")
-    making.make_copy(target=tmp_path / "copy.tar.gz")
+    dump.create_backup(target=tmp_path / "copy.tar.gz")
     old, settings.SECRET_KEY, settings.DATA = settings.SECRET_KEY, "the key that a new folder made for itself", tmp_path
     with pytest.raises(signing.BadSignature):
         signing.loads(link)
-    restoring.restore_copy(source=tmp_path / "copy.tar.gz")
+    restore.restore_backup(source=tmp_path / "copy.tar.gz")
     kept = tmp_path / "secret_key"
     assert (kept.read_text(), kept.stat().st_mode & 0o077) == (old, 0)
     settings.SECRET_KEY = kept.read_text()  # as the next start reads it
@@ -81,12 +83,12 @@ def test_links_in_letters_open_after_a_restore_into_another_folder(tmp_path: Pat
 def test_the_streets_under_the_maps_come_back(tmp_path: Path, settings: Settings) -> None:
     settings.DATA = tmp_path / "here"
     settings.DATA.mkdir()
-    streets = tmp_path / "here" / archive.STREETS
+    streets = tmp_path / "here" / archive.BASEMAP_FILE
     streets.write_bytes(b"tiles")
     add_places("A")
-    making.make_copy(target=tmp_path / "copy.tar.gz")
+    dump.create_backup(target=tmp_path / "copy.tar.gz")
     streets.write_bytes(b"other tiles")
-    restoring.restore_copy(source=tmp_path / "copy.tar.gz")
+    restore.restore_backup(source=tmp_path / "copy.tar.gz")
     assert streets.read_bytes() == b"tiles"
 
 
@@ -114,25 +116,25 @@ def test_a_copy_ends_beside_people_who_write_all_the_time(tmp_path: Path) -> Non
 
 
 def copy_and_close(target: Path) -> None:
-    making.make_copy(target=target)
+    dump.create_backup(target=target)
     connection.close()
 
 
 def test_a_damaged_copy_is_refused_and_nothing_changes(tmp_path: Path) -> None:
     add_places("A")
     path = tmp_path / "copy.tar.gz"
-    making.make_copy(target=path)
+    dump.create_backup(target=path)
     whole = path.read_bytes()
     add_places("B")
     path.write_bytes(whole[: len(whole) // 2])
-    with pytest.raises(CopyError, match="pas une copie entière"):
-        restoring.restore_copy(source=path)
+    with pytest.raises(BackupError, match="pas une copie entière"):
+        restore.restore_backup(source=path)
     path.write_bytes(whole)
     with changed(path) as folder:
         content = next(file for file in folder.iterdir() if file.suffix in {".sqlite3", ".copy"})
         content.write_bytes(content.read_bytes() + b"x")
-    with pytest.raises(CopyError, match="abîmée"):
-        restoring.restore_copy(source=path)
+    with pytest.raises(BackupError, match="abîmée"):
+        restore.restore_backup(source=path)
     assert Territory.objects.count() == 2
 
 
@@ -142,21 +144,23 @@ def test_a_damaged_copy_is_refused_and_nothing_changes(tmp_path: Path) -> None:
 )
 def test_a_copy_that_this_version_cannot_read_says_why(tmp_path: Path, fact: str, value: object, said: str) -> None:
     path = tmp_path / "copy.tar.gz"
-    making.make_copy(target=path)
+    dump.create_backup(target=path)
     with changed(path) as folder:
         manifest = json.loads((folder / "manifest.json").read_text())
         (folder / "manifest.json").write_text(json.dumps({**manifest, fact: value}))
-    with pytest.raises(CopyError, match=said):
-        restoring.restore_copy(source=path)
+    with pytest.raises(BackupError, match=said):
+        restore.restore_backup(source=path)
 
 
 def test_a_copy_of_a_later_version_names_what_is_not_known(tmp_path: Path) -> None:
     with connection.cursor() as cursor:
-        cursor.execute(f"INSERT INTO {tables.MIGRATIONS} (app, name, applied) VALUES ('moon', '0001', '2027-01-01')")
-        making.make_copy(target=tmp_path / "copy.tar.gz")
-        cursor.execute(f"DELETE FROM {tables.MIGRATIONS} WHERE app = 'moon'")
-    with pytest.raises(CopyError, match=r"version plus récente.*moon 0001"):
-        restoring.restore_copy(source=tmp_path / "copy.tar.gz")
+        cursor.execute(
+            f"INSERT INTO {tables.MIGRATIONS_TABLE} (app, name, applied) VALUES ('moon', '0001', '2027-01-01')"
+        )
+        dump.create_backup(target=tmp_path / "copy.tar.gz")
+        cursor.execute(f"DELETE FROM {tables.MIGRATIONS_TABLE} WHERE app = 'moon'")
+    with pytest.raises(BackupError, match=r"version plus récente.*moon 0001"):
+        restore.restore_backup(source=tmp_path / "copy.tar.gz")
 
 
 def test_the_commands_say_what_they_did(tmp_path: Path, settings: Settings) -> None:
@@ -186,6 +190,6 @@ def test_what_the_system_refuses_is_said_in_a_sentence(tmp_path: Path) -> None:
     with pytest.raises(CommandError, match=rf"^{tmp_path}/file ne peut pas servir\s: "):
         call_command("backup", tmp_path / "file" / "copy.tar.gz")
     denied = PermissionError(errno.EACCES, "Permission denied", str(tmp_path / ".boucle-copy-x"))
-    assert archive.refused_by_system(denied).startswith(f"Ce compte n’a pas accès à {tmp_path}")
+    assert archive.format_filesystem_error(denied).startswith(f"Ce compte n’a pas accès à {tmp_path}")
     full = OSError(errno.ENOSPC, "No space left on device", str(tmp_path))
-    assert archive.refused_by_system(full).startswith(f"Le disque où se trouve {tmp_path} est plein")
+    assert archive.format_filesystem_error(full).startswith(f"Le disque où se trouve {tmp_path} est plein")

@@ -12,22 +12,22 @@ from pytest_django import Settings
 
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.messages import actions as letters
-from boucle.foundation.messages.enums import Trouble
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import Letter
-from boucle.foundation.running.copies import staging
+from boucle.foundation.running.backups import staging
 from boucle.foundation.running.models import Heartbeat
-from boucle.foundation.running.queries import installation
-from config.translations import hold_signs
+from boucle.foundation.running.queries import diagnostics
+from config.translations import insert_no_break_spaces
 from tests.factories import addresses, territories
 
 pytestmark = pytest.mark.django_db
 
 
 def test_an_empty_installation_is_told_what_to_do_in_order() -> None:
-    mends = [finding.mend for finding in installation.examine() if finding.level == "problem"]
-    assert hold_signs("Lancez : boucle territories load, puis boucle territories open CODE") in mends
-    assert hold_signs("Lancez : boucle serve, ou boucle work") in mends
+    mends = [finding.mend for finding in diagnostics.run_diagnostics() if finding.level == "problem"]
+    assert insert_no_break_spaces("Lancez : boucle territories load, puis boucle territories open CODE") in mends
+    assert insert_no_break_spaces("Lancez : boucle serve, ou boucle work") in mends
 
 
 def test_the_command_exits_with_one_when_there_is_a_problem() -> None:
@@ -40,17 +40,17 @@ def test_the_command_exits_with_one_when_there_is_a_problem() -> None:
 
 def test_a_worker_that_lives_is_seen() -> None:
     Heartbeat.objects.create(name="worker", at=clock.now())
-    assert installation.worker().level == "ok"
+    assert diagnostics.diagnose_worker().level == "ok"
 
 
 def test_every_finding_that_is_not_ok_says_what_to_do() -> None:
-    assert all(finding.mend for finding in installation.examine() if finding.level != "ok")
+    assert all(finding.mend for finding in diagnostics.run_diagnostics() if finding.level != "ok")
 
 
 def test_a_mail_server_that_does_not_answer_is_a_problem(settings: pytest.FixtureRequest, closed_port: int) -> None:
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"  # type: ignore[attr-defined]
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port  # type: ignore[attr-defined]
-    assert installation.mail().level == "problem"
+    assert diagnostics.diagnose_mail().level == "problem"
 
 
 def test_health_says_when_no_worker_is_there(client: Client) -> None:
@@ -62,21 +62,21 @@ def test_health_says_when_no_worker_is_there(client: Client) -> None:
 
 
 def test_letters_that_cannot_leave_are_said_with_what_to_do() -> None:
-    assert installation.letters().level == "ok"
+    assert diagnostics.diagnose_email_queue().level == "ok"
     contact = Contact.objects.create(
         purpose="sender", email="a@b.example", keep_until=clock.today(), consent_at=clock.now()
     )
-    letters.send(template="receipt", contact=contact, dedupe="one")
-    Letter.objects.update(trouble=Trouble.SERVER, error="SMTPDataError 554")
-    found = installation.letters()
+    messages_actions.enqueue_email(template="receipt", contact=contact, dedupe="one")
+    Letter.objects.update(trouble=ErrorType.SERVER, error="SMTPDataError 554")
+    found = diagnostics.diagnose_email_queue()
     assert (found.level, "boucle undelivered" in found.mend) == ("problem", True)
     assert "SMTPDataError 554" in found.what
 
 
 def test_a_database_without_tables_is_told_to_make_them(tmp_path: Path) -> None:
-    with staging.asked_at(tmp_path / "boucle.sqlite3"):
-        findings = list(installation.examine())
-        assert findings[-1] == installation.integrity()  # nothing that reads rows comes after
+    with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
+        findings = list(diagnostics.run_diagnostics())
+        assert findings[-1] == diagnostics.diagnose_integrity()  # nothing that reads rows comes after
         with pytest.raises(CommandError, match="boucle start"):
             call_command("serve")
     assert [finding.level for finding in findings if finding.mend.endswith("boucle start")] == ["problem"]
@@ -93,9 +93,9 @@ def test_the_command_speaks_french_and_lines_its_signs_up(settings: Settings) ->
 
 def test_a_territory_without_addresses_is_told_to_whoever_runs_the_site() -> None:
     territories.metropole()
-    found = installation.addresses()
+    found = diagnostics.diagnose_addresses()
     assert found.level == "advice"
     assert "Métropole de Lyon" in found.what
     assert "boucle addresses load" in found.mend
     addresses.load()
-    assert installation.addresses().level == "ok"
+    assert diagnostics.diagnose_addresses().level == "ok"

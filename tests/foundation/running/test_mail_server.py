@@ -14,9 +14,9 @@ from aiosmtpd.smtp import SMTP, AuthResult, Envelope, LoginPassword, Session
 from django.core.management import CommandError, call_command
 from pytest_django.fixtures import Settings
 
-from boucle.foundation.running.actions import trial_letter
+from boucle.foundation.running.actions import mail_check
 from boucle.foundation.running.queries import mail_server
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 
 Serve = Callable[[str], "Provider"]
 
@@ -107,7 +107,7 @@ def letter(to: str = "moi@limoges.example") -> str:
 @pytest.mark.parametrize("encryption", ["465", "587"])
 def test_a_letter_leaves_encrypted_and_the_answer_is_said(serve: Serve, encryption: str) -> None:
     provider = serve(encryption)
-    assert hold_signs("moi@limoges.example : 250 2.0.0 Ok: queued as 4Wn2") in letter()
+    assert insert_no_break_spaces("moi@limoges.example : 250 2.0.0 Ok: queued as 4Wn2") in letter()
     assert [envelope.rcpt_tos for envelope in provider.taken] == [["moi@limoges.example"]]
 
 
@@ -135,5 +135,5 @@ def test_what_to_do_follows_from_what_the_server_says(serve: Serve) -> None:
         letter("550-5.1.1@limoges.example")
     with pytest.raises(CommandError, match=r"550 quota\. .*BOUCLE_SMTP_USER.*par jour"):
         letter("550-quota@limoges.example")
-    with pytest.raises(mail_server.Refused, match="ne répond pas"):
-        trial_letter.send_trial_letter(to="silence@limoges.example", timeout=0.5)
+    with pytest.raises(mail_server.MailServerError, match="ne répond pas"):
+        mail_check.send_test_email(to="silence@limoges.example", timeout=0.5)

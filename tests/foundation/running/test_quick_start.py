@@ -7,7 +7,7 @@ from django.core.management import call_command
 from pytest_django import Settings
 
 from boucle.foundation.running.actions import static_files
-from boucle.foundation.running.queries import installation
+from boucle.foundation.running.queries import diagnostics
 
 
 @pytest.fixture
@@ -28,19 +28,19 @@ def test_static_files_are_collected_when_one_changed(sources: Path, monkeypatch:
     monkeypatch.setattr(
         static_files, "call_command", lambda *args, **options: times.append(call_command(*args, **options))
     )
-    static_files.collect()
-    static_files.collect()
+    static_files.collect_if_changed()
+    static_files.collect_if_changed()
     assert len(times) == 1 and len(list((sources.parent / "collected").glob("tone.*.css"))) == 1
     (sources / "tone.css").write_text("b { color: red }")
-    static_files.collect()
+    static_files.collect_if_changed()
     assert len(times) == 2
     for left in (sources.parent / "collected").iterdir():
         left.unlink()
-    static_files.collect()
+    static_files.collect_if_changed()
     assert len(times) == 3
 
 
 @pytest.mark.django_db
 def test_migrations_that_were_all_applied_are_not_loaded(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(installation, "MigrationExecutor", None)
-    assert installation.missing_migrations() == []
+    monkeypatch.setattr(diagnostics, "MigrationExecutor", None)
+    assert diagnostics.list_missing_migrations() == []

@@ -19,9 +19,9 @@ from boucle.during.exchange.models import Match, Need
 from boucle.during.watch.models import LogEntry, Message, PublicAlert, SituationReport, Strike
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages.models import Letter
-from boucle.foundation.running.copies import archive, restoring, staging, upgrading
+from boucle.foundation.running.backups import archive, restore, staging, upgrade
 from boucle.foundation.running.models import Heartbeat
-from boucle.foundation.running.queries import installation
+from boucle.foundation.running.queries import diagnostics
 from boucle.foundation.territories.models import Territory
 from tests import databases
 from tests.conftest import SHARED
@@ -57,7 +57,7 @@ def everything() -> dict[str, list[Any]]:
     return content
 
 
-def check_restored(restored: restoring.Restored) -> None:
+def check_restored(restored: restore.RestoreResult) -> None:
     """Every row is there, histories hold, and the tables are those of this version."""
     rows = restored.manifest["rows"]
     found = counts(list(rows))
@@ -65,21 +65,21 @@ def check_restored(restored: restoring.Restored) -> None:
         table: count for table, count in rows.items() if table not in ADDED
     }
     assert all(found[table] >= rows[table] for table in ADDED)
-    assert (restored.broken, installation.missing_migrations()) == ([], [])
+    assert (restored.broken, diagnostics.list_missing_migrations()) == ([], [])
 
 
 def test_a_copy_of_the_first_release_is_restored_row_by_row(monkeypatch: pytest.MonkeyPatch) -> None:
     """On SQLite and on PostgreSQL: what is read afterwards is what the copy said."""
     staged: dict[str, list[Any]] = {}
-    take_key = restoring.take_key
+    take_key = restore.restore_secret_key
 
     def read_staged(key: Path) -> str:
-        with staging.asked_at(key.with_name("boucle.sqlite3")):
+        with staging.use_sqlite_file(key.with_name("boucle.sqlite3")):
             staged.update(everything())
         return take_key(key)
 
-    monkeypatch.setattr(restoring, "take_key", read_staged)
-    restored = restoring.restore_copy(source=BY_SQLITE)
+    monkeypatch.setattr(restore, "restore_secret_key", read_staged)
+    restored = restore.restore_backup(source=BY_SQLITE)
     check_restored(restored)
     assert min(restored.manifest["rows"].values()) > 0
     assert (restored.histories, restored.key) == (Contribution.objects.count(), "lacking")
@@ -89,37 +89,37 @@ def test_a_copy_of_the_first_release_is_restored_row_by_row(monkeypatch: pytest.
 
 def test_a_copy_made_on_postgresql_becomes_an_sqlite_database(tmp_path: Path, settings: Settings) -> None:
     """The same rows were copied on both engines: into an SQLite database of that release, and into an empty folder."""
-    with staging.asked_at(tmp_path / "empty" / "boucle.sqlite3"):
-        check_restored(restoring.restore_copy(source=BY_SQLITE))
+    with staging.use_sqlite_file(tmp_path / "empty" / "boucle.sqlite3"):
+        check_restored(restore.restore_backup(source=BY_SQLITE))
         expected = everything()
-    archive.take_out(BY_SQLITE, tmp_path)
-    with staging.asked_at(tmp_path / "boucle.sqlite3"):
-        check_restored(restoring.restore_copy(source=BY_POSTGRESQL))
+    archive.extract_files(BY_SQLITE, tmp_path)
+    with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
+        check_restored(restore.restore_backup(source=BY_POSTGRESQL))
         assert everything() == expected
 
 
 def test_a_database_of_the_first_release_is_upgraded(tmp_path: Path, settings: Settings) -> None:
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies")}
-    archive.take_out(BY_SQLITE, tmp_path)
-    with staging.asked_at(tmp_path / "boucle.sqlite3"):
-        before = len(installation.missing_migrations())
-        done = upgrading.upgrade()
-        assert (done.migrations, installation.missing_migrations()) == (before, [])
+    archive.extract_files(BY_SQLITE, tmp_path)
+    with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
+        before = len(diagnostics.list_missing_migrations())
+        done = upgrade.upgrade_database()
+        assert (done.migrations, diagnostics.list_missing_migrations()) == (before, [])
         assert (done.copy is not None) == (before > 0)
     assert tables_in(tmp_path / "boucle.sqlite3") == tables_in(databases.kept_file())
 
 
 def test_an_upgrade_brings_what_was_waiting_to_the_attention_of_staff(tmp_path: Path, settings: Settings) -> None:
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies")}
-    archive.take_out(EVENING, tmp_path)
+    archive.extract_files(EVENING, tmp_path)
     with closing(sqlite3.connect(tmp_path / "boucle.sqlite3")) as old, old:
         old.execute("UPDATE exchange_match SET is_reported = 1, reported_by_helper = 0")
         old.execute(
             "UPDATE outgoing_letter SET template = 'help', sent_at = NULL, context = ?, once = ?",
             [json.dumps({"event": "asked"}), json.dumps({"words": "code 4521B"})],
         )
-    with staging.asked_at(tmp_path / "boucle.sqlite3"):
-        upgrading.upgrade()
+    with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
+        upgrade.upgrade_database()
         assert {match.offer.suspended_at is not None for match in Match.objects.all()} == {True}
         assert {len(once) for once in Letter.objects.values_list("once", flat=True)} == {0}
         assert {need.attention_at is not None for need in Need.objects.filter(ended_at=None)} == {True}
@@ -135,7 +135,7 @@ def tables_in(path: Path) -> list[str]:
 
 
 def test_a_played_evening_is_restored_with_its_log_still_append_only() -> None:
-    check_restored(restoring.restore_copy(source=EVENING))
+    check_restored(restore.restore_backup(source=EVENING))
     strike = Strike.objects.get()
     assert (strike.entry.text, strike.correction.text) == ("Niveau au pont : 3,10 m", "Niveau au pont : 3,70 m")
     assert bytes(strike.entry.files.get(name="niveaux.csv").content) == b"heure;niveau\n22:00;3,10\n"
@@ -151,7 +151,7 @@ def test_a_played_evening_is_restored_with_its_log_still_append_only() -> None:
 def test_the_whole_demo_of_each_release_is_restored(name: str) -> None:
     folder = SHARED / "data" / "released"
     expected = json.loads((folder / f"{name}.counts.json").read_text(encoding="utf-8"))
-    check_restored(restoring.restore_copy(source=folder / f"{name}.backup"))
+    check_restored(restore.restore_backup(source=folder / f"{name}.backup"))
     assert counts(list(expected["tables"])) == expected["tables"]
     kinds = Contribution.objects.values_list("kind", "state").order_by("kind", "state")
     found: dict[str, int] = {}
@@ -163,7 +163,7 @@ def test_the_whole_demo_of_each_release_is_restored(name: str) -> None:
 def test_only_the_tables_of_that_day_are_made(tmp_path: Path) -> None:
     """A copy of an earlier version from PostgreSQL, where no database of that version is at hand."""
     path = tmp_path / "boucle.sqlite3"
-    staging.build_by_migrations(path, {("contenttypes", "0001_initial"), ("sessions", "0001_initial")})
+    staging.create_schema_by_migrations(path, {("contenttypes", "0001_initial"), ("sessions", "0001_initial")})
     made = sqlite3.connect(path)
     tables = {name for (name,) in made.execute("SELECT name FROM sqlite_master WHERE type = 'table'")}
     made.close()

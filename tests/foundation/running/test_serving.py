@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from boucle.foundation.running.actions import serving
+from boucle.foundation.running.actions import supervisor
 
 WEB = """
 import resource, sys, threading, time
@@ -76,19 +76,19 @@ def test_what_is_killed_is_started_again_and_nothing_outlives_the_server(
         os.kill(child, signal.SIGKILL)
     wait_for(lambda: len(children(process.pid) - before) == len(before) and answers(port))
     left = children(process.pid)
-    with pytest.raises(serving.CannotListen, match=f"Le port {port} est déjà pris"):
-        serving.wait_for_port("127.0.0.1", port, 0.1)
+    with pytest.raises(supervisor.BindError, match=f"Le port {port} est déjà pris"):
+        supervisor.wait_for_port("127.0.0.1", port, 0.1)
     os.kill(process.pid, signal.SIGTERM)
     assert process.wait(timeout=60) == 0
     assert "Traceback" not in (tmp_path / "said").read_text()
     wait_for(lambda: not any(Path(f"/proc/{child}").exists() for child in left))
-    serving.wait_for_port("127.0.0.1", port)
+    supervisor.wait_for_port("127.0.0.1", port)
 
 
 def test_a_port_that_does_not_exist_is_refused() -> None:
     """The system would take the rest of a division by 65536."""
-    with pytest.raises(serving.CannotListen, match="99999 n’existe pas"):
-        serving.wait_for_port("127.0.0.1", 99999)
+    with pytest.raises(supervisor.BindError, match="99999 n’existe pas"):
+        supervisor.wait_for_port("127.0.0.1", 99999)
 
 
 @pytest.mark.parametrize("each", [signal.SIGINT, signal.SIGTERM])
@@ -109,14 +109,14 @@ def test_web_processes_end_with_a_server_that_was_killed(server: tuple[subproces
     wait_for(lambda: answers(port))
     os.kill(process.pid, signal.SIGKILL)
     process.wait()
-    wait_for(lambda: serving.is_free("127.0.0.1", port))
+    wait_for(lambda: supervisor.is_port_free("127.0.0.1", port))
 
 
 def test_one_process_serves_thousands_of_open_connections(server: tuple[subprocess.Popen[bytes], int]) -> None:
     port = server[1]
     wait_for(lambda: answers(port))
     with contextlib.ExitStack() as connections:
-        for _ in range(min(5000, serving.reserve_connections())):
+        for _ in range(min(5000, supervisor.reserve_connections())):
             # Under 30 seconds, after which the server closes idle connections and so makes room.
             connection = connections.enter_context(socket.create_connection(("127.0.0.1", port), 20))
             connection.sendall(b"GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")

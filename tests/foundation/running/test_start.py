@@ -9,7 +9,7 @@ from django.test import Client
 
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.territories.models import Territory
-from config.translations import hold_signs
+from config.translations import insert_no_break_spaces
 from tests.factories import territories
 
 pytestmark = pytest.mark.django_db
@@ -28,7 +28,7 @@ def start(*options: str) -> str:
 
 def test_it_opens_the_territory_and_prints_a_link_that_signs_its_coordinator_in() -> None:
     said = start("--territory", "bron", "--email", "Moi@bron.example")
-    assert hold_signs("Bron est ouvert ; moi@bron.example coordonne.") in said
+    assert insert_no_break_spaces("Bron est ouvert ; moi@bron.example coordonne.") in said
     assert Territory.objects.get(slug="bron").is_open
     link = re.search(r"/account/link/\S+", said)
     assert link is not None
@@ -58,4 +58,4 @@ def test_it_asks_until_it_knows(monkeypatch: pytest.MonkeyPatch) -> None:
     answers = iter(["Atlantide-sur-Mer", "Bron", "moi", "moi@bron.example"])
     monkeypatch.setattr("sys.stdin.isatty", lambda: True, raising=False)
     monkeypatch.setattr("builtins.input", lambda question: next(answers))
-    assert hold_signs("Bron est ouvert ; moi@bron.example coordonne.") in start()
+    assert insert_no_break_spaces("Bron est ouvert ; moi@bron.example coordonne.") in start()

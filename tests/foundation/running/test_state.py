@@ -4,8 +4,8 @@ import pytest
 from django.test import Client
 from pytest_django.fixtures import Settings
 
-from boucle.foundation.running.queries import installation
-from config.translations import hold_signs
+from boucle.foundation.running.queries import diagnostics
+from config.translations import insert_no_break_spaces
 from tests.factories import accounts, territories
 
 pytestmark = pytest.mark.django_db
@@ -15,9 +15,9 @@ def test_it_shows_what_the_doctor_finds_with_what_to_do() -> None:
     client = Client()
     client.force_login(accounts.coordinator(territories.load()["69029"]))
     page = client.get("/state/").content.decode()
-    findings = list(installation.examine())
+    findings = list(diagnostics.run_diagnostics())
     assert all(finding.what in page for finding in findings if finding.level != "ok")
-    assert hold_signs("Lancez : boucle territories load, puis boucle territories open CODE") in page
+    assert insert_no_break_spaces("Lancez : boucle territories load, puis boucle territories open CODE") in page
     assert "État du site" in client.get("/account/").content.decode()
 
 

@@ -13,9 +13,9 @@ from pytest_django import Settings
 
 from boucle.foundation.core import clock
 from boucle.foundation.running import migrations
-from boucle.foundation.running.copies import keeping, making
+from boucle.foundation.running.backups import dump, retention
 from boucle.foundation.running.models import Heartbeat
-from boucle.foundation.running.queries import installation
+from boucle.foundation.running.queries import diagnostics
 
 NEXT = """
 from django.db import migrations, models
@@ -59,14 +59,14 @@ def test_an_upgrade_that_fails_leaves_everything_as_it_was(
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies"), "MAINTENANCE": tmp_path / "maintenance"}
     Heartbeat.objects.create(name="worker", at=clock.now())
     before = connection.introspection.table_names()
-    assert installation.migrations().mend.endswith("boucle upgrade")
+    assert diagnostics.diagnose_migrations().mend.endswith("boucle upgrade")
     with pytest.raises(CommandError, match=r"est comme avant.*this town has 3 coordinators"):
         call_command("upgrade")
     assert connection.introspection.table_names() == before
     assert Heartbeat.objects.get().name == "worker"
-    assert len(installation.missing_migrations()) == 1
-    [copy] = keeping.all_copies()
-    assert making.prove_copy(source=copy.path)["rows"]["running_heartbeat"] == 1
+    assert len(diagnostics.list_missing_migrations()) == 1
+    [copy] = retention.list_backups()
+    assert dump.verify_backup(source=copy.path)["rows"]["running_heartbeat"] == 1
     assert not (tmp_path / "maintenance").exists()
 
 

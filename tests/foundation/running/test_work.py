@@ -11,12 +11,12 @@ import pytest
 from django.core.management import call_command
 from django.db import OperationalError
 
-from boucle.foundation.core import clock, waking
+from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import registry
-from boucle.foundation.running.actions import work
+from boucle.foundation.running.actions import scheduler
 from boucle.foundation.running.actions.worker import Worker
 from boucle.foundation.running.models import Heartbeat
-from boucle.foundation.running.queries import installation
+from boucle.foundation.running.queries import diagnostics
 
 pytestmark = pytest.mark.django_db
 
@@ -25,28 +25,28 @@ pytestmark = pytest.mark.django_db
 def rounds(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     """Rounds that note that they ran."""
     done: list[str] = []
-    monkeypatch.setattr(registry, "PERIODIC", {})
-    registry.register_periodic(registry.Periodic("bells", 60, lambda: done.append("bells")))
+    monkeypatch.setattr(registry, "PERIODIC_TASKS", {})
+    registry.register_periodic(registry.PeriodicTask("bells", 60, lambda: done.append("bells")))
     return done
 
 
 def test_a_round_runs_once_until_its_time_comes_again(rounds: list[str]) -> None:
-    work.turn()
-    work.turn()
+    scheduler.run_cycle()
+    scheduler.run_cycle()
     assert rounds == ["bells"]
     Heartbeat.objects.filter(name="bells").update(at=clock.now() - timedelta(seconds=61))
-    work.turn()
+    scheduler.run_cycle()
     assert rounds == ["bells", "bells"]
 
 
 def test_a_worker_whose_clock_is_in_doubt_rests(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(registry, "PERIODIC", {})
-    monkeypatch.setattr(work, "expected", {"votes"})
-    monkeypatch.setattr(work, "not_before", {"votes": 0.0})
-    registry.register_periodic(registry.Periodic("votes", 20, lambda: None, is_final=True))
+    monkeypatch.setattr(registry, "PERIODIC_TASKS", {})
+    monkeypatch.setattr(scheduler, "pending_polls", {"votes"})
+    monkeypatch.setattr(scheduler, "not_before", {"votes": 0.0})
+    registry.register_periodic(registry.PeriodicTask("votes", 20, lambda: None, is_irreversible=True))
     Heartbeat.objects.create(name="clock", at=clock.now() - timedelta(days=2))
-    work.turn()
-    assert work.pause() > 10
+    scheduler.run_cycle()
+    assert scheduler.compute_sleep() > 10
 
 
 def test_pages_are_loaded_before_a_transaction_needs_their_addresses() -> None:
@@ -73,27 +73,27 @@ def test_a_round_that_fails_does_not_stop_the_others(monkeypatch: pytest.MonkeyP
     def fail() -> None:
         raise RuntimeError("broken")
 
-    monkeypatch.setattr(registry, "PERIODIC", {})
-    registry.register_periodic(registry.Periodic("broken", 60, fail))
-    registry.register_periodic(registry.Periodic("sound", 60, lambda: done.append("sound")))
-    work.turn()
+    monkeypatch.setattr(registry, "PERIODIC_TASKS", {})
+    registry.register_periodic(registry.PeriodicTask("broken", 60, fail))
+    registry.register_periodic(registry.PeriodicTask("sound", 60, lambda: done.append("sound")))
+    scheduler.run_cycle()
     assert done == ["sound"]
 
 
 def test_the_worker_gives_a_sign_of_life() -> None:
-    work.turn()
-    assert Heartbeat.objects.get(name=work.WORKER).at > clock.now() - timedelta(seconds=5)
+    scheduler.run_cycle()
+    assert Heartbeat.objects.get(name=scheduler.WORKER_HEARTBEAT).at > clock.now() - timedelta(seconds=5)
 
 
 def test_personal_data_past_its_date_is_among_what_the_worker_does() -> None:
-    assert registry.PERIODIC["contacts purge"].seconds == 24 * 60 * 60
+    assert registry.PERIODIC_TASKS["contacts purge"].seconds == 24 * 60 * 60
 
 
 def test_a_round_noted_by_a_clock_that_was_wrong_goes_on(rounds: list[str]) -> None:
-    with clock.at(clock.now() + timedelta(days=1500)):
-        work.turn()
+    with clock.freeze(clock.now() + timedelta(days=1500)):
+        scheduler.run_cycle()
     assert rounds == ["bells"]
-    work.turn()
+    scheduler.run_cycle()
     assert rounds == ["bells", "bells"]
 
 
@@ -101,40 +101,40 @@ def test_after_a_leap_of_the_clock_nothing_ends_for_good_before_somebody_says_th
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     done: list[str] = []
-    monkeypatch.setattr(registry, "PERIODIC", {})
-    registry.register_periodic(registry.Periodic("purge", 3600, lambda: done.append("purge"), is_final=True))
-    registry.register_periodic(registry.Periodic("climb", 3600, lambda: done.append("climb")))
-    work.turn()
+    monkeypatch.setattr(registry, "PERIODIC_TASKS", {})
+    registry.register_periodic(registry.PeriodicTask("purge", 3600, lambda: done.append("purge"), is_irreversible=True))
+    registry.register_periodic(registry.PeriodicTask("climb", 3600, lambda: done.append("climb")))
+    scheduler.run_cycle()
     for days in (1, 1500):
         done.clear()
-        with clock.at(clock.now() + timedelta(days=days)):
-            work.turn()
+        with clock.freeze(clock.now() + timedelta(days=days)):
+            scheduler.run_cycle()
             assert done == ["climb"]
-            assert "boucle clock --right" in installation.date().mend
+            assert "boucle clock --right" in diagnostics.diagnose_clock().mend
     done.clear()
-    with clock.at(clock.now() + timedelta(hours=2)):
-        work.turn()
+    with clock.freeze(clock.now() + timedelta(hours=2)):
+        scheduler.run_cycle()
         assert sorted(done) == ["climb", "purge"]
-        assert installation.date().level == "ok"
-    with clock.at(clock.now() + timedelta(days=3)):
+        assert diagnostics.diagnose_clock().level == "ok"
+    with clock.freeze(clock.now() + timedelta(days=3)):
         call_command("clock", right=True)
-        work.turn()
+        scheduler.run_cycle()
         assert done.count("purge") == 2
 
 
 def test_what_deletes_archives_or_closes_by_the_date_waits_for_a_clock_that_is_trusted() -> None:
     held = {"contacts purge", "initiatives purge", "reviews", "rounds", "names of draws", "library drafts"}
-    assert {name for name, periodic in registry.PERIODIC.items() if periodic.is_final} >= held
+    assert {name for name, periodic in registry.PERIODIC_TASKS.items() if periodic.is_irreversible} >= held
 
 
 @pytest.fixture
 def worker(monkeypatch: pytest.MonkeyPatch, transactional_db: None) -> Iterator[Callable[..., Worker]]:
     """Starts a worker on a thread of the test, with these rounds only."""
-    monkeypatch.setattr(registry, "PERIODIC", {})
+    monkeypatch.setattr(registry, "PERIODIC_TASKS", {})
     monkeypatch.setattr(registry, "JOBS", {})
     running: list[tuple[Worker, threading.Thread]] = []
 
-    def start(*rounds: registry.Periodic) -> Worker:
+    def start(*rounds: registry.PeriodicTask) -> Worker:
         for periodic in rounds:
             registry.register_periodic(periodic)
         started = Worker()
@@ -162,13 +162,15 @@ def test_a_commit_wakes_the_worker_whose_letters_do_not_wait_for_its_rounds(work
     def look() -> None:
         seen.append(Heartbeat.objects.filter(name="written").count())
 
-    worker(registry.Periodic("long", 1, lambda: door.wait(30)), registry.Periodic("letters", 1, look, threads=1))
+    worker(
+        registry.PeriodicTask("long", 1, lambda: door.wait(30)), registry.PeriodicTask("letters", 1, look, threads=1)
+    )
     wait_for(lambda: seen)
     Heartbeat.objects.create(name="written", at=clock.now())
-    waking.wake()
+    wakeup.wake_workers()
     began = time.monotonic()
     wait_for(lambda: 1 in seen)
-    assert time.monotonic() - began < work.LOOK_AGAIN / 2
+    assert time.monotonic() - began < scheduler.MAX_SLEEP_SECONDS / 2
     door.set()
 
 
@@ -181,13 +183,13 @@ def test_the_worker_is_not_woken_by_what_it_writes_itself(
         turns.append(Heartbeat.objects.update_or_create(name="turn", defaults={"at": clock.now()})[0].pk)
         return 0
 
-    monkeypatch.setattr(work, "turn_beside_letters", note)
+    monkeypatch.setattr(scheduler, "run_main_cycle", note)
     worker()
     wait_for(lambda: turns)
-    time.sleep(3 * waking.LOOK_EVERY)
+    time.sleep(3 * wakeup.POLL_INTERVAL_SECONDS)
     assert len(turns) == 1
     Heartbeat.objects.create(name="written", at=clock.now())
-    waking.wake()
+    wakeup.wake_workers()
     wait_for(lambda: len(turns) == 2)
 
 
@@ -199,5 +201,5 @@ def test_the_worker_outlives_a_database_that_refuses(worker: Callable[..., Worke
         if len(tries) <= 2:
             raise OperationalError("database or disk is full")
 
-    worker(registry.Periodic("letters", 1, fails_twice, threads=1))
+    worker(registry.PeriodicTask("letters", 1, fails_twice, threads=1))
     wait_for(lambda: len(tries) > 2)

@@ -47,8 +47,8 @@ def revision(territory: Territory) -> int:
 def test_every_template_can_be_activated_as_it_is() -> None:
     situations.loaded()
     place = contributions.commune()
-    assert {template.slug for template in queries.templates()} == TEMPLATES
-    for template in queries.templates():
+    assert {template.slug for template in queries.list_templates()} == TEMPLATES
+    for template in queries.list_templates():
         made = actions.activate(territory=place, by=None, template=template)
         assert [theme.slug for theme in made.themes.all()] != []
         assert set(template.content["themes"]) == {theme.slug for theme in made.themes.all()}
@@ -61,8 +61,8 @@ def test_a_belgian_territory_is_told_the_numbers_that_answer_there() -> None:
     situations.loaded()
     place = contributions.commune()
     place.country = "BE"
-    for template in queries.templates():
-        found = queries.fields_of(template, place)
+    for template in queries.list_templates():
+        found = queries.build_template_fields(template, place)
         lists = found["instructions"] + found.get("common_searches", [])
         said = "\n".join([found["name"], found.get("introduction", ""), found.get("banner", ""), *lists])
         assert set(re.findall(r"\*\*([\d ]+)\*\*", said)) <= {"112", "0800 30 030"}, template.slug
@@ -70,10 +70,10 @@ def test_a_belgian_territory_is_told_the_numbers_that_answer_there() -> None:
 
 
 def test_loading_templates_again_changes_nothing() -> None:
-    assert actions.load_templates() == actions.Loaded(len(TEMPLATES), 0)
-    assert actions.load_templates() == actions.Loaded(0, 0)
+    assert actions.load_templates() == actions.LoadResult(len(TEMPLATES), 0)
+    assert actions.load_templates() == actions.LoadResult(0, 0)
     Template.objects.filter(slug="canicule").update(name_fr="Autre")
-    assert actions.load_templates() == actions.Loaded(0, 1)
+    assert actions.load_templates() == actions.LoadResult(0, 1)
 
 
 def test_what_somebody_chooses_wins_over_the_template() -> None:
@@ -116,9 +116,9 @@ def test_a_situation_is_shown_in_its_territory_and_in_those_inside() -> None:
     inner.save()
     before = revision(outer), revision(inner)
     made = situations.situation(outer)
-    assert queries.active(inner) == [made]
-    assert queries.current(inner) == made
-    assert queries.by_slug(inner, made.slug) == made
+    assert queries.list_active_situations(inner) == [made]
+    assert queries.get_current_situation(inner) == made
+    assert queries.find_by_slug(inner, made.slug) == made
     assert revision(outer) > before[0]
     assert revision(inner) > before[1]
 
@@ -126,15 +126,15 @@ def test_a_situation_is_shown_in_its_territory_and_in_those_inside() -> None:
 def test_the_exercise_of_a_commune_is_read_from_what_is_around_it() -> None:
     inner, outer = contributions.commune(), contributions.metropole()
     made = situations.exercise(inner)
-    assert queries.by_slug(outer, made.slug) == made
-    assert queries.active(outer) == []
+    assert queries.find_by_slug(outer, made.slug) == made
+    assert queries.list_active_situations(outer) == []
 
 
 def test_a_situation_is_not_shown_in_a_neighbour() -> None:
     situations.situation(contributions.commune("Bron"))
     neighbour = contributions.commune("Oullins")
-    assert queries.active(neighbour) == []
-    assert queries.current(neighbour) is None
+    assert queries.list_active_situations(neighbour) == []
+    assert queries.get_current_situation(neighbour) is None
 
 
 def test_what_the_public_lives_comes_before_an_exercise(
@@ -143,30 +143,34 @@ def test_what_the_public_lives_comes_before_an_exercise(
     older, newer = situations.situation(place), situations.situation(place, nature=Nature.PLANNED)
     drill, over = situations.exercise(place), situations.closed(place)
     with django_assert_num_queries(1):
-        assert queries.active(place) == [older, newer, drill]  # a real crisis comes before a later event
+        assert queries.list_active_situations(place) == [
+            older,
+            newer,
+            drill,
+        ]  # a real crisis comes before a later event
     with django_assert_num_queries(1):
-        assert queries.current(place) == older
+        assert queries.get_current_situation(place) == older
     with django_assert_num_queries(1):
-        assert queries.by_slug(place, over.slug) == over
-    assert queries.by_slug(place, "inconnue") is None
+        assert queries.find_by_slug(place, over.slug) == over
+    assert queries.find_by_slug(place, "inconnue") is None
 
 
 def test_the_territory_s_own_situation_wins_over_one_of_the_same_name_around_it() -> None:
     inner, outer = contributions.commune(), contributions.metropole()
     own = situations.situation(inner, name="Crue")
     around = situations.situation(outer, name="Crue")
-    assert queries.by_slug(inner, "crue") == own
-    assert queries.by_slug(outer, "crue") == around
+    assert queries.find_by_slug(inner, "crue") == own
+    assert queries.find_by_slug(outer, "crue") == around
 
 
 def test_a_form_offers_the_themes_of_the_situation() -> None:
     situations.loaded()
-    made = situations.situation(themes=queries.themes_by_slug(["manger", "aide-devoirs"]))
-    offered = {b.theme.slug: [child.theme.slug for child in b.children] for b in queries.offered_themes(made)}
+    made = situations.situation(themes=queries.list_themes_by_slug(["manger", "aide-devoirs"]))
+    offered = {b.theme.slug: [child.theme.slug for child in b.children] for b in queries.list_offered_themes(made)}
     assert offered["enfants"] == ["aide-devoirs"]
     assert "repas-chauds" in offered["manger"]
     assert len(offered) == 2
-    assert queries.offered_themes() == queries.theme_tree()
+    assert queries.list_offered_themes() == queries.get_theme_tree()
 
 
 def test_texts_change_and_the_pages_are_made_again(made: Situation) -> None:
@@ -181,9 +185,9 @@ def test_texts_change_and_the_pages_are_made_again(made: Situation) -> None:
 
 
 def test_a_stale_form_is_told_so(made: Situation) -> None:
-    seen = rules.stamp(made)
+    seen = rules.get_version(made)
     actions.update_texts(situation=made, banner="Premier.", seen=seen)
-    with pytest.raises(rules.NotPossible):
+    with pytest.raises(rules.NotAllowedError):
         actions.update_texts(situation=made, banner="Second.", seen=seen)
     assert Situation.objects.get(pk=made.pk).banner == "Premier."
 
@@ -200,30 +204,30 @@ def test_the_phase_moves_once(made: Situation) -> None:
 def test_the_end_review_is_postponed_but_not_to_the_past(made: Situation) -> None:
     tomorrow = clock.today() + timedelta(days=1)
     assert actions.postpone_end_review(situation=made, day=tomorrow).end_review_on == tomorrow
-    with pytest.raises(rules.NotPossible):
+    with pytest.raises(rules.NotAllowedError):
         actions.postpone_end_review(situation=made, day=clock.today() - timedelta(days=1))
 
 
 def test_a_reminder_is_due_once_for_each_date() -> None:
     made = situations.situation(end_review_on=clock.today())
     situations.situation(made.territory, end_review_on=clock.today() + timedelta(days=1))
-    assert list(queries.due_for_reminder()) == [made]
+    assert list(queries.list_due_for_reminder()) == [made]
     assert actions.mark_reminded(situation=made)
     assert not actions.mark_reminded(situation=made)
-    assert list(queries.due_for_reminder()) == []
-    assert list(queries.due_for_review()) == [made]
+    assert list(queries.list_due_for_reminder()) == []
+    assert list(queries.list_due_for_review()) == [made]
     later = clock.today() + timedelta(days=5)
     actions.postpone_end_review(situation=made, day=later)
-    assert list(queries.due_for_reminder(later)) != []
+    assert list(queries.list_due_for_reminder(later)) != []
 
 
 def test_a_closed_situation_changes_no_more() -> None:
     made = situations.closed()
-    with pytest.raises(rules.NotPossible):
+    with pytest.raises(rules.NotAllowedError):
         actions.update_texts(situation=made, banner="Trop tard.")
-    with pytest.raises(rules.NotPossible):
+    with pytest.raises(rules.NotAllowedError):
         actions.change_phase(situation=made, phase=Phase.BEFORE)
-    with pytest.raises(rules.NotPossible):
+    with pytest.raises(rules.NotAllowedError):
         actions.postpone_end_review(situation=made, day=clock.today())
     again = actions.close(situation=made, by=accounts.coordinator(made.territory), report={"published": 4})
     assert (again.closed_by_id, again.report) == (made.closed_by_id, {})
@@ -236,7 +240,7 @@ def test_its_own_situations_are_listed_open_ones_first(
     over, open_one = situations.closed(place), situations.situation(place)
     situations.situation(contributions.metropole())
     with django_assert_num_queries(1):
-        assert list(queries.own(place)) == [open_one, over]
+        assert list(queries.list_own_situations(place)) == [open_one, over]
 
 
 @pytest.mark.parametrize(

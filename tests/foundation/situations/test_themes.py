@@ -16,15 +16,15 @@ pytestmark = pytest.mark.django_db
 
 def test_loading_again_changes_nothing() -> None:
     first = actions.load_themes()
-    assert first.made == Theme.objects.count() > 60
-    assert actions.load_themes() == actions.Loaded(0, 0)
+    assert first.created == Theme.objects.count() > 60
+    assert actions.load_themes() == actions.LoadResult(0, 0)
 
 
 def test_loading_brings_a_changed_theme_up_to_date_and_keeps_those_of_the_territory() -> None:
     actions.load_themes()
     Theme.objects.filter(slug="manger").update(name_fr="Autrement")
     Theme.objects.create(slug="marionnettes", name_fr="Marionnettes", name_en="Puppets")
-    assert actions.load_themes() == actions.Loaded(0, 1)
+    assert actions.load_themes() == actions.LoadResult(0, 1)
     assert Theme.objects.get(slug="manger").name_fr == "Manger et faire ses courses"
     assert Theme.objects.filter(slug="marionnettes").exists()
 
@@ -34,7 +34,7 @@ def test_the_tree_has_two_levels_in_order_and_takes_one_query(
 ) -> None:
     actions.load_themes()
     with django_assert_num_queries(1):
-        tree = queries.theme_tree()
+        tree = queries.get_theme_tree()
     assert [branch.theme.rank for branch in tree] == list(range(len(tree)))
     assert all(branch.children for branch in tree)
     assert all(not leaf.children for branch in tree for leaf in branch.children)
@@ -46,10 +46,10 @@ def test_the_widest_themes_are_the_roots_of_the_tree_and_a_select_sets_the_other
     django_assert_num_queries: DjangoAssertNumQueries,
 ) -> None:
     actions.load_themes()
-    tree = queries.theme_tree()
+    tree = queries.get_theme_tree()
     with django_assert_num_queries(1):
-        assert queries.widest_themes() == [branch.theme for branch in tree]
-    first, *below = queries.indented(tree[:1])
+        assert queries.list_root_themes() == [branch.theme for branch in tree]
+    first, *below = queries.build_theme_choices(tree[:1])
     assert first == (tree[0].theme.slug, tree[0].theme.name)
     assert below == [(leaf.theme.slug, "\u2003" + leaf.theme.name) for leaf in tree[0].children]
 
@@ -64,10 +64,10 @@ def test_a_theme_comes_with_those_below_it(django_assert_num_queries: DjangoAsse
     root = Theme.objects.get(slug="enfants")
     expected = sorted([root.pk, *root.children.values_list("id", flat=True)])
     with django_assert_num_queries(1):
-        assert queries.theme_and_descendants_ids(root) == expected
+        assert queries.list_theme_subtree_ids(root) == expected
     leaf = Theme.objects.get(slug="aide-devoirs")
-    assert queries.theme_and_descendants_ids(leaf.pk) == [leaf.pk]
-    assert queries.theme_and_descendants_ids(0) == []
+    assert queries.list_theme_subtree_ids(leaf.pk) == [leaf.pk]
+    assert queries.list_theme_subtree_ids(0) == []
 
 
 def test_a_theme_speaks_the_language_of_the_reader() -> None:

@@ -10,7 +10,7 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine, queries
 from tests.factories import accounts, contributions
-from tests.factories import tasks as made
+from tests.factories import tasks as tasks_factories
 
 NOON = datetime(2027, 1, 19, 12, tzinfo=UTC)
 
@@ -42,38 +42,41 @@ ROWS = [
 def test_what_is_due_at_once_is_late_after_ten_minutes_not_in_its_first_second() -> None:
     row = Row("to_do", due_at=NOON, created_at=NOON + timedelta(seconds=1))
     assert [engine.is_late(row, at(minutes)) for minutes in (1, 9, 11)] == [False, False, True]
-    assert engine.tally([Row("done", NOON, at(8), NOON), Row("done", NOON, at(12), NOON)], at(20)).late_done == 1
+    assert engine.count_tasks([Row("done", NOON, at(8), NOON), Row("done", NOON, at(12), NOON)], at(20)).late_done == 1
 
 
 def test_what_is_due_at_once_is_recalled_after_ten_minutes(db: None) -> None:
-    row = made.task(due_at=clock.now())
-    found = [queries.late(clock.now() + timedelta(minutes=minutes)).filter(pk=row.pk).count() for minutes in (1, 11)]
+    row = tasks_factories.task(due_at=clock.now())
+    found = [
+        queries.list_overdue_tasks(clock.now() + timedelta(minutes=minutes)).filter(pk=row.pk).count()
+        for minutes in (1, 11)
+    ]
     assert found == [0, 1]
 
 
 def test_each_task_is_counted_where_it_stands() -> None:
-    assert engine.tally(ROWS, at(60)) == engine.Tally(
+    assert engine.count_tasks(ROWS, at(60)) == engine.TaskCounts(
         total=8, done=4, on_time=3, late_done=1, late_open=1, under_way=1, to_do=2, dropped=1
     )
 
 
 def test_nothing_counts_for_nothing() -> None:
-    none = engine.tally([], NOON)
-    assert (none, none.share(none.done), none.open, none.late) == (engine.Tally(), 0.0, 0, 0)
+    none = engine.count_tasks([], NOON)
+    assert (none, none.share(none.done), none.open, none.late) == (engine.TaskCounts(), 0.0, 0, 0)
 
 
 def test_the_first_tick_is_counted_in_whole_minutes() -> None:
-    assert engine.minutes_to_first(ROWS, NOON) == 5
-    assert engine.minutes_to_first(ROWS, at(6)) == 0
-    assert engine.minutes_to_first([Row("to_do")], NOON) is None
+    assert engine.minutes_to_first_done(ROWS, NOON) == 5
+    assert engine.minutes_to_first_done(ROWS, at(6)) == 0
+    assert engine.minutes_to_first_done([Row("to_do")], NOON) is None
 
 
 @pytest.mark.django_db
 def test_tasks_are_grouped_by_role_and_peoples_own_stand_last() -> None:
     place = contributions.commune()
     for fields in ({"role": "Secours"}, {"owner": accounts.user()}, {"role": "École"}, {"role": "Logistique"}):
-        made.task(place, **fields)
-    groups = queries.grouped(queries.select_tasks())
+        tasks_factories.task(place, **fields)
+    groups = queries.group_by_role(queries.list_tasks())
     assert [(group.role, group.tally.to_do) for group in groups] == [
         ("École", 1),
         ("Logistique", 1),
@@ -85,24 +88,24 @@ def test_tasks_are_grouped_by_role_and_peoples_own_stand_last() -> None:
 @pytest.mark.django_db
 def test_tasks_are_found_by_what_they_come_from_and_those_due_first_come_first() -> None:
     origin = contributions.contribution()
-    later = made.task(origin=origin)
-    first = made.late(origin=origin)
-    made.task()
-    assert list(queries.of_origin(origin)) == [first, later]
-    assert list(queries.late()) == [first]
+    later = tasks_factories.task(origin=origin)
+    first = tasks_factories.late(origin=origin)
+    tasks_factories.task()
+    assert list(queries.list_origin_tasks(origin)) == [first, later]
+    assert list(queries.list_overdue_tasks()) == [first]
 
 
 @pytest.mark.django_db
 def test_a_room_registers_the_facts_of_a_situation(monkeypatch: pytest.MonkeyPatch) -> None:
     situation = contributions.situation(contributions.commune())
-    monkeypatch.setattr(registry, "FACTS", {})
+    monkeypatch.setattr(registry, "FACT_PROVIDERS", {})
 
     def read(of: Situation) -> list[registry.Fact]:
         return [registry.Fact("tasks done", 3, of.name, "/board/")]
 
     registry.register_facts("plans", read)
     registry.register_facts("dominos", lambda of: [registry.Fact("services down", 2, "services", "/down/")])
-    assert registry.facts(situation) == [
+    assert registry.list_facts(situation) == [
         registry.Fact("services down", 2, "services", "/down/"),
         registry.Fact("tasks done", 3, situation.name, "/board/"),
     ]

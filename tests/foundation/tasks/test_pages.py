@@ -15,12 +15,12 @@ from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import Letter
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks import actions
-from boucle.foundation.tasks.enums import Standing
+from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions
-from tests.factories import tasks as made
+from tests.factories import tasks as tasks_factories
 
 pytestmark = pytest.mark.django_db
 PARIS = ZoneInfo("Europe/Paris")
@@ -33,7 +33,7 @@ def place() -> Territory:
 
 @scenes.scene
 def task() -> Task:
-    return made.task()
+    return tasks_factories.task()
 
 
 def reading(user: User | None = None) -> Client:
@@ -53,20 +53,20 @@ def tap(client: Client, task: Task, do: str, **typed: Any) -> Any:
 
 def test_my_page_shows_mine_and_those_that_wait_for_my_role(place: Territory) -> None:
     user = accounts.referent(place)
-    mine, waiting = made.late(place, owner=user), made.task(place)
-    made.task(contributions.commune("Oullins"), title="Ailleurs")
+    mine, waiting = tasks_factories.late(place, owner=user), tasks_factories.task(place)
+    tasks_factories.task(contributions.commune("Oullins"), title="Ailleurs")
     html = reading(user).get(reverse("tasks:mine")).content.decode()
     assert [title in html for title in (mine.title, waiting.title, "Ailleurs", "late by")] == [True, True, False, True]
 
 
 def test_a_stranger_has_an_empty_page_and_a_visitor_signs_in() -> None:
-    made.task()
+    tasks_factories.task()
     assert "Nothing is waiting for you." in reading(accounts.stranger()).get(reverse("tasks:mine")).content.decode()
     assert reading().get(reverse("tasks:mine")).status_code == 302
 
 
 def test_a_task_tells_its_story_to_its_people_only() -> None:
-    task = made.task(detail="Par la **rampe** nord.", origin=contributions.contribution())
+    task = tasks_factories.task(detail="Par la **rampe** nord.", origin=contributions.contribution())
     html = reading(accounts.referent(task.territory)).get(page_of(task)).content.decode()
     assert "<strong>rampe</strong>" in html
     assert "Given: Logistique" in html
@@ -83,7 +83,7 @@ def test_one_tap_ticks_and_leads_back_to_where_the_button_was(task: Task) -> Non
         "/activations/7/board/?role=Logistique"
     )
     task.refresh_from_db()
-    assert task.standing == Standing.DONE
+    assert task.standing == TaskStatus.DONE
 
 
 @pytest.mark.parametrize("away", ["https://elsewhere.example/", "//elsewhere.example/", "javascript:alert(1)", ""])
@@ -96,7 +96,7 @@ def test_a_stranger_ticks_nothing(task: Task) -> None:
     assert tap(reading(accounts.stranger()), task, "finish").status_code == 403
     assert tap(reading(), task, "finish").status_code == 302
     task.refresh_from_db()
-    assert task.standing == Standing.TO_DO
+    assert task.standing == TaskStatus.TO_DO
 
 
 def test_a_member_who_may_not_drop_is_refused_by_page(task: Task) -> None:
@@ -139,7 +139,7 @@ def test_an_unknown_button_changes_nothing(task: Task) -> None:
 
 
 def test_a_task_of_an_exercise_wears_its_watermark(place: Territory) -> None:
-    task = made.task(place, situation=contributions.situation(place, nature=Nature.EXERCISE))
+    task = tasks_factories.task(place, situation=contributions.situation(place, nature=Nature.EXERCISE))
     html = reading(accounts.referent(place)).get(page_of(task)).content.decode()
     assert ('class="ribbon"' in html, 'class="watermark"' in html, "[Exercise]" in html) == (True, True, True)
 
@@ -147,8 +147,8 @@ def test_a_task_of_an_exercise_wears_its_watermark(place: Territory) -> None:
 def test_pages_ask_the_database_a_fixed_number_of_times(place: Territory, django_assert_num_queries: Any) -> None:
     user = accounts.referent(place)
     for _ in range(30):
-        made.task(place, owner=user)
-        made.task(place)
+        tasks_factories.task(place, owner=user)
+        tasks_factories.task(place)
     client = reading(user)
     client.get(reverse("tasks:mine"))
     with django_assert_num_queries(8):
@@ -158,50 +158,50 @@ def test_pages_ask_the_database_a_fixed_number_of_times(place: Territory, django
 def test_an_owner_gets_one_letter_a_day_about_all_that_is_late(place: Territory) -> None:
     user = accounts.user()
     exercise = contributions.situation(place, nature=Nature.EXERCISE)
-    made.late(place, owner=user, title="Remplir la citerne")
-    made.late(place, owner=user, title="Essayer la sirène", situation=exercise)
-    made.late(place)
-    made.task(place, owner=accounts.user(), due_at=clock.now() + timedelta(days=30))
+    tasks_factories.late(place, owner=user, title="Remplir la citerne")
+    tasks_factories.late(place, owner=user, title="Essayer la sirène", situation=exercise)
+    tasks_factories.late(place)
+    tasks_factories.task(place, owner=accounts.user(), due_at=clock.now() + timedelta(days=30))
     morning = datetime.combine(clock.today(), datetime.min.time(), PARIS) + timedelta(days=1, hours=8)
-    with clock.at(morning):
-        assert (jobs.remind_late(), jobs.remind_late()) == (1, 0)
+    with clock.freeze(morning):
+        assert (jobs.remind_overdue_tasks(), jobs.remind_overdue_tasks()) == (1, 0)
     letter = Letter.objects.get(template=Template.LATE_TASKS)
     assert (letter.user, letter.context["more"]) == (user, 0)
     assert {(task["title"], task["is_trial"]) for task in letter.once["tasks"]} == {
         ("Remplir la citerne", False),
         ("Essayer la sirène", True),
     }
-    with clock.at(morning + timedelta(days=1)):
-        assert jobs.remind_late() == 1
+    with clock.freeze(morning + timedelta(days=1)):
+        assert jobs.remind_overdue_tasks() == 1
 
 
 def test_nobody_is_written_to_in_the_night() -> None:
-    made.late(owner=accounts.user())
+    tasks_factories.late(owner=accounts.user())
     night = datetime.combine(clock.today(), datetime.min.time(), PARIS) + timedelta(days=1, hours=3)
-    with clock.at(night):
-        assert jobs.remind_late() == 0
+    with clock.freeze(night):
+        assert jobs.remind_overdue_tasks() == 0
     assert not Letter.objects.filter(template=Template.LATE_TASKS).exists()
 
 
 def test_whoever_is_given_a_task_is_told_at_once(mailoutbox: list[Any]) -> None:
     place, user = contributions.commune(), accounts.user()
-    task = made.task(place, owner=user, title="Remplir la citerne")
+    task = tasks_factories.task(place, owner=user, title="Remplir la citerne")
     jobs.send_due()
     (mail,) = mailoutbox
     assert (mail.to, mail.subject) == ([user.email], "À faire : Remplir la citerne")
     assert f"/tasks/{task.uid}/" in mail.body
-    actions.give(task=task, by=user, to=None, role="Travaux")
-    actions.give(task=task, by=accounts.coordinator(place), to=user)
+    actions.assign_task(task=task, by=user, to=None, role="Travaux")
+    actions.assign_task(task=task, by=accounts.coordinator(place), to=user)
     assert jobs.send_due() == 1
 
 
 def test_the_letter_reads_well(mailoutbox: list[Any]) -> None:
-    made.late(owner=accounts.user(), title="Remplir la citerne")
+    tasks_factories.late(owner=accounts.user(), title="Remplir la citerne")
     jobs.send_due()
     mailoutbox.clear()
     morning = datetime.combine(clock.today(), datetime.min.time(), PARIS) + timedelta(days=1, hours=8)
-    with clock.at(morning):
-        jobs.remind_late()
+    with clock.freeze(morning):
+        jobs.remind_overdue_tasks()
         assert jobs.send_due() == 1
     (mail,) = mailoutbox
     assert mail.subject == "Une de vos actions est en retard"

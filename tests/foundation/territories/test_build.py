@@ -151,5 +151,5 @@ def test_the_same_sources_give_the_same_bytes(built: Path) -> None:
 
 def test_a_crescent_is_placed_inside_itself() -> None:
     crescent = shapely.box(0, 0, 1, 1).difference(shapely.box(0.1, 0.1, 1.1, 0.9))
-    place = centres.centre(crescent)
+    place = centres.compute_centre(crescent)
     assert crescent.contains(shapely.Point(place["lon"], place["lat"]))

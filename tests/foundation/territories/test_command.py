@@ -159,6 +159,6 @@ def test_suggestions_take_few_queries(
 def test_a_basin_takes_every_commune_of_a_departement(db: None) -> None:
     rows = territories.load()
     run("basin", "Tout le Rhône", "FR-69")
-    inside = set(queries.members(Territory.objects.get(name="Tout le Rhône")))
-    assert inside == set(queries.members(rows["FR-69"]))
+    inside = set(queries.list_communes(Territory.objects.get(name="Tout le Rhône")))
+    assert inside == set(queries.list_communes(rows["FR-69"]))
     assert len(inside) > 1

@@ -19,7 +19,7 @@ def country() -> dict[str, Territory]:
 
 
 def codes(typed: str, **options: object) -> list[str]:
-    found = queries.find(typed, **options)  # type: ignore[arg-type]
+    found = queries.search_places(typed, **options)  # type: ignore[arg-type]
     return [candidate.territory.code for candidate in found.candidates]
 
 
@@ -50,14 +50,14 @@ def codes(typed: str, **options: object) -> list[str]:
     ],
 )
 def test_one_commune_is_meant(country: dict[str, Territory], typed: str) -> None:
-    found = queries.find(typed)
+    found = queries.search_places(typed)
     assert [candidate.territory.code for candidate in found.candidates] == ["69266"]
     assert found.only == country["69266"]
     assert found.point is None
 
 
 def test_a_candidate_says_where_it_is(country: dict[str, Territory]) -> None:
-    (candidate,) = queries.find("Lyon").candidates
+    (candidate,) = queries.search_places("Lyon").candidates
     assert candidate.territory == country["69123"]
     assert candidate.postal_codes == ("69001", "69002", "69003")
     assert candidate.department == "Rhône"
@@ -66,7 +66,7 @@ def test_a_candidate_says_where_it_is(country: dict[str, Territory]) -> None:
 
 
 def test_namesakes_are_all_shown_the_most_people_first(country: dict[str, Territory]) -> None:
-    found = queries.find("st denis")
+    found = queries.search_places("st denis")
     assert [candidate.territory.code for candidate in found.candidates] == ["93066", "01373", "01344"]
     assert [candidate.is_exact for candidate in found.candidates] == [True, True, False]
     assert found.only is None
@@ -80,7 +80,7 @@ def test_a_departement_tells_namesakes_apart(country: dict[str, Territory]) -> N
 
 
 def test_the_own_territory_comes_first(country: dict[str, Territory]) -> None:
-    found = queries.find("Saint-Denis", inside=country["FR-01"])
+    found = queries.search_places("Saint-Denis", inside=country["FR-01"])
     assert [candidate.territory.code for candidate in found.candidates] == ["01373", "01344", "93066"]
     assert [candidate.is_inside for candidate in found.candidates] == [True, True, False]
     assert found.only == country["01373"]
@@ -97,7 +97,7 @@ def test_communes_that_share_a_postal_code_are_all_shown(db: None) -> None:
         territories.commune("69194", "Saint-Clément", "69930", 700, 45.74, 4.41),
         territories.commune("69220", "Saint-Laurent", "69930", 1800, 45.7, 4.46),
     ]
-    actions.load(places=(*territories.WIDER, *shared))
+    actions.load_territories(places=(*territories.WIDER, *shared))
     assert codes("69930") == ["69220", "69194"]
     assert codes("69930 St Clément") == ["69194"]
 
@@ -118,13 +118,13 @@ def test_only_communes_are_found_unless_more_is_asked(country: dict[str, Territo
 
 
 def test_coordinates_find_the_commune_and_the_point(country: dict[str, Territory]) -> None:
-    found = queries.find("45.7344, 4.9117")
+    found = queries.search_places("45.7344, 4.9117")
     assert found.point == (45.7344, 4.9117)
     assert found.only == country["69029"]
 
 
 def test_coordinates_in_the_sea_are_a_point_without_commune(country: dict[str, Territory]) -> None:
-    found = queries.find("geo:43.0,5.0")
+    found = queries.search_places("geo:43.0,5.0")
     assert found.point == (43.0, 5.0)
     assert found.candidates == ()
 
@@ -169,17 +169,21 @@ def test_finding_takes_few_queries(
 ) -> None:
     for typed in ("Saint-Denis", "69100 Villeurbanne", "69100"):
         with django_assert_num_queries(QUERIES_WHEN_EXACT):
-            queries.find(typed)
+            queries.search_places(typed)
     with django_assert_num_queries(QUERIES_WHEN_EXACT + 1):
-        queries.find("Saint-Denis", inside=country["FR-01"])
+        queries.search_places("Saint-Denis", inside=country["FR-01"])
     with django_assert_num_queries(QUERIES_WHEN_EXACT + 3):
-        queries.find("Vileurbanne")
+        queries.search_places("Vileurbanne")
 
 
 def test_codes_of_districts_and_of_merged_communes_give_the_commune_of_today(country: dict[str, Territory]) -> None:
-    assert queries.find("69381").only == queries.by_code("69385") == country["69123"]
+    assert queries.search_places("69381").only == queries.find_by_code("69385") == country["69123"]
     belgium = Place(code="BE", name="Belgique", level="country", country="BE")
     bastogne = Place(code="BE-82039", name="Bastogne", level="commune", country="BE", within=("BE",))
-    actions.load(places=(belgium, bastogne))
+    actions.load_territories(places=(belgium, bastogne))
     inside = Territory.objects.get(code="BE")
-    assert queries.find("82005", inside=inside).only == queries.by_code("BE-82003") == queries.by_code("BE-82039")
+    assert (
+        queries.search_places("82005", inside=inside).only
+        == queries.find_by_code("BE-82003")
+        == queries.find_by_code("BE-82039")
+    )

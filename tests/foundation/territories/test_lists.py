@@ -21,7 +21,7 @@ shared = [
 
 @pytest.fixture(scope="module")
 def listed() -> dict[str, Place]:
-    return {place.code: place for place in data.places()}
+    return {place.code: place for place in data.list_places()}
 
 
 def rows(name: str) -> Iterator[dict[str, str]]:
@@ -78,7 +78,7 @@ def test_the_lists_are_small() -> None:
 
 
 def test_one_departement_alone_comes_with_what_holds_it() -> None:
-    some = data.places(countries=["FR"], departments=["2A"])
+    some = data.list_places(countries=["FR"], departments=["2A"])
     assert {place.within[-3] for place in some if place.level == "commune"} == {"FR-2A"}
     assert {place.code for place in some if place.level in ("country", "region", "department")} == {
         "FR",
@@ -89,8 +89,8 @@ def test_one_departement_alone_comes_with_what_holds_it() -> None:
 
 @pytest.mark.parametrize(("countries", "departments"), [(["XX"], []), (["FR"], ["999"])])
 def test_what_the_lists_do_not_hold_is_refused(countries: list[str], departments: list[str]) -> None:
-    with pytest.raises(data.NotInLists):
-        data.places(countries=countries, departments=departments)
+    with pytest.raises(data.UnknownCodeError):
+        data.list_places(countries=countries, departments=departments)
 
 
 class TestBesideAnotherList:
@@ -106,7 +106,7 @@ class TestBesideAnotherList:
             assert place.within[0] == row["siren_epci"] or not row["siren_epci"]
             assert set(place.postal_codes) == set(re.findall(r"\d+", row["codes_postaux"]))
             if row["lat"] and place.lat is not None and place.lon is not None:
-                far.append(tiles.distance(place.lat, place.lon, float(row["lat"]), float(row["lon"])))
+                far.append(tiles.distance_metres(place.lat, place.lon, float(row["lat"]), float(row["lon"])))
         assert len(far) > 34_000
         assert sum(metres > 3_000 for metres in far) < len(far) / 100
 
@@ -118,12 +118,12 @@ class TestBesideAnotherList:
             assert row["nom_nl"] in (place.name, *place.other_names)
 
     def test_the_points_of_limousin_find_their_communes(self, db: None) -> None:
-        actions.load(places=data.places(countries=["FR"], departments=["19", "23", "87"]))
+        actions.load_territories(places=data.list_places(countries=["FR"], departments=["19", "23", "87"]))
         points = [
             (float(row["lat"]), float(row["lon"]))
             for row in rows("initiatives-alternatiba-limousin/initiatives.csv")
             if row["lat"]
         ]
         assert len(points) > 190
-        found = [queries.commune_at(*point) for point in points]
+        found = [queries.find_commune_at(*point) for point in points]
         assert sum(commune is not None for commune in found) >= len(points) - 2

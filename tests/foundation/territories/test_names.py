@@ -3,7 +3,7 @@
 import pytest
 
 from boucle.foundation.territories.engine import names
-from boucle.foundation.territories.engine.names import Asked
+from boucle.foundation.territories.engine.names import PlaceQuery
 
 
 @pytest.mark.parametrize(
@@ -36,44 +36,44 @@ def test_a_folded_name_fits_its_column() -> None:
 
 
 def test_an_article_is_let_go_of() -> None:
-    assert names.without_article("le havre") == "havre"
-    assert names.without_article("l isle d abeau") == "isle d abeau"
-    assert names.without_article("havre") == ""
-    assert names.without_article("les") == ""
+    assert names.strip_article("le havre") == "havre"
+    assert names.strip_article("l isle d abeau") == "isle d abeau"
+    assert names.strip_article("havre") == ""
+    assert names.strip_article("les") == ""
 
 
 @pytest.mark.parametrize(
     ("typed", "first"),
     [
-        ("Villeurbanne", Asked(name="villeurbanne")),
-        ("69100", Asked(postal_code="69100")),
-        ("69 100", Asked(postal_code="69100")),
-        ("F-69100", Asked(postal_code="69100")),
-        ("B-4000 Liège", Asked(name="liege", postal_code="4000")),
-        ("691", Asked(postal_code="691")),
-        ("69100 Villeurbanne", Asked(name="villeurbanne", postal_code="69100")),
-        ("Villeurbanne (69100)", Asked(name="villeurbanne", postal_code="69100")),
-        ("12 rue des Lilas, 69100 Villeurbanne Cedex", Asked(name="villeurbanne", postal_code="69100")),
-        ("Saint-Denis (93)", Asked(name="saint denis", department="93")),
-        ("Ajaccio (2A)", Asked(name="ajaccio", department="2A")),
-        ("Saint-Denis (La Réunion)", Asked(name="saint denis", department="la reunion")),
+        ("Villeurbanne", PlaceQuery(name="villeurbanne")),
+        ("69100", PlaceQuery(postal_code="69100")),
+        ("69 100", PlaceQuery(postal_code="69100")),
+        ("F-69100", PlaceQuery(postal_code="69100")),
+        ("B-4000 Liège", PlaceQuery(name="liege", postal_code="4000")),
+        ("691", PlaceQuery(postal_code="691")),
+        ("69100 Villeurbanne", PlaceQuery(name="villeurbanne", postal_code="69100")),
+        ("Villeurbanne (69100)", PlaceQuery(name="villeurbanne", postal_code="69100")),
+        ("12 rue des Lilas, 69100 Villeurbanne Cedex", PlaceQuery(name="villeurbanne", postal_code="69100")),
+        ("Saint-Denis (93)", PlaceQuery(name="saint denis", department="93")),
+        ("Ajaccio (2A)", PlaceQuery(name="ajaccio", department="2A")),
+        ("Saint-Denis (La Réunion)", PlaceQuery(name="saint denis", department="la reunion")),
     ],
 )
-def test_the_likeliest_reading_comes_first(typed: str, first: Asked) -> None:
-    assert names.readings(typed)[0] == first
+def test_the_likeliest_reading_comes_first(typed: str, first: PlaceQuery) -> None:
+    assert names.parse_place_queries(typed)[0] == first
 
 
 @pytest.mark.parametrize("typed", ["", "   ", "%", "_", "\x00", "😀😀", "()", ",,,,", "'\"", "\u202e"])
 def test_nothing_is_read_in_nothing(typed: str) -> None:
-    assert names.readings(typed) == []
+    assert names.parse_place_queries(typed) == []
 
 
 @pytest.mark.parametrize("typed", ["a" * 10_000, "69100 " * 2_000, "a," * 5_000, "(" * 10_000, "1 " * 5_000])
 def test_long_text_gives_few_readings(typed: str) -> None:
-    assert len(names.readings(typed)) <= names.MOST_READINGS
+    assert len(names.parse_place_queries(typed)) <= names.MAX_INTERPRETATIONS
 
 
 @pytest.mark.parametrize("slip", ["lyn", "lyoon", "lyom", "lyno", "ylon", "yon", "lyo", "alyon"])
 def test_one_slip_leaves_a_beginning_or_an_end_whole(slip: str) -> None:
-    start, end = names.pieces(slip)
+    start, end = names.split_for_fuzzy_search(slip)
     assert "lyon".startswith(start) or "lyon".endswith(end)

@@ -39,7 +39,7 @@ from boucle.foundation.territories.engine import points
     ],
 )
 def test_a_point_is_read_however_it_is_written(typed: str) -> None:
-    found = points.read_point(typed)
+    found = points.parse_point(typed)
     assert found is not None
     assert (round(found[0], 6), round(found[1], 6)) == (45.76, 4.88)
 
@@ -54,7 +54,7 @@ def test_a_point_is_read_however_it_is_written(typed: str) -> None:
     ],
 )
 def test_south_and_west_are_negative(typed: str, point: tuple[float, float]) -> None:
-    assert points.read_point(typed) == pytest.approx(point)
+    assert points.parse_point(typed) == pytest.approx(point)
 
 
 @pytest.mark.parametrize(
@@ -84,4 +84,4 @@ def test_south_and_west_are_negative(typed: str, point: tuple[float, float]) -> 
     ],
 )
 def test_what_is_no_point_is_not_read_as_one(typed: str) -> None:
-    assert points.read_point(typed) is None
+    assert points.parse_point(typed) is None

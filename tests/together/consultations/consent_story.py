@@ -3,9 +3,9 @@
 from typing import Any
 
 from boucle.together.consultations.consent import actions as consent_actions
-from boucle.together.consultations.enums import Access, ConsentStep, Fate, Method
+from boucle.together.consultations.enums import Access, ConsentStep, Method, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Voice
-from tests.factories import consultations as factory
+from tests.factories import consultations as consultations_factories
 
 TEXT = "La commune ouvre la salle des fêtes chaque soir de coupure."
 MENDED = "La commune ouvre la salle des fêtes chaque soir de coupure, avec un agent de soin."
@@ -13,12 +13,12 @@ MENDED = "La commune ouvre la salle des fêtes chaque soir de coupure, avec un a
 
 def begun(*, access: Access = Access.PUBLIC, **settings: Any) -> Consultation:
     """A proposal that is written, and open to questions."""
-    row = factory.consultation(Method.CONSENT, access=access, **settings)
-    user = factory.facilitator(row)
-    consent_actions.write_proposal(consultation=row, user=user, text=TEXT)
+    row = consultations_factories.consultation(Method.CONSENT, access=access, **settings)
+    user = consultations_factories.facilitator(row)
+    consent_actions.save_proposal(consultation=row, user=user, text=TEXT)
     if access == Access.PANEL:
-        factory.invited(row, 3)
-    consent_actions.begin_consent(consultation=row, user=user)
+        consultations_factories.invited(row, 3)
+    consent_actions.start_consent(consultation=row, user=user)
     row.refresh_from_db()
     return row
 
@@ -26,32 +26,38 @@ def begun(*, access: Access = Access.PUBLIC, **settings: Any) -> Consultation:
 def at(step: ConsentStep, row: Consultation | None = None) -> Consultation:
     row = row or begun()
     while row.step != step:
-        row = consent_actions.go_to_next_step(consultation=row, user=factory.facilitator(row))
+        row = consent_actions.go_to_next_step(consultation=row, user=consultations_factories.facilitator(row))
     return row
 
 
 def objected(row: Consultation, reason: str = "Personne ne surveille les appareils.") -> tuple[Objection, Voice]:
-    voice, _code = factory.voice(row)
-    return consent_actions.object_to(voice=voice, reason=reason, amendment="Un agent de soin est présent."), voice
+    voice, _code = consultations_factories.voice(row)
+    return consent_actions.raise_objection(
+        participant=voice, reason=reason, amendment="Un agent de soin est présent."
+    ), voice
 
 
 def standing_at_integration() -> tuple[Consultation, Objection, Voice]:
     row = at(ConsentStep.OBJECT)
     objection, voice = objected(row)
-    return consent_actions.go_to_next_step(consultation=row, user=factory.facilitator(row)), objection, voice
+    return (
+        consent_actions.go_to_next_step(consultation=row, user=consultations_factories.facilitator(row)),
+        objection,
+        voice,
+    )
 
 
 def decided_by(row: Consultation, *values: int) -> Consultation:
     """These answers to the last question, then the close."""
     row = at(ConsentStep.DECIDE, row)
     for value in values:
-        voice, code = factory.voice(row)
-        consent_actions.take_stand(voice=voice, code=code, value=value)
-    return factory.close(row)
+        voice, code = consultations_factories.voice(row)
+        consent_actions.cast_final_vote(participant=voice, code=code, value=value)
+    return consultations_factories.close(row)
 
 
 def upheld(row: Consultation, objection: Objection) -> Objection:
-    user = factory.facilitator(row)
+    user = consultations_factories.facilitator(row)
     return consent_actions.settle_objection(
-        objection=objection, user=user, fate=Fate.UPHELD, resolution="Le risque reste entier."
+        objection=objection, user=user, fate=ObjectionOutcome.UPHELD, resolution="Le risque reste entier."
     )

@@ -4,7 +4,7 @@ from typing import Any
 
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation, Group, Item, Voice
-from boucle.together.consultations.opinions import statements as opinions_statements
+from boucle.together.consultations.opinions import actions as opinions_actions
 from tests.factories import consultations
 
 STATEMENTS = 8
@@ -27,7 +27,7 @@ def person(row: Consultation, items: list[Item], says: list[int | None], group: 
     voice, _code = consultations.voice(row, group=group)
     for item, value in zip(items, says, strict=True):
         if value is not None:
-            opinions_statements.cast_vote(voice=voice, item=item, value=value)
+            opinions_actions.cast_vote(participant=voice, item=item, value=value)
     return voice
 
 

@@ -11,20 +11,19 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.together.consultations.delphi import answers as delphi_answers
-from boucle.together.consultations.delphi import data
-from boucle.together.consultations.delphi import verdicts as delphi_verdicts
+from boucle.together.consultations.ballots.actions import answers
+from boucle.together.consultations.delphi import downloads, verdicts
+from boucle.together.consultations.delphi import queries as delphi_queries
 from boucle.together.consultations.enums import ItemType
-from boucle.together.consultations.management.recompute import delphi as recompute
+from boucle.together.consultations.management.recompute import delphi as recompute_delphi
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.sheets import actions as sheets_actions
 from tests.factories import consultations, delphi
 
 pytestmark = pytest.mark.django_db
 
 
 def lines(row: Consultation) -> list[dict[str, str]]:
-    return list(csv.DictReader(io.StringIO(data.write_answers_csv(delphi_answers.collect_answers(row)))))
+    return list(csv.DictReader(io.StringIO(downloads.render_answers_csv(delphi_queries.load_answers(row)))))
 
 
 def address(row: Consultation, name: str) -> str:
@@ -36,7 +35,7 @@ def test_a_line_says_who_without_a_name_in_which_round_what_and_which_family() -
 
     found = lines(row)
 
-    assert list(found[0]) == list(data.COLUMNS)
+    assert list(found[0]) == list(downloads.COLUMNS)
     assert len(found) == 7 * 2 + 6 * 2
     assert {line["item"] for line in found} == {str(item.number) for item in items}
     assert {line["group"] for line in found} == {"Soins"}
@@ -72,10 +71,10 @@ def test_what_the_command_prints_is_what_the_page_says(client: Client, tmp_path:
         response = client.get(address(row, name))
         content = b"".join(response) if response.streaming else response.content
         (tmp_path / name).write_bytes(content)
-    told = recompute.run({"answers": tmp_path / "answers_csv", "rule": tmp_path / "rule_json"})
+    told = recompute_delphi.run({"answers": tmp_path / "answers_csv", "rule": tmp_path / "rule_json"})
 
     printed = orjson.loads(orjson.dumps(told))["rounds"]["2"]["items"]
-    shown = {str(one.item.number): one for one in delphi_verdicts.judge_items(delphi_answers.collect_answers(row))}
+    shown = {str(one.item.number): one for one in verdicts.judge_items(delphi_queries.load_answers(row))}
     assert set(printed) == set(shown) == {str(item.number) for item in items}
     for number, judged in shown.items():
         assert printed[number]["verdict"] == judged.verdict
@@ -126,8 +125,8 @@ def test_other_types_are_in_the_json_and_words_are_not(client: Client) -> None:
     for _ in range(5):
         voice, code = consultations.voice(row)
         for item, value in zip(items, values, strict=True):
-            sheets_actions.keep_answer(voice=voice, item=item, value=value)
-        sheets_actions.send_sheet(voice=voice, code=code)
+            answers.save_answer(participant=voice, item=item, value=value)
+        answers.submit_ballot(participant=voice, code=code)
     consultations.close(row)
 
     response = client.get(address(row, "answers_json"))

@@ -12,13 +12,12 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from pytest_django.fixtures import DjangoAssertNumQueries
 
+from boucle.together.consultations.ballots.actions import answers, paper
 from boucle.together.consultations.budget import results
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation, Group, Item, Voice
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.queries import cells
-from boucle.together.consultations.sheets import actions as sheets_actions
-from boucle.together.consultations.sheets import paper as sheets_paper
+from boucle.together.consultations.queries import small_cells
+from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations
 
 pytestmark = pytest.mark.django_db
@@ -41,10 +40,10 @@ def opened(rule: dict[str, Any], costs: list[int | None], **fields: Any) -> tupl
 def ballot(row: Consultation, dots: dict[Item, int], *, group: Group | None = None, is_paper: bool = False) -> Voice:
     if is_paper:
         round_ = row.rounds.get()
-        return sheets_paper.enter_paper(round=round_, user=consultations.facilitator(row), answers=dots, group=group)
+        return paper.record_paper_ballot(round=round_, user=consultations.facilitator(row), answers=dots, group=group)
     voice, code = consultations.voice(row, group=group)
-    sheets_actions.keep_ballot(voice=voice, values=dots)
-    sheets_actions.send_sheet(voice=voice, code=code)
+    answers.save_option_answers(participant=voice, values=dots)
+    answers.submit_ballot(participant=voice, code=code)
     return voice
 
 
@@ -98,7 +97,7 @@ def test_the_exported_ballots_and_the_declared_command_give_the_same_winners(
     assert again["winners"] == [str(line.item.number) for line in found.winners]
     assert again["votes"] == {str(line.item.number): line.reason.votes for line in found.lines}
     assert again["explained"] == {
-        name: reason.figures() for name, reason in found.allocations[found.declared].explained.items()
+        name: reason.as_dict() for name, reason in found.allocations[found.declared_rule].explained.items()
     }
 
 
@@ -115,7 +114,7 @@ def test_each_rule_with_money_is_given_again_by_its_command(
     found = results.compute_budget(row)
     file = tmp_path / "ballots.pb"
     file.write_text(content(row, "ballots_pb"), encoding="utf-8")
-    call_command("recompute", "budget", str(file), *results.write_budget_command(row, found).split()[4:])
+    call_command("recompute", "budget", str(file), *results.build_recompute_command(row, found).split()[4:])
     again = json.loads(capfd.readouterr().out)
     assert again["winners"] == list(found.allocations[allocation].winners)
     assert again["spent"] == found.allocations[allocation].spent
@@ -169,14 +168,14 @@ def test_a_small_family_is_hidden_and_cannot_be_found_by_subtraction() -> None:
     row, (one, _two) = opened(DOTS | {"winners": 1}, [None, None])
     user = consultations.facilitator(row)
     groups = [
-        preparing_actions.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours", "Communes")
+        consultation.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours", "Communes")
     ]
     for group, number in zip(groups, (2, 4, 5), strict=True):
         for _ in range(number):
             ballot(row, {one: 1}, group=group)
     consultations.close(row)
     found = results.compute_budget(row)
-    families = {one.group_id: one.given for one in results.count_family_votes(row, found.box)}
+    families = {one.group_id: one.supporters for one in results.count_group_votes(row, found.box)}
     assert families == {groups[0].pk: None, groups[1].pk: None, groups[2].pk: {"1": 5}}
 
 
@@ -212,7 +211,7 @@ def test_a_line_says_what_it_was_born_of() -> None:
 def test_a_draft_of_a_ballot_is_not_counted() -> None:
     row, (one, _two) = opened(DOTS, [None, None])
     voice, _code = consultations.voice(row)
-    sheets_actions.keep_ballot(voice=voice, values={one: 2})
+    answers.save_option_answers(participant=voice, values={one: 2})
     assert results.compute_budget(row).voters == 0
 
 
@@ -244,7 +243,7 @@ def test_the_page_asks_the_database_as_often_for_many_ballots_as_for_few(
 @given(st.dictionaries(st.integers(0, 8), st.integers(1, 12), min_size=1), st.integers(2, 6))
 @settings(max_examples=60, suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture])
 def test_what_is_hidden_is_never_fewer_people_than_the_smallest_cell(sizes: dict[int, int], minimum: int) -> None:
-    shown = cells.find_shown_groups(sizes, minimum)
+    shown = small_cells.select_visible_groups(sizes, minimum)
     hidden = sum(size for key, size in sizes.items() if key not in shown)
     assert all(sizes[key] >= minimum for key in shown)
     assert hidden == 0 or hidden >= minimum or not shown

@@ -4,33 +4,33 @@ from hypothesis import given, settings
 from hypothesis import strategies as some
 
 from boucle.foundation.core import ids
-from boucle.together.consultations.sheets import codes
+from boucle.together.consultations.ballots import codes
 
-signs = some.text(alphabet=ids.ALPHABET, min_size=codes.LENGTH, max_size=codes.LENGTH)
+signs = some.text(alphabet=ids.ALPHABET, min_size=codes.CODE_LENGTH, max_size=codes.CODE_LENGTH)
 
 
 def test_a_code_is_twelve_signs_in_three_groups() -> None:
-    drawn = codes.make_code()
+    drawn = codes.generate_code()
     assert [len(part) for part in drawn.split("-")] == [4, 4, 4]
-    assert codes.group_signs(codes.read_code(drawn)) == drawn
+    assert codes.format_code(codes.normalize_code(drawn)) == drawn
 
 
 @settings(max_examples=50)
 @given(signs)
 def test_a_code_is_read_however_it_is_typed(typed: str) -> None:
     sloppy = " ".join(typed.lower()).replace("0", "o").replace("1", "i")
-    assert codes.read_code(sloppy) == typed
-    assert codes.voice_print(sloppy) == codes.voice_print(typed)
+    assert codes.normalize_code(sloppy) == typed
+    assert codes.hash_for_participant(sloppy) == codes.hash_for_participant(typed)
 
 
 def test_what_cannot_be_a_code_is_nothing() -> None:
-    assert [codes.read_code(typed) for typed in ("", "7K4P", "7K4P-92QX-M3T!", "U" * 12, "é" * 12)] == [""] * 5
+    assert [codes.normalize_code(typed) for typed in ("", "7K4P", "7K4P-92QX-M3T!", "U" * 12, "é" * 12)] == [""] * 5
 
 
 def test_the_two_prints_of_a_code_have_nothing_in_common() -> None:
-    drawn = codes.make_code()
-    assert codes.panel_print(drawn) != codes.voice_print(drawn)
+    drawn = codes.generate_code()
+    assert codes.hash_for_panellist(drawn) != codes.hash_for_participant(drawn)
 
 
 def test_two_codes_are_never_alike() -> None:
-    assert len({codes.make_code() for _ in range(500)}) == 500
+    assert len({codes.generate_code() for _ in range(500)}) == 500

@@ -7,12 +7,12 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.coding import actions as coding_actions
-from boucle.together.consultations.coding import answers as coding_answers
+from boucle.together.consultations.coding import queries as coding_queries
 from boucle.together.consultations.enums import ItemType, Method, Side
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote, Round
-from boucle.together.consultations.sheets import actions as sheets_actions
 from tests.factories import accounts, consultations
 
 pytestmark = pytest.mark.django_db
@@ -26,8 +26,8 @@ def question(*, is_closed: bool = True) -> Item:
     round_ = consultations.open_round(row, [item])
     for words in WORDS:
         voice, code = consultations.voice(row)
-        sheets_actions.keep_answer(voice=voice, item=item, value=words, may_quote=words != WORDS[2])
-        sheets_actions.send_sheet(voice=voice, code=code)
+        answers.save_answer(participant=voice, item=item, value=words, may_quote=words != WORDS[2])
+        answers.submit_ballot(participant=voice, code=code)
     if is_closed:
         consultations.close_round(round_)
     return item
@@ -112,12 +112,12 @@ def test_a_code_without_a_name_is_refused_beside_its_field(client: Client) -> No
     assert "Dire avant." in response.content.decode()
 
 
-@pytest.mark.parametrize("label", ["prévenir", coding_answers.NOTHING, "  "])
+@pytest.mark.parametrize("label", ["prévenir", coding_queries.EMPTY_CODE_LABEL, "  "])
 def test_a_code_has_a_name_of_its_own(label: str) -> None:
     item = question()
     code(item)
 
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         code(item, label)
 
 
@@ -126,7 +126,7 @@ def test_a_code_in_use_is_not_removed() -> None:
     made = code(item)
     tick(item, facilitator(item), first=[made])
 
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         coding_actions.remove_code(code=made, user=facilitator(item))
 
 
@@ -139,7 +139,7 @@ def test_a_coder_ticks_codes_answer_by_answer(client: Client) -> None:
     response = signed_in(client, facilitator(item)).post(address(item, "coding_read", item.number), typed)
 
     assert response.status_code == 302
-    found = {text.answer.value: text for text in coding_answers.read_texts(item.answers.all(), facilitator(item))}
+    found = {text.answer.value: text for text in coding_queries.list_coded_texts(item.answers.all(), facilitator(item))}
     assert (set(found[WORDS[0]].codes), found[WORDS[0]].is_read) == ({made.pk}, True)
     assert (set(found[WORDS[1]].codes), found[WORDS[1]].is_read) == (set(), True)
     assert found[WORDS[2]].is_read is False
@@ -164,7 +164,7 @@ def test_two_coders_see_how_far_they_agree_and_not_what_the_other_ticked(client:
     for user in (facilitator(item), second):
         tick(item, user, first=[made], second=[], third=[])
 
-    found = coding_answers.measure_agreement(item.consultation)
+    found = coding_queries.measure_agreement(item.consultation)
     shown = signed_in(client, second).get(address(item)).content.decode()
 
     assert found is not None
@@ -176,13 +176,13 @@ def test_one_coder_alone_has_no_agreement() -> None:
     item = question()
     tick(item, facilitator(item), first=[code(item)])
 
-    assert coding_answers.measure_agreement(item.consultation) is None
+    assert coding_queries.measure_agreement(item.consultation) is None
 
 
 def test_a_code_of_another_codebook_is_refused() -> None:
     item, other = question(), question()
 
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         tick(item, facilitator(item), first=[code(other)])
 
 
@@ -199,7 +199,7 @@ def test_an_item_remembers_the_codes_that_it_came_from(client: Client) -> None:
     born = Item.objects.get(text=text)
     assert response.headers["Location"] == address(born, "quotes", born.number)
     assert (born.type, list(born.origins.all())) == (ItemType.SCALE, [made])
-    assert {one.text for one in coding_answers.list_quote_candidates(born)} == set(WORDS[:2])
+    assert {one.text for one in coding_queries.list_quote_candidates(born)} == set(WORDS[:2])
 
 
 def test_an_item_without_a_code_is_refused(client: Client) -> None:
@@ -215,7 +215,7 @@ def test_an_item_without_a_code_is_refused(client: Client) -> None:
 def born(item: Item) -> Item:
     made = code(item)
     tick(item, facilitator(item), first=[made], second=[made], third=[made])
-    return coding_actions.item_of_codes(
+    return coding_actions.create_item_from_codes(
         consultation=item.consultation, user=facilitator(item), text="La commune prévient.", codes=[made]
     )
 
@@ -229,8 +229,8 @@ def test_only_words_whose_author_allows_it_are_offered_and_kept(client: Client) 
 
     assert WORDS[0] in shown
     assert WORDS[2] not in shown
-    with pytest.raises(NotPossible):
-        coding_actions.write_quotes(
+    with pytest.raises(NotAllowedError):
+        coding_actions.set_quotes(
             item=made, user=facilitator(item), words=[coding_actions.QuotedPassage(refused.pk, "Autrement dit.")]
         )
 
@@ -251,9 +251,9 @@ def test_words_that_are_unticked_are_shown_no_more(client: Client) -> None:
     item = question()
     made = born(item)
     words = [coding_actions.QuotedPassage(answer(item, text).pk, text) for text in WORDS[:2]]
-    coding_actions.write_quotes(item=made, user=facilitator(item), words=words)
+    coding_actions.set_quotes(item=made, user=facilitator(item), words=words)
 
-    coding_actions.write_quotes(item=made, user=facilitator(item), words=words[:1])
+    coding_actions.set_quotes(item=made, user=facilitator(item), words=words[:1])
 
     assert [quote.text for quote in made.quotes.all()] == [WORDS[0]]
 
@@ -276,12 +276,12 @@ def test_a_stranger_writes_nothing() -> None:
     user = accounts.stranger()
     row: Consultation = item.consultation
 
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         coding_actions.add_code(consultation=row, user=user, label="Prévenir")
-    with pytest.raises(NotAllowed):
+    with pytest.raises(ForbiddenError):
         coding_actions.code_answers(consultation=row, user=user, ticks={})
-    with pytest.raises(NotAllowed):
-        coding_actions.write_quotes(item=item, user=user, words=[])
+    with pytest.raises(ForbiddenError):
+        coding_actions.set_quotes(item=item, user=user, words=[])
 
 
 def test_another_method_has_no_coding(client: Client) -> None:

@@ -7,16 +7,16 @@ from django.utils import translation
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.consent import process
-from boucle.together.consultations.engine import pseudonyms, wording
-from boucle.together.consultations.enums import ConsentStep, Fate, Method
+from boucle.together.consultations.engine import pseudonyms, word_diff
+from boucle.together.consultations.enums import ConsentStep, Method, ObjectionOutcome
 from boucle.together.consultations.models import Objection, Remark
-from boucle.together.consultations.sheets import actions as sheets_actions
 from tests.factories import accounts
-from tests.factories import consultations as factory
-from tests.together.consultations import consent_story as story
+from tests.factories import consultations as consultations_factories
+from tests.together.consultations import consent_story
 
 pytestmark = pytest.mark.django_db
 
@@ -29,227 +29,250 @@ def in_english() -> Iterator[None]:
 
 
 def test_the_group_goes_from_step_to_step_and_skips_integration_without_objection() -> None:
-    row = story.begun()
+    row = consent_story.begun()
     seen = [row.step]
     while row.step != ConsentStep.DECIDE:
-        row = consent_actions.go_to_next_step(consultation=row, user=factory.facilitator(row))
+        row = consent_actions.go_to_next_step(consultation=row, user=consultations_factories.facilitator(row))
         seen.append(row.step)
     assert seen == ["clarify", "react", "object", "decide"]
-    with pytest.raises(NotPossible, match="last step"):
-        consent_actions.go_to_next_step(consultation=row, user=factory.facilitator(row))
+    with pytest.raises(NotAllowedError, match="last step"):
+        consent_actions.go_to_next_step(consultation=row, user=consultations_factories.facilitator(row))
 
 
 def test_a_proposal_that_is_not_written_does_not_open() -> None:
-    row = factory.consultation(Method.CONSENT)
-    with pytest.raises(NotPossible, match="Write the proposal first"):
-        consent_actions.begin_consent(consultation=row, user=factory.facilitator(row))
+    row = consultations_factories.consultation(Method.CONSENT)
+    with pytest.raises(NotAllowedError, match="Write the proposal first"):
+        consent_actions.start_consent(consultation=row, user=consultations_factories.facilitator(row))
 
 
 def test_another_method_has_no_proposal() -> None:
-    row = factory.consultation(Method.VOTE)
-    with pytest.raises(NotPossible, match="does not proceed by consent"):
-        consent_actions.write_proposal(consultation=row, user=factory.facilitator(row), text=story.TEXT)
+    row = consultations_factories.consultation(Method.VOTE)
+    with pytest.raises(NotAllowedError, match="does not proceed by consent"):
+        consent_actions.save_proposal(
+            consultation=row, user=consultations_factories.facilitator(row), text=consent_story.TEXT
+        )
 
 
 def test_the_first_text_is_written_anew_until_people_read_it() -> None:
-    row = factory.consultation(Method.CONSENT)
-    user = factory.facilitator(row)
-    for text in ("Un premier jet.", story.TEXT):
-        consent_actions.write_proposal(consultation=row, user=user, text=text)
-    assert [version.text for version in row.versions.all()] == [story.TEXT]
-    consent_actions.begin_consent(consultation=row, user=user)
-    with pytest.raises(NotPossible, match="People already read this text"):
-        consent_actions.write_proposal(consultation=row, user=user, text="Autre chose.")
+    row = consultations_factories.consultation(Method.CONSENT)
+    user = consultations_factories.facilitator(row)
+    for text in ("Un premier jet.", consent_story.TEXT):
+        consent_actions.save_proposal(consultation=row, user=user, text=text)
+    assert [version.text for version in row.versions.all()] == [consent_story.TEXT]
+    consent_actions.start_consent(consultation=row, user=user)
+    with pytest.raises(NotAllowedError, match="People already read this text"):
+        consent_actions.save_proposal(consultation=row, user=user, text="Autre chose.")
 
 
 def test_what_belongs_to_another_step_is_refused_with_the_step_of_the_group() -> None:
-    voice, code = factory.voice(story.begun())
+    voice, code = consultations_factories.voice(consent_story.begun())
     acts = (
-        lambda: consent_actions.react_to_proposal(voice=voice, text="Cela me rassure."),
-        lambda: consent_actions.object_to(voice=voice, reason="Cela ferait du tort."),
-        lambda: consent_actions.take_stand(voice=voice, code=code, value=1),
+        lambda: consent_actions.react_to_proposal(participant=voice, text="Cela me rassure."),
+        lambda: consent_actions.raise_objection(participant=voice, reason="Cela ferait du tort."),
+        lambda: consent_actions.cast_final_vote(participant=voice, code=code, value=1),
     )
     for act in acts:
-        with pytest.raises(NotPossible, match="now at this step: clarification"):
+        with pytest.raises(NotAllowedError, match="now at this step: clarification"):
             act()
 
 
 def test_the_proposal_takes_no_answer_by_the_usual_sheet_before_the_last_step() -> None:
-    row = story.begun()
-    voice, _code = factory.voice(row)
-    with pytest.raises(NotPossible, match="now at this step"):
-        sheets_actions.keep_answer(voice=voice, item=row.items.get(), value=1)
+    row = consent_story.begun()
+    voice, _code = consultations_factories.voice(row)
+    with pytest.raises(NotAllowedError, match="now at this step"):
+        answers.save_answer(participant=voice, item=row.items.get(), value=1)
 
 
 def test_nothing_is_said_after_the_close() -> None:
-    row = story.begun()
-    voice, _code = factory.voice(row)
-    factory.close(row)
-    with pytest.raises(NotPossible, match="closed"):
-        consent_actions.ask_question(voice=voice, text="Qui ouvre ?")
+    row = consent_story.begun()
+    voice, _code = consultations_factories.voice(row)
+    consultations_factories.close(row)
+    with pytest.raises(NotAllowedError, match="closed"):
+        consent_actions.ask_question(participant=voice, text="Qui ouvre ?")
 
 
 @pytest.mark.parametrize(("text", "why"), [("   ", "Write your question"), ("a" * 1001, "more than 1000 signs")])
 def test_an_empty_or_endless_question_is_refused(text: str, why: str) -> None:
-    voice, _code = factory.voice(story.begun())
-    with pytest.raises(NotPossible, match=why):
-        consent_actions.ask_question(voice=voice, text=text)
+    voice, _code = consultations_factories.voice(consent_story.begun())
+    with pytest.raises(NotAllowedError, match=why):
+        consent_actions.ask_question(participant=voice, text=text)
 
 
 def test_an_objection_needs_a_reason() -> None:
-    voice, _code = factory.voice(story.at(ConsentStep.OBJECT))
-    with pytest.raises(NotPossible, match="Say what harm"):
-        consent_actions.object_to(voice=voice, reason=" ", amendment="Autrement.")
+    voice, _code = consultations_factories.voice(consent_story.at(ConsentStep.OBJECT))
+    with pytest.raises(NotAllowedError, match="Say what harm"):
+        consent_actions.raise_objection(participant=voice, reason=" ", amendment="Autrement.")
 
 
 def test_the_same_words_sent_twice_are_said_once() -> None:
-    row = story.begun()
-    voice, _code = factory.voice(row)
+    row = consent_story.begun()
+    voice, _code = consultations_factories.voice(row)
     for _time in range(2):
-        consent_actions.ask_question(voice=voice, text="Qui ouvre la salle ?")
+        consent_actions.ask_question(participant=voice, text="Qui ouvre la salle ?")
     assert Remark.objects.count() == 1
-    consent_actions.answer_question(remark=Remark.objects.get(), user=factory.facilitator(row), text="La mairie.")
-    row = story.at(ConsentStep.OBJECT, voice.consultation)
+    consent_actions.answer_question(
+        remark=Remark.objects.get(), user=consultations_factories.facilitator(row), text="La mairie."
+    )
+    row = consent_story.at(ConsentStep.OBJECT, voice.consultation)
     for _time in range(2):
-        consent_actions.object_to(voice=voice, reason="Personne ne surveille.")
+        consent_actions.raise_objection(participant=voice, reason="Personne ne surveille.")
     assert Objection.objects.count() == 1
 
 
 def test_a_question_without_answer_holds_the_group_back() -> None:
-    row = story.begun()
-    voice, _code = factory.voice(row)
-    question = consent_actions.ask_question(voice=voice, text="Qui ouvre la salle ?")
-    user = factory.facilitator(row)
-    with pytest.raises(NotPossible, match="Answer each question"):
+    row = consent_story.begun()
+    voice, _code = consultations_factories.voice(row)
+    question = consent_actions.ask_question(participant=voice, text="Qui ouvre la salle ?")
+    user = consultations_factories.facilitator(row)
+    with pytest.raises(NotAllowedError, match="Answer each question"):
         consent_actions.go_to_next_step(consultation=row, user=user)
     consent_actions.answer_question(remark=question, user=user, text="Un agent de la commune, dès 17 h.")
     assert consent_actions.go_to_next_step(consultation=row, user=user).step == ConsentStep.REACT
 
 
 def test_a_reaction_is_not_answered() -> None:
-    row = story.at(ConsentStep.REACT)
-    voice, _code = factory.voice(row)
-    reaction = consent_actions.react_to_proposal(voice=voice, text="Cela me rassure.")
-    with pytest.raises(NotPossible, match="heard, not answered"):
-        consent_actions.answer_question(remark=reaction, user=factory.facilitator(row), text="Tant mieux.")
+    row = consent_story.at(ConsentStep.REACT)
+    voice, _code = consultations_factories.voice(row)
+    reaction = consent_actions.react_to_proposal(participant=voice, text="Cela me rassure.")
+    with pytest.raises(NotAllowedError, match="heard, not answered"):
+        consent_actions.answer_question(
+            remark=reaction, user=consultations_factories.facilitator(row), text="Tant mieux."
+        )
 
 
 def test_an_objection_that_the_new_text_takes_in_names_its_version() -> None:
-    row, objection, _voice = story.standing_at_integration()
-    user = factory.facilitator(row)
-    with pytest.raises(NotPossible, match="what becomes of each objection"):
+    row, objection, _voice = consent_story.standing_at_integration()
+    user = consultations_factories.facilitator(row)
+    with pytest.raises(NotAllowedError, match="what becomes of each objection"):
         consent_actions.go_to_next_step(consultation=row, user=user)
     sentence = "Un agent de soin est présent chaque soir."
     version = consent_actions.amend_proposal(
-        consultation=row, user=user, text=story.MENDED, note="Un agent de soin", integrates={objection.pk: sentence}
+        consultation=row,
+        user=user,
+        text=consent_story.MENDED,
+        note="Un agent de soin",
+        integrates={objection.pk: sentence},
     )
     objection.refresh_from_db()
-    assert (objection.fate, objection.resolution, objection.resolved_in) == (Fate.INTEGRATED, sentence, version)
+    assert (objection.fate, objection.resolution, objection.resolved_in) == (
+        ObjectionOutcome.INTEGRATED,
+        sentence,
+        version,
+    )
     assert consent_actions.go_to_next_step(consultation=row, user=user).step == ConsentStep.DECIDE
 
 
 def test_a_new_text_may_harm_otherwise_and_is_heard_again() -> None:
-    row, objection, voice = story.standing_at_integration()
-    user = factory.facilitator(row)
+    row, objection, voice = consent_story.standing_at_integration()
+    user = consultations_factories.facilitator(row)
     consent_actions.amend_proposal(
-        consultation=row, user=user, text=story.MENDED, note="Un agent", integrates={objection.pk: "Oui."}
+        consultation=row, user=user, text=consent_story.MENDED, note="Un agent", integrates={objection.pk: "Oui."}
     )
-    row = consent_actions.ask_objections_again(consultation=row, user=user)
-    again = consent_actions.object_to(voice=voice, reason="L’agent manquera ailleurs.")
+    row = consent_actions.reopen_objections(consultation=row, user=user)
+    again = consent_actions.raise_objection(participant=voice, reason="L’agent manquera ailleurs.")
     assert (row.step, again.version.number) == (ConsentStep.OBJECT, 2)
 
 
 def test_the_same_text_is_no_new_version_and_a_new_one_says_what_changed() -> None:
-    row, objection, _voice = story.standing_at_integration()
-    user = factory.facilitator(row)
-    with pytest.raises(NotPossible, match="same as before"):
-        consent_actions.amend_proposal(consultation=row, user=user, text=story.TEXT, note="Rien", integrates={})
-    with pytest.raises(NotPossible, match="what changed"):
-        consent_actions.amend_proposal(consultation=row, user=user, text=story.MENDED, note="", integrates={})
-    with pytest.raises(NotPossible, match="not one of this proposal"):
+    row, objection, _voice = consent_story.standing_at_integration()
+    user = consultations_factories.facilitator(row)
+    with pytest.raises(NotAllowedError, match="same as before"):
+        consent_actions.amend_proposal(consultation=row, user=user, text=consent_story.TEXT, note="Rien", integrates={})
+    with pytest.raises(NotAllowedError, match="what changed"):
+        consent_actions.amend_proposal(consultation=row, user=user, text=consent_story.MENDED, note="", integrates={})
+    with pytest.raises(NotAllowedError, match="not one of this proposal"):
         consent_actions.amend_proposal(
-            consultation=row, user=user, text=story.MENDED, note="x", integrates={objection.pk + 9: "Oui."}
+            consultation=row, user=user, text=consent_story.MENDED, note="x", integrates={objection.pk + 9: "Oui."}
         )
     assert row.versions.count() == 1
 
 
 def test_only_whoever_raised_an_objection_lifts_it_and_once() -> None:
-    row, objection, voice = story.standing_at_integration()
-    other, _code = factory.voice(row)
-    with pytest.raises(NotAllowed):
-        consent_actions.lift_objection(objection=objection, voice=other, resolution="Pour moi, c’est bon.")
-    consent_actions.lift_objection(objection=objection, voice=voice, resolution="On m’a montré la liste des agents.")
+    row, objection, voice = consent_story.standing_at_integration()
+    other, _code = consultations_factories.voice(row)
+    with pytest.raises(ForbiddenError):
+        consent_actions.lift_objection(objection=objection, participant=other, resolution="Pour moi, c’est bon.")
+    consent_actions.lift_objection(
+        objection=objection, participant=voice, resolution="On m’a montré la liste des agents."
+    )
     objection.refresh_from_db()
-    assert objection.fate == Fate.LIFTED
-    with pytest.raises(NotPossible, match="already settled"):
-        story.upheld(row, objection)
+    assert objection.fate == ObjectionOutcome.LIFTED
+    with pytest.raises(NotAllowedError, match="already settled"):
+        consent_story.upheld(row, objection)
 
 
 def test_an_objection_is_not_settled_without_a_sentence_nor_integrated_without_a_text() -> None:
-    row, objection, _voice = story.standing_at_integration()
-    user = factory.facilitator(row)
-    with pytest.raises(NotPossible, match="in one sentence"):
-        consent_actions.settle_objection(objection=objection, user=user, fate=Fate.UPHELD, resolution=" ")
-    with pytest.raises(NotPossible, match="integrated by a new text"):
-        consent_actions.settle_objection(objection=objection, user=user, fate=Fate.INTEGRATED, resolution="Oui.")
+    row, objection, _voice = consent_story.standing_at_integration()
+    user = consultations_factories.facilitator(row)
+    with pytest.raises(NotAllowedError, match="in one sentence"):
+        consent_actions.settle_objection(objection=objection, user=user, fate=ObjectionOutcome.UPHELD, resolution=" ")
+    with pytest.raises(NotAllowedError, match="integrated by a new text"):
+        consent_actions.settle_objection(
+            objection=objection, user=user, fate=ObjectionOutcome.INTEGRATED, resolution="Oui."
+        )
 
 
 def test_a_stranger_moves_nothing() -> None:
-    row, objection, _voice = story.standing_at_integration()
+    row, objection, _voice = consent_story.standing_at_integration()
     stranger = accounts.stranger()
     acts = (
         lambda: consent_actions.go_to_next_step(consultation=row, user=stranger),
-        lambda: consent_actions.ask_objections_again(consultation=row, user=stranger),
-        lambda: consent_actions.amend_proposal(consultation=row, user=stranger, text=story.MENDED, note="x"),
-        lambda: consent_actions.settle_objection(objection=objection, user=stranger, fate=Fate.LIFTED, resolution="x"),
-        lambda: consent_actions.write_proposal(consultation=row, user=stranger, text="x"),
+        lambda: consent_actions.reopen_objections(consultation=row, user=stranger),
+        lambda: consent_actions.amend_proposal(consultation=row, user=stranger, text=consent_story.MENDED, note="x"),
+        lambda: consent_actions.settle_objection(
+            objection=objection, user=stranger, fate=ObjectionOutcome.LIFTED, resolution="x"
+        ),
+        lambda: consent_actions.save_proposal(consultation=row, user=stranger, text="x"),
     )
     for act in acts:
-        with pytest.raises(NotAllowed):
+        with pytest.raises(ForbiddenError):
             act()
 
 
 def test_three_rules_read_the_same_answers() -> None:
-    row = story.decided_by(story.begun(), 1, 1, 1, 0, 0)
-    ending = process.count_stands(row)
+    row = consent_story.decided_by(consent_story.begun(), 1, 1, 1, 0, 0)
+    ending = process.compute_result(row)
     found = (ending.is_adopted, ending.compared.consensus.met, ending.compared.majority.met, ending.is_shown)
     assert found == (True, False, True, True)
-    row = story.decided_by(story.begun(), 1, 1, 1, 1, -1)
-    ending = process.count_stands(row)
+    row = consent_story.decided_by(consent_story.begun(), 1, 1, 1, 1, -1)
+    ending = process.compute_result(row)
     found = (ending.is_adopted, ending.compared.consensus.met, ending.compared.majority.met, ending.is_shown)
     assert found == (False, False, True, True)
 
 
 def test_an_upheld_objection_stops_what_nobody_refuses() -> None:
-    row, objection, _voice = story.standing_at_integration()
-    story.upheld(row, objection)
-    ending = process.count_stands(story.decided_by(row, 1, 1, 1, 1, 1))
+    row, objection, _voice = consent_story.standing_at_integration()
+    consent_story.upheld(row, objection)
+    ending = process.compute_result(consent_story.decided_by(row, 1, 1, 1, 1, 1))
     assert (ending.is_adopted, ending.compared.consensus.met, ending.upheld) == (False, True, 1)
 
 
 def test_silence_is_not_consent_and_few_answers_are_not_shown() -> None:
-    assert process.count_stands(story.decided_by(story.begun())).compared.consent.reason == "nobody_voted"
-    assert not process.count_stands(story.decided_by(story.begun(), 1, 1, 1, 1)).is_shown
+    assert (
+        process.compute_result(consent_story.decided_by(consent_story.begun())).compared.consent.reason
+        == "nobody_voted"
+    )
+    assert not process.compute_result(consent_story.decided_by(consent_story.begun(), 1, 1, 1, 1)).is_shown
 
 
 def test_an_answer_is_changed_until_the_close() -> None:
-    row = story.at(ConsentStep.DECIDE)
-    voice, code = factory.voice(row)
+    row = consent_story.at(ConsentStep.DECIDE)
+    voice, code = consultations_factories.voice(row)
     for value in (-1, 1):
-        sheet = consent_actions.take_stand(voice=voice, code=code, value=value)
+        sheet = consent_actions.cast_final_vote(participant=voice, code=code, value=value)
     assert [answer.value for answer in sheet.answers.all()] == [1]
-    assert process.count_answered(row) == 1
+    assert process.count_final_votes(row) == 1
 
 
 def test_a_voice_keeps_its_number_when_others_come_to_speak() -> None:
-    row = story.begun()
-    first, _code = factory.voice(row)
-    consent_actions.ask_question(voice=first, text="Qui ouvre la salle ?")
-    before = process.tell_proposal(row).questions[0].number
+    row = consent_story.begun()
+    first, _code = consultations_factories.voice(row)
+    consent_actions.ask_question(participant=first, text="Qui ouvre la salle ?")
+    before = process.load_proposal_history(row).questions[0].number
     for number in range(20):
-        voice, _code = factory.voice(row)
-        consent_actions.ask_question(voice=voice, text=f"Question {number} ?")
-    told = process.tell_proposal(row, first)
+        voice, _code = consultations_factories.voice(row)
+        consent_actions.ask_question(participant=voice, text=f"Question {number} ?")
+    told = process.load_proposal_history(row, first)
     mine = [said for said in told.questions if said.is_mine]
     assert [said.number for said in mine] == [before]
     assert len({said.number for said in told.questions}) == 21
@@ -261,14 +284,14 @@ names = st.lists(st.uuids().map(str), unique=True, max_size=40)
 @settings(max_examples=50)
 @given(names, names)
 def test_a_number_is_one_voice_s_own_and_never_moves(first: list[str], later: list[str]) -> None:
-    before = pseudonyms.numbers("sel", first)
-    after = pseudonyms.numbers("sel", first + later)
+    before = pseudonyms.assign_pseudonyms("sel", first)
+    after = pseudonyms.assign_pseudonyms("sel", first + later)
     assert {voice: after[voice] for voice in first} == before
     assert len(set(after.values())) == len(after) == len(set(first + later))
 
 
 def test_more_voices_than_numbers_still_have_each_their_own() -> None:
-    found = pseudonyms.numbers("sel", (str(number) for number in range(1010)))
+    found = pseudonyms.assign_pseudonyms("sel", (str(number) for number in range(1010)))
     assert len(set(found.values())) == 1010
     assert max(found.values()) == 1010
 
@@ -279,14 +302,14 @@ texts = st.text(alphabet="ab ,.é\n", max_size=60)
 @settings(max_examples=100)
 @given(texts, texts)
 def test_a_comparison_holds_both_texts(before: str, after: str) -> None:
-    pieces = [piece for line in wording.compare(before, after) for piece in line]
-    for text, gone in ((before, wording.ADDED), (after, wording.REMOVED)):
+    pieces = [piece for line in word_diff.diff_lines(before, after) for piece in line]
+    for text, gone in ((before, word_diff.ADDED), (after, word_diff.REMOVED)):
         kept = "".join(piece.text for piece in pieces if piece.kind != gone)
         assert "".join(kept.split()) == "".join(text.split())
 
 
 def test_a_sentence_written_anew_is_one_change() -> None:
-    [line] = wording.compare("On prévient la veille au soir.", "On prévient deux jours avant.")
+    [line] = word_diff.diff_lines("On prévient la veille au soir.", "On prévient deux jours avant.")
     assert [(piece.kind, piece.text) for piece in line] == [
         ("same", "On prévient "),
         ("removed", "la veille au soir"),

@@ -12,13 +12,13 @@ from playwright.sync_api import Page, expect
 
 from boucle.foundation.accounts.models import User
 from boucle.together.consultations.consent import actions as consent_actions
-from boucle.together.consultations.enums import ConsentStep, Fate, Method
+from boucle.together.consultations.enums import ConsentStep, Method, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Remark
 from config import translations
 from tests.factories import accounts
-from tests.factories import consultations as factory
+from tests.factories import consultations as consultations_factories
 from tests.site import axe
-from tests.together.consultations import consent_story as story
+from tests.together.consultations import consent_story
 
 pytestmark = pytest.mark.django_db
 
@@ -47,8 +47,8 @@ def say(client: Client, code: str, step: str, **typed: object) -> int:
 
 
 def test_the_holder_of_a_code_is_asked_one_thing_at_each_step() -> None:
-    row = story.begun()
-    _voice, code = factory.voice(row)
+    row = consent_story.begun()
+    _voice, code = consultations_factories.voice(row)
     client = reading()
     asked = {}
     while True:
@@ -56,7 +56,7 @@ def test_the_holder_of_a_code_is_asked_one_thing_at_each_step() -> None:
         asked[row.step] = re.findall(r'<h2 id="faire">([^<]+)</h2>', html)
         if row.step == ConsentStep.DECIDE:
             break
-        row = consent_actions.go_to_next_step(consultation=row, user=factory.facilitator(row))
+        row = consent_actions.go_to_next_step(consultation=row, user=consultations_factories.facilitator(row))
     assert asked == {
         "clarify": ["Is something unclear?"],
         "react": ["How does it sound to you?"],
@@ -66,20 +66,22 @@ def test_the_holder_of_a_code_is_asked_one_thing_at_each_step() -> None:
 
 
 def test_what_is_said_by_page_is_kept_and_confirmed() -> None:
-    row = story.begun()
-    _voice, code = factory.voice(row)
+    row = consent_story.begun()
+    _voice, code = consultations_factories.voice(row)
     client = reading()
     page = client.post(part(code), {"step": "clarify", "text": "Qui ouvre la salle ?"}, follow=True)
     assert "It is kept." in page.content.decode()
-    consent_actions.answer_question(remark=Remark.objects.get(), user=factory.facilitator(row), text="La mairie.")
-    row = story.at(ConsentStep.REACT, row)
+    consent_actions.answer_question(
+        remark=Remark.objects.get(), user=consultations_factories.facilitator(row), text="La mairie."
+    )
+    row = consent_story.at(ConsentStep.REACT, row)
     assert say(client, code, "react", text="Cela me rassure.") == 302
-    row = story.at(ConsentStep.OBJECT, row)
+    row = consent_story.at(ConsentStep.OBJECT, row)
     assert say(client, code, "object", reason="Personne ne surveille.", amendment="Un agent.") == 302
-    row = consent_actions.go_to_next_step(consultation=row, user=factory.facilitator(row))
+    row = consent_actions.go_to_next_step(consultation=row, user=consultations_factories.facilitator(row))
     objection = Objection.objects.get()
     assert say(client, code, "integrate", objection=objection.pk, resolution="On m’a répondu.") == 302
-    row = story.at(ConsentStep.DECIDE, row)
+    row = consent_story.at(ConsentStep.DECIDE, row)
     assert say(client, code, "decide", value="1") == 302
     html = client.get(part(code)).content.decode()
     assert row.rounds.get().sheets.get().receipt in html
@@ -87,8 +89,8 @@ def test_what_is_said_by_page_is_kept_and_confirmed() -> None:
 
 
 def test_a_page_that_is_late_keeps_what_was_written_and_says_why() -> None:
-    row = story.at(ConsentStep.REACT)
-    _voice, code = factory.voice(row)
+    row = consent_story.at(ConsentStep.REACT)
+    _voice, code = consultations_factories.voice(row)
     page = reading().post(part(code), {"step": "clarify", "text": "Qui ouvre la salle ?"})
     assert page.status_code == 409
     assert "The group has gone on to another step" in page.content.decode()
@@ -97,8 +99,8 @@ def test_a_page_that_is_late_keeps_what_was_written_and_says_why() -> None:
 
 
 def test_an_empty_form_is_refused_with_its_field_named() -> None:
-    row = story.at(ConsentStep.OBJECT)
-    _voice, code = factory.voice(row)
+    row = consent_story.at(ConsentStep.OBJECT)
+    _voice, code = consultations_factories.voice(row)
     page = reading().post(part(code), {"step": "object", "reason": "", "amendment": "Un agent."})
     assert page.status_code == 422
     assert "without a reason, nobody can lift it" in page.content.decode()
@@ -106,49 +108,58 @@ def test_an_empty_form_is_refused_with_its_field_named() -> None:
 
 
 def test_nobody_lifts_the_objection_of_somebody_else_by_page() -> None:
-    row, objection, _owner = story.standing_at_integration()
-    _voice, code = factory.voice(row)
+    row, objection, _owner = consent_story.standing_at_integration()
+    _voice, code = consultations_factories.voice(row)
     assert say(reading(), code, "integrate", objection=objection.pk, resolution="C’est bon.") == 422
     objection.refresh_from_db()
-    assert objection.fate == Fate.RAISED
+    assert objection.fate == ObjectionOutcome.RAISED
 
 
 def test_a_code_that_opens_nothing_and_another_method_lead_elsewhere() -> None:
     assert reading().get(part("0000-0000-0000")).status_code == 404
-    _voice, code = factory.voice(factory.consultation(Method.OPINIONS))
+    _voice, code = consultations_factories.voice(consultations_factories.consultation(Method.OPINIONS))
     assert reading().get(part(code)).url == reverse("consultations:take_part", args=[code])  # type: ignore[attr-defined]  # a redirection
 
 
 def test_the_page_of_a_code_is_kept_by_no_cache_and_tells_no_site_its_address() -> None:
-    _voice, code = factory.voice(story.begun())
+    _voice, code = consultations_factories.voice(consent_story.begun())
     page = reading().get(part(code))
     assert (page["Referrer-Policy"], page["X-Robots-Tag"]) == ("same-origin", "noindex")
     assert "no-store" in page["Cache-Control"]
 
 
 def test_the_facilitator_walks_the_whole_way_by_page() -> None:
-    row = factory.consultation(Method.CONSENT)
-    client = reading(factory.facilitator(row))
-    acts = client.post(desk(row), {"do": "write", "text": story.TEXT}), client.post(desk(row), {"do": "begin"})
+    row = consultations_factories.consultation(Method.CONSENT)
+    client = reading(consultations_factories.facilitator(row))
+    acts = client.post(desk(row), {"do": "write", "text": consent_story.TEXT}), client.post(desk(row), {"do": "begin"})
     assert [page.status_code for page in acts] == [302, 302]
     row.refresh_from_db()
-    voice, _code = factory.voice(row)
-    question = consent_actions.ask_question(voice=voice, text="Qui ouvre ?")
+    voice, _code = consultations_factories.voice(row)
+    question = consent_actions.ask_question(participant=voice, text="Qui ouvre ?")
     assert client.post(desk(row), {"do": "next"}).status_code == 422
     client.post(desk(row), {"do": "answer", "key": question.pk, "text": "La mairie."})
     for _time in range(2):
         client.post(desk(row), {"do": "next"})
     row.refresh_from_db()
-    first, second = story.objected(row)[0], story.objected(row, "Le chauffage est en panne.")[0]
+    first, second = consent_story.objected(row)[0], consent_story.objected(row, "Le chauffage est en panne.")[0]
     client.post(desk(row), {"do": "next"})
-    typed = {"do": "amend", "text": story.MENDED, "note": "Un agent", f"objection-{first.pk}": "Un agent est là."}
+    typed = {
+        "do": "amend",
+        "text": consent_story.MENDED,
+        "note": "Un agent",
+        f"objection-{first.pk}": "Un agent est là.",
+    }
     client.post(desk(row), typed)
     client.post(desk(row), {"do": "settle", "key": second.pk, "fate": "lifted", "resolution": "Il est réparé."})
     client.post(desk(row), {"do": "next"})
     page = client.post(desk(row), {"do": "close"}, follow=True)
     row.refresh_from_db()
     fates = list(Objection.objects.order_by("pk").values_list("fate", flat=True))
-    assert (row.stage, fates, page.status_code) == ("closed", [Fate.INTEGRATED, Fate.LIFTED], 200)
+    assert (row.stage, fates, page.status_code) == (
+        "closed",
+        [ObjectionOutcome.INTEGRATED, ObjectionOutcome.LIFTED],
+        200,
+    )
 
 
 @pytest.mark.parametrize(
@@ -164,31 +175,31 @@ def test_the_facilitator_walks_the_whole_way_by_page() -> None:
     ],
 )
 def test_a_wrong_act_of_the_facilitator_gets_a_sentence(typed: dict[str, str], said: str) -> None:
-    row = story.begun()
-    page = reading(factory.facilitator(row)).post(desk(row), typed)
+    row = consent_story.begun()
+    page = reading(consultations_factories.facilitator(row)).post(desk(row), typed)
     assert page.status_code == 422
     assert said in page.content.decode()
 
 
 def test_a_stranger_does_not_see_the_facilitator_s_page() -> None:
-    row = story.begun()
+    row = consent_story.begun()
     assert reading(accounts.stranger()).get(desk(row)).status_code == 403
     assert "/account/login/" in reading().get(desk(row)).headers["Location"]
-    vote = factory.consultation(Method.VOTE)
-    assert reading(factory.facilitator(vote)).get(desk(vote)).status_code == 302
+    vote = consultations_factories.consultation(Method.VOTE)
+    assert reading(consultations_factories.facilitator(vote)).get(desk(vote)).status_code == 302
 
 
 def test_before_the_close_everybody_reads_the_text_and_not_what_was_said() -> None:
-    row, objection, _voice = story.standing_at_integration()
+    row, objection, _voice = consent_story.standing_at_integration()
     html = reading().get(way(row)).content.decode()
     assert "ouvre la salle des fêtes" in html
     assert objection.reason not in html
 
 
 def test_after_the_close_everybody_reads_the_whole_way_and_three_verdicts() -> None:
-    row, objection, voice = story.standing_at_integration()
-    consent_actions.lift_objection(objection=objection, voice=voice, resolution="On m’a montré la liste.")
-    row = story.decided_by(row, 1, 1, 1, 1, 0)
+    row, objection, voice = consent_story.standing_at_integration()
+    consent_actions.lift_objection(objection=objection, participant=voice, resolution="On m’a montré la liste.")
+    row = consent_story.decided_by(row, 1, 1, 1, 1, 0)
     html = reading().get(way(row)).content.decode()
     for said in (
         objection.reason,
@@ -202,27 +213,27 @@ def test_after_the_close_everybody_reads_the_whole_way_and_three_verdicts() -> N
 
 
 def test_few_answers_are_not_counted_out_loud() -> None:
-    row = story.decided_by(story.begun(), 1, 1, 0)
+    row = consent_story.decided_by(consent_story.begun(), 1, 1, 0)
     html = reading().get(way(row)).content.decode()
     assert "Fewer than 5 people answered" in html
     assert '<svg class="chart' not in html
 
 
 def test_a_draft_and_another_method_have_no_way_to_show() -> None:
-    assert reading().get(way(factory.consultation(Method.CONSENT))).status_code == 404
-    vote = factory.consultation(Method.VOTE)
-    factory.open_round(vote)
+    assert reading().get(way(consultations_factories.consultation(Method.CONSENT))).status_code == 404
+    vote = consultations_factories.consultation(Method.VOTE)
+    consultations_factories.open_round(vote)
     assert reading().get(way(vote)).status_code == 404
 
 
 def test_the_way_asks_as_many_questions_of_the_database_for_two_voices_as_for_twelve() -> None:
-    row = story.begun(is_hidden=False)
+    row = consent_story.begun(is_hidden=False)
     reading().get(way(row))  # what a process reads once
     counts = []
     for count in (2, 10):
         for number in range(count):
-            voice, _code = factory.voice(row)
-            consent_actions.ask_question(voice=voice, text=f"Et la question {count}-{number} ?")
+            voice, _code = consultations_factories.voice(row)
+            consent_actions.ask_question(participant=voice, text=f"Et la question {count}-{number} ?")
         with CaptureQueriesContext(
             connection,
         ) as queries:
@@ -241,9 +252,9 @@ def walk(page: Page, row: Consultation, code: str, look: Callable[[Page], None])
     page.get_by_label("Votre question").fill("Qui ouvre la salle ?")
     page.get_by_role("button", name="Poser la question").click()
     expect(page.get_by_role("status")).to_contain_text("C’est gardé")
-    user = factory.facilitator(row)
+    user = consultations_factories.facilitator(row)
     consent_actions.answer_question(remark=Remark.objects.get(), user=user, text="Un agent, dès 17 h.")
-    story.at(ConsentStep.OBJECT, row)
+    consent_story.at(ConsentStep.OBJECT, row)
     page.reload()
     page.get_by_label("Quel tort ferait la proposition").fill("Personne ne surveille les appareils.")
     look(page)
@@ -253,7 +264,7 @@ def walk(page: Page, row: Consultation, code: str, look: Callable[[Page], None])
     consent_actions.go_to_next_step(consultation=row, user=user)
     sentence = {Objection.objects.get().pk: "Un agent de soin est là."}
     consent_actions.amend_proposal(
-        consultation=row, user=user, text=story.MENDED, note="Un agent de soin", integrates=sentence
+        consultation=row, user=user, text=consent_story.MENDED, note="Un agent de soin", integrates=sentence
     )
     row.refresh_from_db()
     consent_actions.go_to_next_step(consultation=row, user=user)
@@ -266,21 +277,21 @@ def walk(page: Page, row: Consultation, code: str, look: Callable[[Page], None])
 
 
 def test_somebody_walks_to_consent_with_scripts(page: Page, in_french: None) -> None:
-    row = story.begun()
-    walk(page, row, factory.voice(row)[1], axe.assert_accessible)
+    row = consent_story.begun()
+    walk(page, row, consultations_factories.voice(row)[1], axe.assert_accessible)
 
 
 def test_somebody_walks_to_consent_without_scripts_and_reads_the_end(
     page_without_scripts: Page, in_french: None
 ) -> None:
-    row = story.begun()
-    walk(page_without_scripts, row, factory.voice(row)[1], lambda page: None)  # axe is a script
+    row = consent_story.begun()
+    walk(page_without_scripts, row, consultations_factories.voice(row)[1], lambda page: None)  # axe is a script
 
 
 def test_everybody_reads_the_end_in_a_browser(page: Page, in_french: None) -> None:
-    row, objection, voice = story.standing_at_integration()
-    consent_actions.lift_objection(objection=objection, voice=voice, resolution="On m’a montré la liste.")
-    row = story.decided_by(row, 1, 1, 1, 1, 0)
+    row, objection, voice = consent_story.standing_at_integration()
+    consent_actions.lift_objection(objection=objection, participant=voice, resolution="On m’a montré la liste.")
+    row = consent_story.decided_by(row, 1, 1, 1, 1, 0)
     page.goto(way(row))
     expect(page.get_by_role("heading", name="Personne ne dit non")).to_be_visible()
     axe.assert_accessible(page)

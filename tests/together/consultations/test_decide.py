@@ -7,37 +7,37 @@ import pytest
 from django.db import IntegrityError, transaction
 
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import Purpose
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import Letter
-from boucle.together.consultations.deciding import decision as deciding_decision
-from boucle.together.consultations.deciding.decision import ItemOutcome
-from boucle.together.consultations.deciding.views import add_months
+from boucle.together.consultations.decisions import actions as decisions_actions
+from boucle.together.consultations.decisions.actions import ItemOutcome
+from boucle.together.consultations.decisions.views import add_months
 from boucle.together.consultations.enums import Access, ItemType, Method, Stage
 from boucle.together.consultations.models import Consultation, Decision, Item, Outcome
-from boucle.together.consultations.opinions import statements as opinions_statements
+from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.panel import actions as panel_actions
 from tests.factories import accounts
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations.test_facilitate import address, signed
 
 pytestmark = pytest.mark.django_db
 
 
 def closed(items: int = 2) -> tuple[Consultation, list[Item]]:
-    row = made.consultation()
-    found = [made.item(row) for _ in range(items)]
-    made.open_round(row, found)
-    return made.close(row), found
+    row = consultations_factories.consultation()
+    found = [consultations_factories.item(row) for _ in range(items)]
+    consultations_factories.open_round(row, found)
+    return consultations_factories.close(row), found
 
 
 def decided(row: Consultation, outcomes: dict[Item, ItemOutcome], **changes: Any) -> Decision:
     options = {"text": "La commune prévient.", "review_on": clock.today() + timedelta(days=90), **changes}
-    return deciding_decision.publish_decision(
-        consultation=row, user=made.facilitator(row), outcomes=outcomes, **options
+    return decisions_actions.publish_decision(
+        consultation=row, user=consultations_factories.facilitator(row), outcomes=outcomes, **options
     )
 
 
@@ -49,25 +49,25 @@ def test_a_decision_says_what_is_kept_what_is_not_and_why() -> None:
     row, items = closed()
     made_decision = decided(row, choices(items))
     assert Consultation.objects.get().stage == Stage.DECIDED
-    assert made_decision.decided_by == made.facilitator(row)
-    said = [(one.item, one.is_kept, one.reason) for one in deciding_decision.list_outcomes(row)]
+    assert made_decision.decided_by == consultations_factories.facilitator(row)
+    said = [(one.item, one.is_kept, one.reason) for one in decisions_actions.list_outcomes(row)]
     assert said == [(items[0], True, "Parce que 0."), (items[1], False, "Parce que 1.")]
 
 
 def test_everybody_who_took_part_is_told_once() -> None:
-    row = made.consultation(Method.OPINIONS, access=Access.PANEL, is_open_to_statements=True)
-    item = made.item(row, ItemType.STATEMENT)
-    invited = made.invited(row, 3)
-    made.open_round(row, [item])
-    author = opinions_statements.bring_statement(consultation=row, text="Prévenir les écoles d’abord.").contribution
+    row = consultations_factories.consultation(Method.OPINIONS, access=Access.PANEL, is_open_to_statements=True)
+    item = consultations_factories.item(row, ItemType.STATEMENT)
+    invited = consultations_factories.invited(row, 3)
+    consultations_factories.open_round(row, [item])
+    author = opinions_actions.submit_statement(consultation=row, text="Prévenir les écoles d’abord.").contribution
     addresses = [contact.email for one in invited[:2] if (contact := one.panellist.contact) is not None]
     twice = ContactDetails(email=addresses[0].upper())
     for details in (ContactDetails(email="autrice@exemple.fr"),):
-        lifecycle.save_contact(contribution=author, purpose=Purpose.AUTHOR, details=details)
-    other = opinions_statements.bring_statement(consultation=row, text="Ouvrir les gymnases.").contribution
-    lifecycle.save_contact(contribution=other, purpose=Purpose.AUTHOR, details=twice)
-    panel_actions.stop_taking_part(panellist=invited[2].panellist)
-    row = made.close(row)
+        lifecycle_actions.save_contact(contribution=author, purpose=Purpose.AUTHOR, details=details)
+    other = opinions_actions.submit_statement(consultation=row, text="Ouvrir les gymnases.").contribution
+    lifecycle_actions.save_contact(contribution=other, purpose=Purpose.AUTHOR, details=twice)
+    panel_actions.opt_out(panellist=invited[2].panellist)
+    row = consultations_factories.close(row)
     decided(row, {item: ItemOutcome(True, "Oui.")})
     letters = Letter.objects.filter(template=Template.PANEL_DECISION)
     assert sorted(letter.contact.email for letter in letters if letter.contact) == sorted(
@@ -76,12 +76,12 @@ def test_everybody_who_took_part_is_told_once() -> None:
 
 
 def test_an_open_question_is_neither_kept_nor_not() -> None:
-    row = made.consultation()
-    items = [made.item(row, ItemType.OPEN), made.item(row)]
-    never = made.item(row)
-    made.open_round(row, items)
-    row = made.close(row)
-    assert list(deciding_decision.list_decidable_items(row)) == [items[1]]
+    row = consultations_factories.consultation()
+    items = [consultations_factories.item(row, ItemType.OPEN), consultations_factories.item(row)]
+    never = consultations_factories.item(row)
+    consultations_factories.open_round(row, items)
+    row = consultations_factories.close(row)
+    assert list(decisions_actions.list_decidable_items(row)) == [items[1]]
     decided(row, {items[1]: ItemOutcome(True, "Oui."), never: ItemOutcome(False, "Jamais demandé.")})
     assert Outcome.objects.count() == 1
 
@@ -96,7 +96,7 @@ def test_an_open_question_is_neither_kept_nor_not() -> None:
 )
 def test_a_decision_that_says_too_little_is_refused(changes: dict[str, Any], sentence: str, in_english: None) -> None:
     row, items = closed()
-    with pytest.raises(NotPossible) as refusal:
+    with pytest.raises(NotAllowedError) as refusal:
         decided(row, choices(items), **changes)
     assert str(refusal.value) == sentence
     assert not Decision.objects.exists()
@@ -113,24 +113,24 @@ def test_a_decision_that_says_too_little_is_refused(changes: dict[str, Any], sen
 def test_each_item_has_its_outcome_and_its_reason(choice: ItemOutcome | None, sentence: str, in_english: None) -> None:
     row, items = closed()
     outcomes = {items[0]: ItemOutcome(True, "Oui.")} | ({items[1]: choice} if choice else {})
-    with pytest.raises(NotPossible, match=sentence):
+    with pytest.raises(NotAllowedError, match=sentence):
         decided(row, outcomes)
     assert not Decision.objects.exists() and not Letter.objects.exists()
 
 
 def test_one_decides_after_the_close_once_and_not_as_a_stranger(in_english: None) -> None:
-    row = made.consultation()
-    item = made.item(row)
-    made.open_round(row, [item])
-    with pytest.raises(NotPossible, match="Close the consultation first"):
+    row = consultations_factories.consultation()
+    item = consultations_factories.item(row)
+    consultations_factories.open_round(row, [item])
+    with pytest.raises(NotAllowedError, match="Close the consultation first"):
         decided(row, {item: ItemOutcome(True, "Oui.")})
-    row = made.close(row)
-    with pytest.raises(NotAllowed):
-        deciding_decision.publish_decision(
+    row = consultations_factories.close(row)
+    with pytest.raises(ForbiddenError):
+        decisions_actions.publish_decision(
             consultation=row, user=accounts.stranger(), text="Oui.", review_on=clock.today(), outcomes={}
         )
     decided(row, {item: ItemOutcome(True, "Oui.")})
-    with pytest.raises(NotPossible, match="The decision is published already"):
+    with pytest.raises(NotAllowedError, match="The decision is published already"):
         decided(row, {item: ItemOutcome(True, "Oui.")})
 
 
@@ -143,7 +143,7 @@ def test_the_database_refuses_an_outcome_without_a_reason() -> None:
 
 def test_the_page_decides_and_one_reason_serves_every_line_that_is_not_kept() -> None:
     row, items = closed(3)
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     typed = {
         "text": "**Oui**, la commune prévient.",
         "review_on": str(clock.today() + timedelta(days=30)),
@@ -161,7 +161,7 @@ def test_the_page_decides_and_one_reason_serves_every_line_that_is_not_kept() ->
     assert "Trop cher." in refused.content.decode()
     page = client.post(address(row, "decision"), typed | {"others": "Hors de portée."}, follow=True)
     assert "The decision is published." in page.content.decode()
-    assert [one.reason for one in deciding_decision.list_outcomes(row)] == [
+    assert [one.reason for one in decisions_actions.list_outcomes(row)] == [
         "Le groupe est d’accord.",
         "Hors de portée.",
         "Trop cher.",
@@ -175,7 +175,7 @@ def test_the_page_proposes_what_the_rule_settled() -> None:
     row, items = closed()
     Item.objects.filter(pk=items[0].pk).update(verdict="agreed")
     Item.objects.filter(pk=items[1].pk).update(verdict="rejected")
-    form = signed(made.facilitator(row)).get(address(row, "decision")).context["form"]
+    form = signed(consultations_factories.facilitator(row)).get(address(row, "decision")).context["form"]
     assert [form[f"kept_{item.number}"].value() for item in items] == ["yes", "no"]
 
 

@@ -5,13 +5,12 @@ from typing import Any
 import pytest
 from django.template.loader import render_to_string
 
-from boucle.together.consultations.delphi import feedback as delphi_feedback
-from boucle.together.consultations.delphi import pictures
-from boucle.together.consultations.delphi.figures import Feedback
+from boucle.together.consultations.ballots.actions import answers as ballots_answers
+from boucle.together.consultations.delphi import charts, feedback
+from boucle.together.consultations.delphi.item_stats import Feedback
 from boucle.together.consultations.enums import ItemType, Side
 from boucle.together.consultations.models import Consultation, Item, Quote, Round, Voice
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
+from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations
 
 pytestmark = pytest.mark.django_db
@@ -36,15 +35,15 @@ def scale() -> Item:
 def rendered(found: Feedback) -> str:
     """What the page of the question says of it."""
     names = ("feedback_figure", "said")
-    known = {"feedback": found, "picture": pictures.draw_feedback(found)}
+    known = {"feedback": found, "picture": charts.draw_feedback(found)}
     return "".join(render_to_string(f"consultations/results/{name}.html", known) for name in names)
 
 
 def families(row: Consultation) -> tuple[Any, Any]:
     user = consultations.facilitator(row)
     return (
-        preparing_actions.add_group(consultation=row, user=user, name="Soins"),
-        preparing_actions.add_group(consultation=row, user=user, name="Réseaux"),
+        consultation.add_group(consultation=row, user=user, name="Soins"),
+        consultation.add_group(consultation=row, user=user, name="Réseaux"),
     )
 
 
@@ -53,7 +52,7 @@ def test_there_is_nothing_to_see_in_the_first_round() -> None:
     first = consultations.open_round(item.consultation, [item])
     voice = consultations.answered(first, 7)
 
-    assert delphi_feedback.find_feedback(first, item, voice) is None
+    assert feedback.find_feedback(first, item, voice) is None
 
 
 def test_there_is_nothing_to_see_of_what_was_not_asked_before() -> None:
@@ -61,13 +60,13 @@ def test_there_is_nothing_to_see_of_what_was_not_asked_before() -> None:
     second, voices = second_round(item, [7, 7, 8, 8, 9])
     other = consultations.item(item.consultation)
 
-    assert delphi_feedback.find_feedback(second, other, voices[0]) is None
+    assert feedback.find_feedback(second, other, voices[0]) is None
 
 
 def test_a_person_sees_their_own_answer_beside_the_groups() -> None:
     second, voices = second_round(scale(), [5, 6, 7, 7, 8, 9])
 
-    found = delphi_feedback.find_feedback(second, second.asked.get().item, voices[0])
+    found = feedback.find_feedback(second, second.asked.get().item, voices[0])
 
     assert found is not None
     assert (found.own, found.n, found.q1, found.median, found.q3) == (5, 6, 6.25, 7, 7.75)
@@ -77,7 +76,7 @@ def test_a_person_sees_their_own_answer_beside_the_groups() -> None:
 def test_no_opinion_is_counted_apart() -> None:
     second, voices = second_round(scale(), [7, 7, 7, 7, 7, None])
 
-    found = delphi_feedback.find_feedback(second, second.asked.get().item, voices[5])
+    found = feedback.find_feedback(second, second.asked.get().item, voices[5])
 
     assert found is not None
     assert (found.own, found.n, found.no_opinion) == (None, 5, 1)
@@ -88,11 +87,11 @@ def test_a_sheet_that_was_not_sent_is_not_in_the_figures() -> None:
     first = consultations.open_round(item.consultation, [item])
     voices = [consultations.answered(first, 7) for _ in range(5)]
     kept, _code = consultations.voice(item.consultation)
-    sheets_actions.keep_answer(voice=kept, item=item, value=1)
+    ballots_answers.save_answer(participant=kept, item=item, value=1)
     consultations.close_round(first)
     second = consultations.open_round(item.consultation, [item])
 
-    found = delphi_feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, voices[0])
 
     assert found is not None
     assert found.n == 5
@@ -103,7 +102,7 @@ def test_a_family_too_small_is_hidden_and_so_is_the_one_that_would_tell_it() -> 
     carers, networks = families(item.consultation)
     second, voices = second_round(item, [*CARERS, *NETWORKS], [carers] * 5 + [networks] * 4)
 
-    found = delphi_feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, voices[0])
 
     assert found is not None
     assert [(line.name, line.n, line.median) for line in found.groups] == [
@@ -117,7 +116,7 @@ def test_large_families_are_shown_side_by_side() -> None:
     carers, networks = families(item.consultation)
     second, voices = second_round(item, [*CARERS, *NETWORKS, 5], [carers] * 5 + [networks] * 5)
 
-    found = delphi_feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, voices[0])
 
     assert found is not None
     assert [(line.name, line.n, line.median) for line in found.groups] == [("Soins", 5, 8), ("Réseaux", 5, 5)]
@@ -126,7 +125,7 @@ def test_large_families_are_shown_side_by_side() -> None:
 def test_fewer_people_than_the_smallest_group_give_no_figure_at_all() -> None:
     second, voices = second_round(scale(), [1, 9, 9])
 
-    found = delphi_feedback.find_feedback(second, second.asked.get().item, voices[0])
+    found = feedback.find_feedback(second, second.asked.get().item, voices[0])
 
     assert found is not None
     assert (found.is_hidden, found.median, found.distribution) == (True, None, ())
@@ -143,7 +142,7 @@ def test_only_words_whose_owner_consents_are_quoted() -> None:
     for answer, words in zip(answers[:2], ("On voit la bouteille presque vide.", "Ne me citez pas."), strict=True):
         Quote.objects.create(answer=answer, item=item, side=Side.FOR, text=words, said=9)
 
-    found = delphi_feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, voices[0])
 
     assert found is not None
     assert [(quote.text, quote.said) for quote in found.quotes_for] == [("On voit la bouteille presque vide.", 9)]
@@ -165,7 +164,7 @@ def test_every_type_that_can_be_counted_has_its_picture_and_its_table(
     item = consultations.item(consultations.consultation(), type_, settings=settings)
     second, voices = second_round(item, [value] * 5)
 
-    found = delphi_feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, voices[0])
 
     assert found is not None
     shown = rendered(found)
@@ -178,10 +177,10 @@ def test_every_type_that_can_be_counted_has_its_picture_and_its_table(
 def test_what_was_shown_is_kept_as_it_was() -> None:
     second, voices = second_round(scale(), [5, 6, 7, 7, 8, 9])
     item = second.asked.get().item
-    found = delphi_feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, voices[0])
     assert found is not None
 
-    sheets_actions.note_shown(voice=voices[0], round=second, item=item, feedback=found.as_json())
+    ballots_answers.record_shown_feedback(participant=voices[0], round=second, item=item, feedback=found.as_json())
 
     kept = voices[0].sheets.get(round=second).shown.get().feedback
     assert (kept["own"], kept["median"], kept["n"], kept["round"]) == (5, 7, 6, 1)
@@ -191,7 +190,7 @@ def test_the_marks_of_a_wide_scale_are_drawn_inside_the_picture() -> None:
     item = consultations.item(consultations.consultation(), settings={"scale": [0, 100]})
     second, voices = second_round(item, [0, 10, 50, 90, 100, 100])
 
-    found = delphi_feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, voices[0])
 
     assert found is not None
     assert found.scale == (0, 100, 10)
@@ -203,4 +202,4 @@ def test_it_takes_a_fixed_number_of_queries(django_assert_max_num_queries: Any) 
     item = second.asked.get().item
 
     with django_assert_max_num_queries(6):
-        delphi_feedback.find_feedback(second, item, voices[0])
+        feedback.find_feedback(second, item, voices[0])

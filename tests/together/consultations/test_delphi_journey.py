@@ -9,9 +9,9 @@ from django.test import Client
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Consultation, Item
-from boucle.together.consultations.sheets import actions as sheets_actions
 from tests.factories import consultations
 from tests.site import axe
 
@@ -26,8 +26,8 @@ def asked() -> Consultation:
     first = consultations.open_round(row, [question])
     for words in ("Prévenir la veille.", "Dire l’heure exacte.", "Passer chez les voisins.", "Rien.", "Appeler."):
         voice, code = consultations.voice(row)
-        sheets_actions.keep_answer(voice=voice, item=question, value=words, may_quote=True)
-        sheets_actions.send_sheet(voice=voice, code=code)
+        answers.save_answer(participant=voice, item=question, value=words, may_quote=True)
+        answers.submit_ballot(participant=voice, code=code)
     consultations.close_round(first)
     return row
 

@@ -7,12 +7,10 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.foundation.core import clock
-from boucle.together.consultations.delphi import answers as delphi_answers
-from boucle.together.consultations.delphi import verdicts as delphi_verdicts
-from boucle.together.consultations.delphi import words as delphi_words
-from boucle.together.consultations.delphi import zones
+from boucle.together.consultations.delphi import labels, verdicts, zone_chart
+from boucle.together.consultations.delphi import queries as delphi_queries
 from boucle.together.consultations.delphi.verdicts import JudgedItem
-from boucle.together.consultations.engine.delphi_terms import Verdict
+from boucle.together.consultations.engine.delphi_types import Verdict
 from boucle.together.consultations.enums import ItemType, Side
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote
 from tests import scenes
@@ -42,7 +40,7 @@ def item_page(client: Client, item: Item, *, status: int = 200) -> str:
 
 
 def judged(row: Consultation) -> list[JudgedItem]:
-    return delphi_verdicts.judge_items(delphi_answers.collect_answers(row))
+    return verdicts.judge_items(delphi_queries.load_answers(row))
 
 
 def test_the_page_says_every_verdict_with_its_figures(client: Client) -> None:
@@ -95,7 +93,7 @@ def test_three_answers_are_given_apart(client: Client) -> None:
     assert found.verdict == Verdict.AGREED
     assert found.is_stable is True
     assert found.departures is None
-    names = [part.name for part in delphi_words.explain_verdict(found, delphi_answers.collect_answers(_row).rule)]
+    names = [part.name for part in labels.explain_verdict(found, delphi_queries.load_answers(_row).rule)]
     assert len(names) == 3
     for name in names:
         assert name in item_page(client, items[0])
@@ -132,9 +130,9 @@ def test_what_few_leavers_said_is_told_by_no_difference() -> None:
     first = (8, 8, 8, 8, 8, 8, 1, 5)
     second = (8, 8, 8, 8, 8, 8, delphi.AWAY, delphi.AWAY)
     row, _items = delphi.two_rounds([first], [second])
-    found = delphi_answers.collect_answers(row)
+    found = delphi_queries.load_answers(row)
 
-    figure = zones.draw_zones(found, delphi_verdicts.judge_items(found)[0])
+    figure = zone_chart.draw_zones(found, verdicts.judge_items(found)[0])
 
     assert figure is not None
     assert [cells[1:] for cells in figure.table.rows] == [
@@ -147,7 +145,7 @@ def test_what_few_leavers_said_is_told_by_no_difference() -> None:
 def test_a_family_too_small_has_no_figure_in_who_took_part() -> None:
     row, _items = delphi.two_rounds(groups=["Soins"] * 5 + ["Habitants"] * 2)
 
-    found = delphi_answers.count_turnout(delphi_answers.collect_answers(row))
+    found = delphi_queries.count_turnout(delphi_queries.load_answers(row))
 
     assert [(line.name, line.sent) for line in found.lines] == [("Soins", (None, None)), ("Habitants", (None, None))]
     assert found.total.sent == (7, 6)

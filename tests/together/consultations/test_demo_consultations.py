@@ -7,14 +7,13 @@ from django.test import Client
 from django.urls import reverse
 from django.utils.text import capfirst
 
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory
 from boucle.site.actions import demo
-from boucle.together.consultations.actions import demo as consultations
-from boucle.together.consultations.actions.demo import cast as casting
-from boucle.together.consultations.actions.demo import consent, short_rounds
-from boucle.together.consultations.enums import Fate, ItemType, Method, Stage
+from boucle.together.consultations.actions import demo as consultations_demo
+from boucle.together.consultations.actions.demo import consent, context, short_rounds
+from boucle.together.consultations.enums import ItemType, Method, ObjectionOutcome, Stage
 from boucle.together.consultations.models import (
     Answer,
     Coding,
@@ -27,7 +26,7 @@ from boucle.together.consultations.models import (
     Voice,
     Vote,
 )
-from boucle.together.consultations.opinions import maps as opinions_maps
+from boucle.together.consultations.opinions import maps
 
 
 def titled(title: str) -> Consultation:
@@ -52,7 +51,7 @@ def check_delphi() -> None:
 
 def check_opinions() -> None:
     row = titled("Couper qui, protéger qui ?")
-    people = sum(each["people"] for each in casting.read_demo_text("opinions")["tendencies"])
+    people = sum(each["people"] for each in context.load_data("opinions")["tendencies"])
     assert (row.stage, row.voices.count(), Vote.objects.values("voice").distinct().count()) == (
         Stage.OPEN,
         people,
@@ -80,15 +79,19 @@ def check_dots() -> None:
 def check_consent() -> None:
     row = titled("Ouvrir la salle des fêtes les soirs de coupure")
     fates = list(Objection.objects.filter(consultation=row).order_by("pk").values_list("fate", flat=True))
-    assert (row.stage, row.versions.count(), fates) == (Stage.DECIDED, 2, [Fate.INTEGRATED, Fate.LIFTED])
+    assert (row.stage, row.versions.count(), fates) == (
+        Stage.DECIDED,
+        2,
+        [ObjectionOutcome.INTEGRATED, ObjectionOutcome.LIFTED],
+    )
     assert (titled(consent.TITLE).stage, titled(consent.TITLE).step) == (Stage.OPEN, "object")
 
 
 def check_pages(basin: Territory) -> None:
     client = Client(headers={"accept-language": "fr"})
     html = client.get(reverse("consultations:list", args=[basin.slug])).content.decode()
-    for play in consultations.plays(basin):
-        assert texts.spaced(play.title) in html
+    for play in consultations_demo.list_demo_links(basin):
+        assert core_text.apply_french_spacing(play.title) in html
         for name in ("consultation", "results"):
             page = client.get(reverse(f"consultations:{name}", args=[play.reference]), follow=True)
             expected = 200 if name == "consultation" or Stage(titled(play.title).stage) in {Stage.DECIDED} else None
@@ -118,7 +121,7 @@ def check_visitors() -> None:
     )
     assert objected.status_code == 302
     for method in (Method.OPINIONS, Method.BUDGET):
-        rows = Consultation.objects.select_related("contribution").filter(contribution__territory__name=demo.BASIN)
+        rows = Consultation.objects.select_related("contribution").filter(contribution__territory__name=demo.BASIN_NAME)
         row = rows.get(method=method, stage=Stage.OPEN)
         before = Voice.objects.filter(consultation=row).count()
         door = reverse("consultations:join", args=[row.contribution.reference])
@@ -128,19 +131,19 @@ def check_visitors() -> None:
 
 @pytest.mark.usefixtures("demo", "db")
 def test_the_consultations_are_told_once_and_each_opens_for_a_visitor() -> None:
-    there = Consultation.objects.filter(contribution__territory__name=demo.BASIN)
+    there = Consultation.objects.filter(contribution__territory__name=demo.BASIN_NAME)
     count = there.count()
-    demo.tell_together()
-    opinions_maps.refresh_maps(opinions_maps.list_late_maps())
-    assert (there.count(), len(demo.plays())) == (count, count)
+    demo.seed_together()
+    maps.refresh_maps(maps.list_outdated_maps())
+    assert (there.count(), len(demo.list_demo_links())) == (count, count)
     for check in (check_delphi, check_opinions, check_dots, check_consent, check_reports):
         check()
-    check_pages(Territory.objects.get(name=demo.BASIN))
+    check_pages(Territory.objects.get(name=demo.BASIN_NAME))
     check_visitors()
 
 
 def test_the_texts_of_the_story_are_whole() -> None:
-    dots, opinions = casting.read_demo_text("dots"), casting.read_demo_text("opinions")
+    dots, opinions = context.load_data("dots"), context.load_data("opinions")
     assert (len(dots["questions"]), len({each["text"] for each in dots["questions"]}), len(dots["lineages"])) == (
         33,
         33,
@@ -149,5 +152,5 @@ def test_the_texts_of_the_story_are_whole() -> None:
     texts = [each["text"] for each in opinions["statements"]] + opinions["brought"] + opinions["waiting"]
     assert len(set(texts)) == len(texts)
     assert max(map(len, texts)) <= 120
-    families = {family["name"] for family in casting.read_demo_text("delphi")["families"]}
-    assert {answer["family"] for answer in casting.read_demo_text("delphi")["answers"]} == families
+    families = {family["name"] for family in context.load_data("delphi")["families"]}
+    assert {answer["family"] for answer in context.load_data("delphi")["answers"]} == families

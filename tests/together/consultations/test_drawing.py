@@ -11,15 +11,15 @@ from django.http import HttpResponse
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from boucle.foundation.core import beside, clock
+from boucle.foundation.core import background, clock
 from boucle.foundation.lifecycle import registry
-from boucle.foundation.lifecycle.rules import NotAllowed
+from boucle.foundation.lifecycle.rules import ForbiddenError
 from boucle.together.consultations.draw import actions as draw_actions
 from boucle.together.consultations.draw import files as draw_files
 from boucle.together.consultations.enums import Access, DrawState
 from boucle.together.consultations.models import Consultation, Draw
 from tests.factories import accounts
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations.test_facilitate import address, signed
 
 pytestmark = pytest.mark.django_db
@@ -49,34 +49,34 @@ def ask(client: Client, row: Consultation, seed: int = 2027, **given: Any) -> st
 
 
 def asked(row: Consultation, seed: int = 2027, **given: Any) -> Draw:
-    ask(signed(made.facilitator(row)), row, seed, **given)
+    ask(signed(consultations_factories.facilitator(row)), row, seed, **given)
     return Draw.objects.latest("pk")
 
 
 def draw(client: Client, row: Consultation, seed: int = 2027) -> HttpResponse:
     page = ask(client, row, seed)
-    draw_actions.draw_waiting()
+    draw_actions.run_pending_draws()
     answer = client.get(page)
     assert isinstance(answer, HttpResponse)
     return answer
 
 
 def panel_row() -> Consultation:
-    return made.consultation(access=Access.PANEL)
+    return consultations_factories.consultation(access=Access.PANEL)
 
 
 def test_the_page_answers_at_once_a_worker_draws_and_the_list_invites() -> None:
     row = panel_row()
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     page = ask(client, row)
     waiting = client.get(page).content.decode()
     assert "The draw is under way" in waiting and 'http-equiv="refresh"' in waiting and "waiting" in waiting
-    assert draw_actions.draw_waiting() == 1
+    assert draw_actions.run_pending_draws() == 1
     done = client.get(page)
     result = done.context["draw"]
     assert len(result.found.panel) == 4
     assert [(seat.quota.value, seat.drawn) for seat in result.seats] == [("jeune", 2), ("âgé", 2)]
-    assert result.chances[0][1] == pytest.approx(1 / 3)
+    assert result.probabilities[0][1] == pytest.approx(1 / 3)
     assert "with the seed 2027" in done.content.decode()
     client.post(address(row, "panel_list"), {"text": result.people})
     assert row.panel.count() == 4
@@ -85,11 +85,11 @@ def test_the_page_answers_at_once_a_worker_draws_and_the_list_invites() -> None:
 
 def test_the_same_draw_asked_for_again_is_the_first_one_and_computes_nothing() -> None:
     row = panel_row()
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     first = ask(client, row)
-    assert draw_actions.draw_waiting() == 1
+    assert draw_actions.run_pending_draws() == 1
     assert ask(client, row) == first
-    assert draw_actions.draw_waiting() == 0
+    assert draw_actions.run_pending_draws() == 0
     assert Draw.objects.count() == 1
     assert ask(client, row, seed=2028) != first
     assert ask(client, row, quotas=QUOTAS.replace("2,2", "3,3")) != first
@@ -98,43 +98,45 @@ def test_the_same_draw_asked_for_again_is_the_first_one_and_computes_nothing() -
 
 def panel_row_of(row: Consultation) -> Consultation:
     """Another consultation of the same facilitator."""
-    return made.consultation(access=Access.PANEL, territory=row.contribution.territory, user=made.facilitator(row))
+    return consultations_factories.consultation(
+        access=Access.PANEL, territory=row.contribution.territory, user=consultations_factories.facilitator(row)
+    )
 
 
 @pytest.mark.parametrize("names", ["id name email group", "id nom courriel groupe", "id Nom Courriel Groupe"])
 def test_names_and_addresses_stand_under_the_headings_of_any_list_of_people(names: str) -> None:
     cells = dict(zip(names.split(), ("p1", "Anne", "anne@exemple.fr", "Soin"), strict=True))
-    assert draw_files.find_named_columns(cells) == ["Anne", "anne@exemple.fr", "Soin"]
+    assert draw_files.extract_contact(cells) == ["Anne", "anne@exemple.fr", "Soin"]
 
 
 def test_another_seed_draws_others() -> None:
     row = panel_row()
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     assert len({draw(client, row, seed).context["draw"].people for seed in range(5)}) > 1
 
 
 def test_quotas_that_no_panel_holds_are_said_with_the_smallest_change(in_english: None) -> None:
     row = panel_row()
     one = asked(row, pool=SPLIT, quotas=CROSSED)
-    draw_actions.draw_waiting()
+    draw_actions.run_pending_draws()
     one.refresh_from_db()
     assert (one.state, one.people, one.pool) == (DrawState.IMPOSSIBLE, {}, {})
-    page = signed(made.facilitator(row)).get(address(row, "panel_drawn", one.pk)).content.decode()
+    page = signed(consultations_factories.facilitator(row)).get(address(row, "panel_drawn", one.pk)).content.decode()
     assert "No panel can be drawn" in page and "The smallest change after which one does" in page
 
 
 def test_a_pool_is_erased_once_it_was_drawn_from_and_the_names_of_the_drawn_a_week_later() -> None:
     row = panel_row()
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     page = ask(client, row)
-    draw_actions.draw_waiting()
+    draw_actions.run_pending_draws()
     one = Draw.objects.get()
     assert one.pool == {}
     assert set(one.people) == set(one.found["panel"])
-    with clock.at(clock.now() + timedelta(days=6)):
-        assert registry.PERIODIC["names of draws"].run() == 0
-    with clock.at(clock.now() + timedelta(days=8)):
-        assert registry.PERIODIC["names of draws"].run() == 1
+    with clock.freeze(clock.now() + timedelta(days=6)):
+        assert registry.PERIODIC_TASKS["names of draws"].run() == 0
+    with clock.freeze(clock.now() + timedelta(days=8)):
+        assert registry.PERIODIC_TASKS["names of draws"].run() == 1
     assert Draw.objects.get().people == {}
     assert "are erased" in client.get(page).content.decode()
     assert ask(client, row) == page
@@ -144,29 +146,29 @@ def test_a_pool_is_erased_once_it_was_drawn_from_and_the_names_of_the_drawn_a_we
 def test_a_draw_whose_worker_was_stopped_is_taken_up_again() -> None:
     row = panel_row()
     one = asked(row)
-    taken = draw_actions.take_draw()
+    taken = draw_actions.claim_draw()
     assert taken == one
-    assert draw_actions.take_draw() is None
-    with clock.at(clock.now() + timedelta(seconds=50)):
-        draw_actions.keep_drawing(one)
-        assert draw_actions.draw_waiting() == 0
-    with clock.at(clock.now() + timedelta(seconds=90)):
-        assert draw_actions.draw_waiting() == 0
-    with clock.at(clock.now() + timedelta(seconds=120)):
-        assert draw_actions.draw_waiting() == 1
+    assert draw_actions.claim_draw() is None
+    with clock.freeze(clock.now() + timedelta(seconds=50)):
+        draw_actions.renew_lease(one)
+        assert draw_actions.run_pending_draws() == 0
+    with clock.freeze(clock.now() + timedelta(seconds=90)):
+        assert draw_actions.run_pending_draws() == 0
+    with clock.freeze(clock.now() + timedelta(seconds=120)):
+        assert draw_actions.run_pending_draws() == 1
     assert Draw.objects.get().state == DrawState.DONE
 
 
 def test_a_worker_that_was_thought_to_be_lost_changes_nothing_when_it_comes_back() -> None:
     row = panel_row()
     asked(row)
-    lost = draw_actions.take_draw()
+    lost = draw_actions.claim_draw()
     assert lost is not None
     found = draw_files.draw_panel(lost)
-    with clock.at(clock.now() + timedelta(minutes=5)):
-        draw_actions.draw_waiting()
+    with clock.freeze(clock.now() + timedelta(minutes=5)):
+        draw_actions.run_pending_draws()
     finished = Draw.objects.get().finished_at
-    with clock.at(clock.now() + timedelta(minutes=6)):
+    with clock.freeze(clock.now() + timedelta(minutes=6)):
         draw_actions.finish_draw(draw=lost, drawn_panel=found)
     assert Draw.objects.get().finished_at == finished
 
@@ -179,19 +181,19 @@ def test_a_draw_that_breaks_is_tried_again_and_the_worker_goes_on(monkeypatch: p
 
     with monkeypatch.context() as patched:
         patched.setattr(draw_files, "draw_panel", fail)
-        assert draw_actions.draw_waiting() == 1
+        assert draw_actions.run_pending_draws() == 1
     assert Draw.objects.get().state == DrawState.RUNNING
-    with clock.at(clock.now() + timedelta(minutes=2)):
-        assert draw_actions.draw_waiting() == 1
+    with clock.freeze(clock.now() + timedelta(minutes=2)):
+        assert draw_actions.run_pending_draws() == 1
     assert Draw.objects.get().state == DrawState.DONE
 
 
 @pytest.mark.django_db(transaction=True)
 def test_the_turn_of_the_worker_begins_a_draw_on_a_thread() -> None:
     asked(panel_row())
-    turn = registry.PERIODIC["draws"]
+    turn = registry.PERIODIC_TASKS["draws"]
     assert turn.run() == 1
-    beside.wait()
+    background.join_all()
     assert Draw.objects.get().state == DrawState.DONE
     assert turn.run() == 0
 
@@ -205,7 +207,7 @@ def test_two_workers_never_take_the_same_draw() -> None:
 
     def take() -> None:
         try:
-            while (one := draw_actions.take_draw()) is not None:
+            while (one := draw_actions.claim_draw()) is not None:
                 taken.append(one.pk)
         finally:
             connection.close()
@@ -220,17 +222,17 @@ def test_two_workers_never_take_the_same_draw() -> None:
 
 def test_the_page_that_asks_again_is_sent_to_the_result() -> None:
     row = panel_row()
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     page = ask(client, row)
     waiting = client.get(page, headers={"HX-Request": "true"})
     assert "HX-Redirect" not in waiting and "<html" not in waiting.content.decode()
-    draw_actions.draw_waiting()
+    draw_actions.run_pending_draws()
     assert client.get(page, headers={"HX-Request": "true"})["HX-Redirect"] == page
 
 
 def test_without_a_worker_the_page_says_so_after_a_while() -> None:
     row = panel_row()
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     page = ask(client, row)
     assert "no worker seems to run" not in client.get(page).content.decode()
     Draw.objects.update(asked_at=clock.now() - timedelta(minutes=3))
@@ -239,7 +241,7 @@ def test_without_a_worker_the_page_says_so_after_a_while() -> None:
 
 def test_draws_are_listed_with_their_state_by_as_many_queries_for_many_as_for_one() -> None:
     row = panel_row()
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     counts = []
     for seed in (1, 2, 3):
         draw(client, row, seed)
@@ -253,12 +255,14 @@ def test_draws_are_listed_with_their_state_by_as_many_queries_for_many_as_for_on
 def test_a_stranger_asks_for_no_draw_and_sees_none() -> None:
     row = panel_row()
     one = asked(row)
-    read = draw_files.read_draw_files(*(file.file for file in files().values()), size=None)
-    with pytest.raises(NotAllowed):
-        draw_actions.ask_draw(consultation=row, user=accounts.stranger(), files=read, seed=1)
+    read = draw_files.parse_draw_files(*(file.file for file in files().values()), size=None)
+    with pytest.raises(ForbiddenError):
+        draw_actions.queue_draw(consultation=row, user=accounts.stranger(), files=read, seed=1)
     assert signed(accounts.stranger()).get(address(row, "panel_drawn", one.pk)).status_code == 403
     other = panel_row()
-    assert signed(made.facilitator(other)).get(address(other, "panel_drawn", one.pk)).status_code == 404
+    assert (
+        signed(consultations_factories.facilitator(other)).get(address(other, "panel_drawn", one.pk)).status_code == 404
+    )
 
 
 @pytest.mark.parametrize(
@@ -284,8 +288,10 @@ def test_what_is_no_draw_is_refused_by_the_database(changed: dict[str, Any]) -> 
     ],
 )
 def test_files_that_draw_nobody_are_refused(pool: str, quotas: str, sentence: str) -> None:
-    row = made.consultation(access=Access.PANEL)
-    answer = signed(made.facilitator(row)).post(address(row, "panel_draw"), {"seed": "1", **files(pool, quotas)})
+    row = consultations_factories.consultation(access=Access.PANEL)
+    answer = signed(consultations_factories.facilitator(row)).post(
+        address(row, "panel_draw"), {"seed": "1", **files(pool, quotas)}
+    )
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert answer.context["form"].non_field_errors()

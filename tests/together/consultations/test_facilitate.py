@@ -8,7 +8,7 @@ from boucle.foundation.accounts.models import User
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation
 from tests.factories import accounts
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
 
@@ -42,8 +42,13 @@ def address(row: Consultation, route: str, *rest: object) -> str:
 @pytest.mark.parametrize("method", list(Method))
 @pytest.mark.parametrize("route", PARTS)
 def test_each_page_opens_for_its_facilitator_and_for_no_stranger(method: Method, route: str) -> None:
-    row = made.consultation(method)
-    assert signed(made.facilitator(row)).get(address(row, route)).status_code == 200
+    row = consultations_factories.consultation(method)
+    assert signed(consultations_factories.facilitator(row)).get(address(row, route)).status_code == 200
     assert signed(accounts.stranger()).get(address(row, route)).status_code == 403
     assert signed().get(address(row, route)).status_code == 302
-    assert signed(made.facilitator(row)).get(reverse(f"consultations:{route}", args=["NOTH-01"])).status_code == 404
+    assert (
+        signed(consultations_factories.facilitator(row))
+        .get(reverse(f"consultations:{route}", args=["NOTH-01"]))
+        .status_code
+        == 404
+    )

@@ -11,10 +11,10 @@ from boucle.foundation.lifecycle.models import Link
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, Method, Stage
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.preparing import actions as preparing_actions
+from boucle.together.consultations.setup.actions import consultation
 from tests import scenes
 from tests.factories import accounts, contributions
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations.test_facilitate import address, signed
 
 pytestmark = pytest.mark.django_db
@@ -123,13 +123,13 @@ def test_the_list_has_what_is_prepared_and_what_runs(
 ) -> None:
     user = accounts.coordinator(place)
     client, url = signed(user), reverse("consultations:prepared", args=[place.slug])
-    draft = made.consultation(territory=place, user=user)
-    running = made.consultation(Method.VOTE, territory=place, user=user)
-    made.open_round(running)
+    draft = consultations_factories.consultation(territory=place, user=user)
+    running = consultations_factories.consultation(Method.VOTE, territory=place, user=user)
+    consultations_factories.open_round(running)
     page = client.get(url)
     assert (page.context["drafts"], page.context["running"], page.context["over"]) == ([draft], [running], [])
     for _ in range(4):
-        made.consultation(territory=place, user=user)
+        consultations_factories.consultation(territory=place, user=user)
     with django_assert_max_num_queries(10):
         client.get(url)
 
@@ -141,13 +141,13 @@ def test_the_work_navigation_leads_coordinators_there(place: Territory) -> None:
 
 
 def test_its_words_change_until_the_first_round() -> None:
-    row = made.consultation()
-    client = signed(made.facilitator(row))
+    row = consultations_factories.consultation()
+    client = signed(consultations_factories.facilitator(row))
     words = {"title": "Que faire ?", "text": "Pour décider.", "minimum_cell": "3", "quorum": "8"}
     assert client.post(address(row, "settings"), words)["Location"] == address(row, "facilitate")
     row = Consultation.objects.get()
     assert (row.contribution.title, row.minimum_cell, row.quorum, row.is_hidden) == ("Que faire ?", 3, 8, False)
-    made.open_round(row)
+    consultations_factories.open_round(row)
     answer = client.post(address(row, "settings"), words | {"title": "Autre chose ?"})
     assert answer.status_code == 422
     assert "they no longer change" in answer.content.decode()
@@ -155,10 +155,10 @@ def test_its_words_change_until_the_first_round() -> None:
 
 
 def test_a_setting_that_never_changes_is_refused() -> None:
-    row = made.consultation()
+    row = consultations_factories.consultation()
     with pytest.raises(TypeError, match="is_anonymous"):
-        preparing_actions.change_settings(
-            consultation=row, user=made.facilitator(row), title="Quoi ?", text="", is_anonymous=False
+        consultation.update_settings(
+            consultation=row, user=consultations_factories.facilitator(row), title="Quoi ?", text="", is_anonymous=False
         )
 
 

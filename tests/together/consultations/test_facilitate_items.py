@@ -10,7 +10,7 @@ from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation, Item
 from tests import scenes
 from tests.factories import accounts
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations.test_facilitate import address, signed
 
 pytestmark = pytest.mark.django_db
@@ -21,11 +21,11 @@ CHOICE = {"type": "choice", "text": "Qui prévient ?", "options": "la commune\nl
 
 @scenes.scene
 def row() -> Consultation:
-    return made.consultation()
+    return consultations_factories.consultation()
 
 
 def add(row: Consultation, **typed: Any) -> Any:
-    return signed(made.facilitator(row)).post(address(row, "items"), typed)
+    return signed(consultations_factories.facilitator(row)).post(address(row, "items"), typed)
 
 
 @pytest.mark.parametrize(
@@ -63,14 +63,14 @@ def add(row: Consultation, **typed: Any) -> Any:
     ],
 )
 def test_each_type_has_its_own_settings(method: Method, typed: dict[str, Any], settings: dict[str, Any]) -> None:
-    row = made.consultation(method)
+    row = consultations_factories.consultation(method)
     answer = add(row, **typed)
     assert answer.status_code == 302, answer.context["form"].errors
     item = row.items.get()
     assert (item.text, item.settings) == (typed["text"], settings)
     assert item.type == typed.get("type", item.type)
     assert item.cost == (int(typed["cost"]) if "cost" in typed else None)
-    page = signed(made.facilitator(row)).get(address(row, "item", item.number))
+    page = signed(consultations_factories.facilitator(row)).get(address(row, "item", item.number))
     assert page.context["form"]["text"].value() == typed["text"]
 
 
@@ -94,15 +94,15 @@ def test_a_wrong_item_is_refused_and_stays(row: Consultation, typed: dict[str, A
 
 
 def test_a_cost_is_needed_where_a_budget_is_spent() -> None:
-    row = made.consultation(Method.BUDGET)
+    row = consultations_factories.consultation(Method.BUDGET)
     Consultation.objects.update(rule={"ballot": "approval", "allocation": "greedy", "budget": 10_000})
     assert add(row, text="Un groupe électrogène").status_code == 422
     assert add(row, text="Un groupe électrogène", cost="4000").status_code == 302
 
 
 def test_many_lines_become_items_and_the_same_list_again_adds_none() -> None:
-    row = made.consultation(Method.BUDGET)
-    client = signed(made.facilitator(row))
+    row = consultations_factories.consultation(Method.BUDGET)
+    client = signed(consultations_factories.facilitator(row))
     lines = {"lines": "Qui prévient ?\n\nOù recharger ?\n qui prévient ? \n"}
     for sentence in ("2 lines are added. 1 was there already.", "0 lines are added. 3 were there already."):
         page = client.post(address(row, "items_many"), lines, follow=True)
@@ -119,16 +119,16 @@ def test_many_lines_become_items_and_the_same_list_again_adds_none() -> None:
     ],
 )
 def test_a_wrong_list_is_refused_and_stays(lines: str, sentence: str) -> None:
-    row = made.consultation(Method.OPINIONS)
-    answer = signed(made.facilitator(row)).post(address(row, "items_many"), {"lines": lines})
+    row = consultations_factories.consultation(Method.OPINIONS)
+    answer = signed(consultations_factories.facilitator(row)).post(address(row, "items_many"), {"lines": lines})
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert lines.strip()[:40] in answer.content.decode()
 
 
 def test_items_change_move_and_go_until_they_are_asked(row: Consultation) -> None:
-    client = signed(made.facilitator(row))
-    first, second = made.item(row, text="un"), made.item(row, text="deux")
+    client = signed(consultations_factories.facilitator(row))
+    first, second = consultations_factories.item(row, text="un"), consultations_factories.item(row, text="deux")
     client.post(address(row, "item_move", second.number), {"way": "up"})
     assert [item.text for item in row.items.all()] == ["deux", "un"]
     client.post(address(row, "item", 1), SCALE | {"text": "deux, mieux dit"})
@@ -139,9 +139,9 @@ def test_items_change_move_and_go_until_they_are_asked(row: Consultation) -> Non
 
 
 def test_what_was_asked_is_locked_and_says_so(row: Consultation) -> None:
-    item = made.item(row, text="un")
-    made.open_round(row, [item])
-    client = signed(made.facilitator(row))
+    item = consultations_factories.item(row, text="un")
+    consultations_factories.open_round(row, [item])
+    client = signed(consultations_factories.facilitator(row))
     assert "asked: locked" in client.get(address(row, "items")).content.decode()
     assert "what was asked once is never changed" in client.get(address(row, "item", 1)).content.decode()
     assert client.post(address(row, "item", 1), SCALE | {"text": "deux"}).status_code == 422
@@ -153,21 +153,21 @@ def test_what_was_asked_is_locked_and_says_so(row: Consultation) -> None:
 
 
 def test_a_stranger_writes_nothing(row: Consultation) -> None:
-    made.item(row)
+    consultations_factories.item(row)
     client = signed(accounts.stranger())
     for route, rest in (("items", ()), ("items_many", ()), ("item", (1,)), ("item_remove", (1,)), ("item_move", (1,))):
         assert client.post(address(row, route, *rest), SCALE).status_code == 403
-    assert signed(made.facilitator(row)).get(address(row, "item", 99)).status_code == 404
+    assert signed(consultations_factories.facilitator(row)).get(address(row, "item", 99)).status_code == 404
 
 
 def test_the_list_asks_as_many_queries_for_forty_items(row: Consultation) -> None:
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     counts = []
     for _ in range(2):
-        made.item(row)
+        consultations_factories.item(row)
         with CaptureQueriesContext(connection) as queries:
             client.get(address(row, "items"))
         counts.append(len(queries))
         for _ in range(20):
-            made.item(row)
+            consultations_factories.item(row)
     assert counts[1] <= counts[0]

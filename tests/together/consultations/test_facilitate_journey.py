@@ -11,14 +11,14 @@ from pytest_django.live_server_helper import LiveServer
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, ItemType, Stage
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.panel import paper_letters
-from boucle.together.consultations.preparing import actions as preparing_actions
+from boucle.together.consultations.setup.actions import consultation
 from tests.factories import accounts, contributions
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.site import axe
 
 FIRST = "La commune prévient chaque foyer la veille."
@@ -32,7 +32,7 @@ SETTINGS = {
 
 @pytest.fixture
 def bron(transactional_db: None) -> Territory:
-    return territories.open_territory(territory=contributions.commune("Bron"))
+    return territories_actions.open_territory(territory=contributions.commune("Bron"))
 
 
 def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
@@ -102,7 +102,7 @@ def open_and_close(page: Page, row: Consultation) -> None:
 def answer_on_paper(page: Page, row: Consultation) -> None:
     """With the keyboard alone, under the code of the letter that was printed."""
     cleo = row.panel.get(contact__name="Cléo")
-    code = paper_letters.print_letters(panellists=[cleo], user=made.facilitator(row))[0].code
+    code = paper_letters.issue_letter_codes(panellists=[cleo], user=consultations_factories.facilitator(row))[0].code
     part(page, "Feuilles papier")
     page.get_by_label("Code de la lettre").focus()
     for typed in (code, "8", "7"):
@@ -147,11 +147,11 @@ def test_without_javascript(page_without_scripts: Page, live_server: LiveServer,
 
 
 def drafted(place: Territory, user: User) -> Consultation:
-    row = made.consultation(territory=place, user=user, access=Access.PANEL)
+    row = consultations_factories.consultation(territory=place, user=user, access=Access.PANEL)
     for type_ in (ItemType.SCALE, ItemType.OPEN, ItemType.CHOICE, ItemType.PLACEMENT):
-        made.item(row, type_, settings=SETTINGS.get(type_, {}))
-    group = preparing_actions.add_group(consultation=row, user=user, name="Soins", population=40)
-    made.invited(row, 3, group=group)
+        consultations_factories.item(row, type_, settings=SETTINGS.get(type_, {}))
+    group = consultation.add_group(consultation=row, user=user, name="Soins", population=40)
+    consultations_factories.invited(row, 3, group=group)
     return row
 
 
@@ -162,10 +162,10 @@ def pages(place: Territory, user: User) -> Iterator[str]:
     here = f"/c/{row.contribution.reference}/facilitate/"
     for part in ("", "settings/", "items/?type=choice", "items/1/", "rule/", "panel/", "panel/draw/", "rounds/"):
         yield here + part
-    made.open_round(row, list(row.items.all()))
+    consultations_factories.open_round(row, list(row.items.all()))
     for part in ("", "items/1/", "rule/", "panel/", "letters/", "sheet/", "rounds/", "paper/", "close/"):
         yield here + part
-    made.close(row)
+    consultations_factories.close(row)
     yield here + "decision/"
 
 

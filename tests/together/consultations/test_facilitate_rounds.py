@@ -14,7 +14,7 @@ from boucle.together.consultations.models import Consultation, Item
 from boucle.together.consultations.rounds import next_step
 from tests import scenes
 from tests.factories import accounts
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations.test_facilitate import address, signed
 
 pytestmark = pytest.mark.django_db
@@ -22,12 +22,12 @@ pytestmark = pytest.mark.django_db
 
 @scenes.scene
 def row() -> Consultation:
-    return made.consultation(access=Access.PANEL)
+    return consultations_factories.consultation(access=Access.PANEL)
 
 
 @scenes.scene
 def public_consultation() -> Consultation:
-    return made.consultation()
+    return consultations_factories.consultation()
 
 
 def moment(**ahead: float) -> str:
@@ -35,15 +35,15 @@ def moment(**ahead: float) -> str:
 
 
 def title(row: Consultation) -> str:
-    return str(signed(made.facilitator(row)).get(address(row, "facilitate")).context["step"].title)
+    return str(signed(consultations_factories.facilitator(row)).get(address(row, "facilitate")).context["step"].title)
 
 
 def test_the_desk_leads_from_the_first_word_to_the_decision(row: Consultation) -> None:
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     assert title(row) == "Write what is asked"
-    item = made.item(row)
+    item = consultations_factories.item(row)
     assert title(row) == "Invite people"
-    made.invited(row, 2)
+    consultations_factories.invited(row, 2)
     assert title(row) == "Plan the first round"
     client.post(address(row, "rounds"), {"items": [item.pk]})
     assert title(row) == "Open the first round"
@@ -68,16 +68,18 @@ def test_the_desk_leads_from_the_first_word_to_the_decision(row: Consultation) -
 
 
 def test_one_round_methods_are_led_to_their_close_and_consent_to_its_own_desk() -> None:
-    row = made.consultation(Method.VOTE)
-    made.close_round(made.open_round(row, [made.item(row, ItemType.PROPOSAL)]))
+    row = consultations_factories.consultation(Method.VOTE)
+    consultations_factories.close_round(
+        consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
+    )
     assert title(row) == "Close the consultation"
-    assert title(made.consultation(Method.CONSENT)) == "Lead the proposal"
+    assert title(consultations_factories.consultation(Method.CONSENT)) == "Lead the proposal"
 
 
 def test_a_round_is_planned_changed_opened_and_given_time(public_consultation: Consultation) -> None:
     row = public_consultation
-    client = signed(made.facilitator(row))
-    first, second = made.item(row), made.item(row)
+    client = signed(consultations_factories.facilitator(row))
+    first, second = consultations_factories.item(row), consultations_factories.item(row)
     form = client.get(address(row, "rounds")).context["form"]
     assert form["items"].value() == [str(first.pk), str(second.pk)]
     assert form["closes_at"].value() is not None
@@ -112,8 +114,8 @@ def test_a_wrong_plan_is_named_and_stays(
     public_consultation: Consultation, typed: dict[str, Any], field: str, sentence: str
 ) -> None:
     row = public_consultation
-    sent = {"items": [made.item(row).pk], "introduction": "Mes mots à moi"} | typed
-    answer = signed(made.facilitator(row)).post(address(row, "rounds"), sent)
+    sent = {"items": [consultations_factories.item(row).pk], "introduction": "Mes mots à moi"} | typed
+    answer = signed(consultations_factories.facilitator(row)).post(address(row, "rounds"), sent)
     assert answer.status_code == 422
     assert answer.context["form"].errors[field] == [sentence]
     assert "Mes mots à moi" in answer.content.decode()
@@ -121,8 +123,8 @@ def test_a_wrong_plan_is_named_and_stays(
 
 
 def test_what_cannot_be_opened_or_closed_is_said(row: Consultation) -> None:
-    client = signed(made.facilitator(row))
-    client.post(address(row, "rounds"), {"items": [made.item(row).pk]})
+    client = signed(consultations_factories.facilitator(row))
+    client.post(address(row, "rounds"), {"items": [consultations_factories.item(row).pk]})
     page = client.post(address(row, "round_open", 1), follow=True)
     assert "Invite at least two people" in page.content.decode()
     assert "This round is not open." in client.post(address(row, "round_close", 1), follow=True).content.decode()
@@ -137,18 +139,18 @@ def test_the_second_round_proposes_what_is_not_settled_and_what_the_coding_made(
     public_consultation: Consultation,
 ) -> None:
     row = public_consultation
-    question = made.item(row, ItemType.OPEN)
-    settled, moving = made.item(row), made.item(row)
-    made.close_round(made.open_round(row, [question, settled, moving]))
+    question = consultations_factories.item(row, ItemType.OPEN)
+    settled, moving = consultations_factories.item(row), consultations_factories.item(row)
+    consultations_factories.close_round(consultations_factories.open_round(row, [question, settled, moving]))
     Item.objects.filter(pk=settled.pk).update(verdict="agreed")
     Item.objects.exclude(pk=settled.pk).update(verdict="", settled_in=None)
-    coded = made.item(row, text="Venue d’un code")
-    assert next_step.list_proposed_items(row, list(row.rounds.all())) == [moving, coded]
+    coded = consultations_factories.item(row, text="Venue d’un code")
+    assert next_step.list_default_items(row, list(row.rounds.all())) == [moving, coded]
 
 
 def test_a_stranger_turns_no_round(public_consultation: Consultation) -> None:
     row = public_consultation
-    made.open_round(row)
+    consultations_factories.open_round(row)
     client = signed(accounts.stranger())
     for route, rest in (
         ("rounds", ()),
@@ -166,22 +168,22 @@ def test_a_stranger_turns_no_round(public_consultation: Consultation) -> None:
 def test_a_crisis_proposes_a_day_and_calm_two_weeks() -> None:
     ends = []
     for is_fast in (True, False):
-        row = made.consultation(is_fast=is_fast)
-        made.item(row)
-        form = signed(made.facilitator(row)).get(address(row, "rounds")).context["form"]
+        row = consultations_factories.consultation(is_fast=is_fast)
+        consultations_factories.item(row)
+        form = signed(consultations_factories.facilitator(row)).get(address(row, "rounds")).context["form"]
         ends.append((form.initial["closes_at"].date() - clock.today()).days)
     assert ends == [1, 14]
 
 
 @pytest.mark.parametrize("route", ["facilitate", "rounds"])
 def test_a_crowd_asks_no_more_queries(row: Consultation, route: str) -> None:
-    client = signed(made.facilitator(row))
-    made.invited(row, 2)
-    made.open_round(row)
+    client = signed(consultations_factories.facilitator(row))
+    consultations_factories.invited(row, 2)
+    consultations_factories.open_round(row)
     counts = []
     for _ in range(2):
         with CaptureQueriesContext(connection) as queries:
             client.get(address(row, route))
         counts.append(len(queries))
-        made.invited(row, 10)
+        consultations_factories.invited(row, 10)
     assert counts[1] <= counts[0]

@@ -7,9 +7,9 @@ import pytest
 
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.preparing.rule import START
+from boucle.together.consultations.setup.decision_rule import DEFAULT_RULES
 from tests import scenes
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations.test_facilitate import address, signed
 
 pytestmark = pytest.mark.django_db
@@ -30,16 +30,16 @@ DELPHI = {
 
 @scenes.scene
 def row() -> Consultation:
-    return made.consultation()
+    return consultations_factories.consultation()
 
 
 def write(row: Consultation, **typed: Any) -> Any:
-    return signed(made.facilitator(row)).post(address(row, "rule"), typed)
+    return signed(consultations_factories.facilitator(row)).post(address(row, "rule"), typed)
 
 
 def filled(row: Consultation) -> dict[str, Any]:
     """What a browser would send back without a change."""
-    form = signed(made.facilitator(row)).get(address(row, "rule")).context["form"]
+    form = signed(consultations_factories.facilitator(row)).get(address(row, "rule")).context["form"]
     values = {name: form[name].value() for name in form.fields}
     return {name: value for name, value in values.items() if value not in (None, False, "")}
 
@@ -60,14 +60,14 @@ def test_plain_fields_make_the_rule_of_a_delphi(row: Consultation) -> None:
 
 @pytest.mark.parametrize("method", list(Method))
 def test_a_rule_saved_as_it_was_says_the_same(method: Method) -> None:
-    row = made.consultation(method)
+    row = consultations_factories.consultation(method)
     assert write(row, **filled(row)).status_code == 302
     saved = Consultation.objects.get().rule
-    assert saved == START[method] | ({"stop": {"rounds_at_most": 3}} if method == Method.DELPHI else {})
+    assert saved == DEFAULT_RULES[method] | ({"stop": {"rounds_at_most": 3}} if method == Method.DELPHI else {})
 
 
 def test_what_has_no_field_is_not_lost(row: Consultation) -> None:
-    letter = START[Method.DELPHI] | {"ipras": True, "consensus": {"iqr_at_most": 3, "share_at_least": 0.5}}
+    letter = DEFAULT_RULES[Method.DELPHI] | {"ipras": True, "consensus": {"iqr_at_most": 3, "share_at_least": 0.5}}
     assert write(row, letter=orjson.dumps(letter).decode()).status_code == 302
     assert Consultation.objects.get().rule == letter
     assert write(row, **filled(row) | {"iqr": "2"}).status_code == 302
@@ -104,11 +104,11 @@ def test_what_has_no_field_is_not_lost(row: Consultation) -> None:
     ],
 )
 def test_a_wrong_rule_is_named_and_stays(method: Method, typed: dict[str, Any], field: str, sentence: str) -> None:
-    row = made.consultation(method)
+    row = consultations_factories.consultation(method)
     answer = write(row, **typed)
     assert answer.status_code == 422
     assert answer.context["form"].errors[field] == [sentence]
-    assert Consultation.objects.get().rule == START[method]
+    assert Consultation.objects.get().rule == DEFAULT_RULES[method]
 
 
 @pytest.mark.parametrize(
@@ -125,12 +125,12 @@ def test_a_letter_that_does_not_read_is_refused_and_stays(row: Consultation, let
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert "".join(answer.context["letter"]["letter"].value().split()) == "".join(letter.split())
-    assert Consultation.objects.get().rule == START[Method.DELPHI]
+    assert Consultation.objects.get().rule == DEFAULT_RULES[Method.DELPHI]
 
 
 def test_a_locked_rule_shows_its_print_and_takes_nothing(row: Consultation) -> None:
-    made.open_round(row)
-    page = signed(made.facilitator(row)).get(address(row, "rule")).content.decode()
+    consultations_factories.open_round(row)
+    page = signed(consultations_factories.facilitator(row)).get(address(row, "rule")).content.decode()
     row = Consultation.objects.get()
     assert row.rule_hash in page and "Nobody can change it, not even you." in page
     assert "Save the rule" not in page

@@ -5,18 +5,17 @@ from datetime import timedelta
 import pytest
 
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import Letter
+from boucle.together.consultations.ballots import codes
+from boucle.together.consultations.ballots.actions import answers, participants
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Panellist, PanelPass, Round, Voice, VoicePass
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.panel import letters
-from boucle.together.consultations.queries import finding
-from boucle.together.consultations.sheets import actions as sheets_actions
-from boucle.together.consultations.sheets import codes
-from boucle.together.consultations.sheets import voices as sheets_voices
-from tests.factories import consultations as made
+from boucle.together.consultations.panel import emails
+from boucle.together.consultations.queries import lookups
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations.test_facilitate import signed
 from tests.together.consultations.test_panel import code_in
 
@@ -25,9 +24,9 @@ LOST = "/take-part/lost/"
 
 
 def answer(round_: Round, code: str, value: int = 7) -> Voice:
-    voice = sheets_actions.open_voice(code=code)
-    sheets_actions.keep_answer(voice=voice, item=round_.asked.get().item, value=value)
-    sheets_actions.send_sheet(voice=voice, code=code)
+    voice = answers.get_or_create_participant(code=code)
+    answers.save_answer(participant=voice, item=round_.asked.get().item, value=value)
+    answers.submit_ballot(participant=voice, code=code)
     return voice
 
 
@@ -36,9 +35,9 @@ def latest(somebody: Panellist) -> str:
 
 
 def test_a_lost_link_is_replaced_by_the_address_alone_and_the_page_tells_nobody_who_is_invited() -> None:
-    row = made.consultation(access=Access.PANEL)
-    somebody = made.invited(row, 3)[0].panellist
-    made.open_round(row)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    somebody = consultations_factories.invited(row, 3)[0].panellist
+    consultations_factories.open_round(row)
     before, client = Letter.objects.count(), signed()
     assert somebody.contact is not None
     known = client.post(LOST, {"email": somebody.contact.email.upper()})
@@ -46,20 +45,20 @@ def test_a_lost_link_is_replaced_by_the_address_alone_and_the_page_tells_nobody_
     unknown = client.post(LOST, {"email": "personne@exemple.fr"})
     assert known.content == unknown.content == again.content
     assert Letter.objects.count() == before + 1  # not one for each press
-    assert finding.find_panellist_of_code(latest(somebody)) == somebody
+    assert lookups.find_panellist_by_code(latest(somebody)) == somebody
     assert client.post(LOST, {"email": "pas une adresse"}).status_code == 422
 
 
 def test_no_print_of_the_panel_is_a_print_of_a_voice_and_passes_tell_nobody_apart() -> None:
-    row = made.consultation(access=Access.PANEL)
-    people = made.invited(row, 6)
-    first = made.open_round(row)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    people = consultations_factories.invited(row, 6)
+    first = consultations_factories.open_round(row)
     for one in people:
         answer(first, latest(one.panellist))
-    made.close_round(first)
-    second = made.open_round(row)
+    consultations_factories.close_round(first)
+    second = consultations_factories.open_round(row)
     assert people[0].panellist.contact is not None
-    letters.send_again(email=people[0].panellist.contact.email)
+    emails.resend_links(email=people[0].panellist.contact.email)
     for one in people:
         answer(second, latest(one.panellist))
     panel = set(PanelPass.objects.values_list("code_hash", flat=True)) | set(
@@ -70,66 +69,66 @@ def test_no_print_of_the_panel_is_a_print_of_a_voice_and_passes_tell_nobody_apar
     )
     assert not panel & voices
     assert len({one.passes.count() for one in row.panel.all()}) == 1  # who lost a letter is like the others
-    made.close_round(second)
+    consultations_factories.close_round(second)
     assert not Letter.objects.filter(template=Template.PANEL_REMINDER).exists()
 
 
 def test_one_person_sends_one_sheet_in_a_round_by_whichever_code() -> None:
-    row = made.consultation(access=Access.PANEL)
-    somebody = made.invited(row, 2)[0]
-    round_ = made.open_round(row)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    somebody = consultations_factories.invited(row, 2)[0]
+    round_ = consultations_factories.open_round(row)
     other = latest(somebody.panellist)
-    second = sheets_actions.open_voice(code=other)  # opened before the first one was sent
+    second = answers.get_or_create_participant(code=other)  # opened before the first one was sent
     answer(round_, somebody.code)
-    sheets_actions.keep_answer(voice=second, item=round_.asked.get().item, value=1)
-    with pytest.raises(NotPossible):
-        sheets_actions.send_sheet(voice=second, code=other)
-    third = panel_actions.renew_code(panellist=somebody.panellist, user=made.facilitator(row)).code
+    answers.save_answer(participant=second, item=round_.asked.get().item, value=1)
+    with pytest.raises(NotAllowedError):
+        answers.submit_ballot(participant=second, code=other)
+    third = panel_actions.renew_code(panellist=somebody.panellist, user=consultations_factories.facilitator(row)).code
     page = signed().get(f"/take-part/{third}/")
     assert page.status_code == 200 and "Your answer is counted" in page.content.decode()
     answer(round_, somebody.code, 3)  # by their own link it may still change
 
 
 def test_a_new_letter_finds_the_answers_of_its_device_or_of_a_code_that_is_typed() -> None:
-    row = made.consultation(access=Access.PANEL)
-    one, other = made.invited(row, 2)
-    first = made.open_round(row)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    one, other = consultations_factories.invited(row, 2)
+    first = consultations_factories.open_round(row)
     client, elsewhere = signed(), signed()
     client.get(f"/take-part/{one.code}/")
     answer(first, one.code)
-    made.close_round(first)
-    made.open_round(row, [first.asked.get().item])
+    consultations_factories.close_round(first)
+    consultations_factories.open_round(row, [first.asked.get().item])
     fresh = latest(one.panellist)
     page = elsewhere.get(f"/take-part/{fresh}/")  # a scanner of mails, or another telephone
     assert "You answered an earlier round?" in page.content.decode()
-    assert sheets_actions.open_voice(code=fresh) != sheets_actions.open_voice(code=one.code)
+    assert answers.get_or_create_participant(code=fresh) != answers.get_or_create_participant(code=one.code)
     assert elsewhere.post(f"/take-part/{fresh}/former/", {"code": other.code}).status_code == 422
     client.get(f"/take-part/{fresh}/")
-    assert sheets_actions.open_voice(code=fresh) == sheets_actions.open_voice(code=one.code)
-    third = panel_actions.renew_code(panellist=one.panellist, user=made.facilitator(row)).code
+    assert answers.get_or_create_participant(code=fresh) == answers.get_or_create_participant(code=one.code)
+    third = panel_actions.renew_code(panellist=one.panellist, user=consultations_factories.facilitator(row)).code
     assert elsewhere.get(f"/take-part/{third}/", follow=True).status_code == 200
     assert elsewhere.post(f"/take-part/{third}/former/", {"code": one.code.lower()}).status_code == 302
-    assert sheets_actions.open_voice(code=third) == sheets_actions.open_voice(code=one.code)
+    assert answers.get_or_create_participant(code=third) == answers.get_or_create_participant(code=one.code)
     assert Voice.objects.count() == 1
 
 
 def test_whoever_began_to_vote_on_a_map_gets_no_second_voice() -> None:
-    row = made.consultation(Method.OPINIONS, access=Access.PANEL)
-    somebody = made.invited(row, 2)[0]
-    round_ = made.open_round(row, [made.item(row, ItemType.STATEMENT)])
-    sheets_actions.open_voice(code=somebody.code)
-    with pytest.raises(sheets_voices.AlreadyAnswered):
-        sheets_actions.open_voice(code=latest(somebody.panellist))
-    with clock.at(clock.now() + timedelta(days=1)):
-        panel_actions.remind_late(round=round_, user=made.facilitator(row))
+    row = consultations_factories.consultation(Method.OPINIONS, access=Access.PANEL)
+    somebody = consultations_factories.invited(row, 2)[0]
+    round_ = consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.STATEMENT)])
+    answers.get_or_create_participant(code=somebody.code)
+    with pytest.raises(participants.AlreadyAnsweredError):
+        answers.get_or_create_participant(code=latest(somebody.panellist))
+    with clock.freeze(clock.now() + timedelta(days=1)):
+        panel_actions.remind_nonrespondents(round=round_, user=consultations_factories.facilitator(row))
     reminders = {one.contact_id: one.once for one in Letter.objects.filter(template=Template.PANEL_REMINDER)}
     assert reminders[somebody.panellist.contact_id] == {}  # a link that would open nothing is not written
     assert sum(1 for once in reminders.values() if once) == 1
 
 
 def test_an_open_vote_takes_one_answer_from_a_device_and_says_what_was_checked() -> None:
-    row = made.consultation(Method.VOTE)
-    made.open_round(row, [made.item(row, ItemType.PROPOSAL)])
+    row = consultations_factories.consultation(Method.VOTE)
+    consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
     client, join = signed(), f"/c/{row.contribution.reference}/join/"
     client.post(join)
     for _again in range(2):
@@ -137,14 +136,14 @@ def test_an_open_vote_takes_one_answer_from_a_device_and_says_what_was_checked()
     assert Voice.objects.count() == 1
     signed().post(join)
     assert Voice.objects.count() == 2
-    made.close(row)
+    consultations_factories.close(row)
     for page, said in (("", "one answer for each device"), ("report/", "One answer for each device")):
         assert said in client.get(f"/c/{row.contribution.reference}/results/{page}").content.decode()
 
 
 def test_where_a_code_comes_by_mail_an_address_answers_once() -> None:
-    row = made.consultation(Method.VOTE, access=Access.MAIL)
-    round_ = made.open_round(row, [made.item(row, ItemType.PROPOSAL)])
+    row = consultations_factories.consultation(Method.VOTE, access=Access.MAIL)
+    round_ = consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
     join = f"/c/{row.contribution.reference}/join/"
     door = signed().get(f"/c/{row.contribution.reference}/").content.decode()
     assert f'action="{join}"' in door and "Your code comes by mail." in door
@@ -156,8 +155,8 @@ def test_where_a_code_comes_by_mail_an_address_answers_once() -> None:
     assert (row.panel.count(), Voice.objects.count()) == (2, 0)
     somebody = row.panel.order_by("pk")[0]
     answer(round_, code_in(Letter.objects.filter(contact=somebody.contact).order_by("pk")[0]), 1)
-    with pytest.raises(sheets_voices.AlreadyAnswered):
-        sheets_actions.open_voice(code=latest(somebody))
-    with pytest.raises(NotPossible):
-        sheets_actions.join_consultation(consultation=row)
-    assert codes.read_code(latest(row.panel.order_by("pk")[1]))
+    with pytest.raises(participants.AlreadyAnsweredError):
+        answers.get_or_create_participant(code=latest(somebody))
+    with pytest.raises(NotAllowedError):
+        answers.join_consultation(consultation=row)
+    assert codes.normalize_code(latest(row.panel.order_by("pk")[1]))

@@ -11,15 +11,14 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
-from boucle.together.consultations.engine.naming import Leans
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
+from boucle.together.consultations.engine.group_matching import Leans
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, GroupName, Item
-from boucle.together.consultations.opinions import maps as opinions_maps
-from boucle.together.consultations.opinions import names as opinions_names
-from boucle.together.consultations.opinions import statements as opinions_statements
+from boucle.together.consultations.opinions import actions as opinions_actions
+from boucle.together.consultations.opinions import group_names, maps
 from tests.factories import accounts
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations import conversations
 from tests.together.consultations.test_facilitate import address, signed
 
@@ -35,26 +34,30 @@ def no_map_kept() -> None:
 def two_groups(**settings: Any) -> tuple[Consultation, list[Item]]:
     row, items = conversations.opened(**settings)
     conversations.two_camps(row, items)
-    opinions_maps.refresh_map(row)
+    maps.refresh_map(row)
     return row, items
 
 
 def leans(row: Consultation) -> list[dict[str, float]]:
-    found = opinions_maps.find_map(row)
+    found = maps.find_map(row)
     assert found is not None
-    return opinions_names.list_leans(found)
+    return group_names.list_leans(found)
 
 
 def give(row: Consultation, group: int = 0, name: str = NAME, sentence: str = SENTENCE) -> GroupName:
-    return opinions_names.name_group(
-        consultation=row, user=made.facilitator(row), name=name, sentence=sentence, leans=leans(row)[group]
+    return group_names.name_group(
+        consultation=row,
+        user=consultations_factories.facilitator(row),
+        name=name,
+        sentence=sentence,
+        leans=leans(row)[group],
     )
 
 
 def names(row: Consultation) -> dict[int, str]:
-    found = opinions_maps.find_map(row)
+    found = maps.find_map(row)
     assert found is not None
-    return {group: one.name for group, one in opinions_names.find_group_names(row, found).given.items()}
+    return {group: one.name for group, one in group_names.match_group_names(row, found).by_group.items()}
 
 
 def shown(row: Consultation, route: str = "results") -> str:
@@ -63,7 +66,7 @@ def shown(row: Consultation, route: str = "results") -> str:
 
 def test_a_name_given_on_the_page_is_on_the_map_its_table_and_its_file() -> None:
     row, _items = two_groups()
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     form = client.get(address(row, "groups")).context["groups"][1].form
     sent = {"letter": "B", "seen": form["seen"].value(), "name": NAME, "sentence": SENTENCE}
     page = client.post(address(row, "groups"), sent, follow=True)
@@ -79,10 +82,10 @@ def test_a_name_given_on_the_page_is_on_the_map_its_table_and_its_file() -> None
 def test_the_holder_of_a_code_reads_the_name_of_their_group() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    voice, code = made.voice(row)
+    voice, code = consultations_factories.voice(row)
     for item, value in zip(items, conversations.camp(1, 1)[0], strict=True):
-        opinions_statements.cast_vote(voice=voice, item=item, value=value)
-    opinions_maps.refresh_map(row)
+        opinions_actions.cast_vote(participant=voice, item=item, value=value)
+    maps.refresh_map(row)
     give(row)
     page = Client().get(reverse("consultations:own_map", args=[code])).content.decode()
     assert "vous êtes dans le groupe A" in page
@@ -100,22 +103,22 @@ def test_a_name_follows_its_group_when_its_letter_changes() -> None:
     row, items = conversations.opened()
     for says in conversations.camp(8, 1) + conversations.camp(6, -1):
         conversations.person(row, items, says)
-    opinions_maps.refresh_map(row)
+    maps.refresh_map(row)
     give(row, 1)
     assert names(row) == {1: NAME}
     for says in conversations.camp(6, -1):
         conversations.person(row, items, says)
-    opinions_maps.refresh_map(row)
+    maps.refresh_map(row)
     assert names(row) == {0: NAME}
 
 
 def test_a_name_falls_away_with_its_group_is_told_and_comes_back_with_it() -> None:
     row, items = two_groups()
     strange: Leans = {str(item.number): (-1.0) ** (number // 3) for number, item in enumerate(items)}
-    opinions_names.name_group(consultation=row, user=made.facilitator(row), name=NAME, leans=strange)
+    group_names.name_group(consultation=row, user=consultations_factories.facilitator(row), name=NAME, leans=strange)
     assert names(row) == {}
     assert NAME not in shown(row)
-    page = signed(made.facilitator(row)).get(address(row, "groups")).content.decode()
+    page = signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
     assert "Names that have lost their group" in page and NAME in page
     GroupName.objects.update(leans=leans(row)[0])
     assert names(row) == {0: NAME}
@@ -126,29 +129,31 @@ def test_a_group_has_one_name_and_two_groups_never_the_same() -> None:
     give(row)
     give(row, name="Un autre nom")
     assert names(row) == {0: "Un autre nom"}
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         give(row, 1, name="un AUTRE nom")
 
 
 def test_a_name_is_taken_back() -> None:
     row, _items = two_groups()
     given = give(row)
-    page = signed(made.facilitator(row)).post(address(row, "group_take_back", given.pk), follow=True)
+    page = signed(consultations_factories.facilitator(row)).post(address(row, "group_take_back", given.pk), follow=True)
     assert "The name is taken back." in page.content.decode()
     assert GroupName.objects.count() == 0
 
 
 def test_names_are_given_after_the_close_until_it_is_decided() -> None:
     row, _items = two_groups()
-    row = made.close(row)
+    row = consultations_factories.close(row)
     give(row)
     Consultation.objects.filter(pk=row.pk).update(stage=Stage.DECIDED)
     row.refresh_from_db()
-    with pytest.raises(NotPossible):
+    with pytest.raises(NotAllowedError):
         give(row, 1, name="Trop tard")
-    with pytest.raises(NotPossible):
-        opinions_names.take_name_back(consultation=row, user=made.facilitator(row), number=GroupName.objects.get().pk)
-    page = signed(made.facilitator(row)).get(address(row, "groups")).content.decode()
+    with pytest.raises(NotAllowedError):
+        group_names.delete_group_name(
+            consultation=row, user=consultations_factories.facilitator(row), number=GroupName.objects.get().pk
+        )
+    page = signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
     assert NAME in page and "<form" not in page[page.index("Names of the groups") :]
 
 
@@ -162,7 +167,7 @@ def test_names_are_given_after_the_close_until_it_is_decided() -> None:
 )
 def test_what_names_no_group_is_refused_and_stays(typed: dict[str, str], sentence: str) -> None:
     row, _items = two_groups()
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     form = client.get(address(row, "groups")).context["groups"][0].form
     sent = {"letter": "A", "seen": form["seen"].value(), "name": NAME, "sentence": SENTENCE, **typed}
     answer = client.post(address(row, "groups"), sent)
@@ -173,21 +178,30 @@ def test_what_names_no_group_is_refused_and_stays(typed: dict[str, str], sentenc
 
 def test_whoever_facilitates_sees_no_group_before_the_close_where_results_are_hidden() -> None:
     row, _items = two_groups(is_hidden=True)
-    page = signed(made.facilitator(row)).get(address(row, "groups")).content.decode()
+    page = signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
     assert "Results stay hidden until the close" in page and "Group A" not in page
 
 
 def test_a_map_that_is_not_open_or_has_no_groups_says_so() -> None:
-    bare = made.consultation(conversations.Method.OPINIONS)
-    assert "before people vote" in signed(made.facilitator(bare)).get(address(bare, "groups")).content.decode()
-    with pytest.raises(NotPossible):
-        opinions_names.name_group(consultation=bare, user=made.facilitator(bare), name=NAME, leans={})
+    bare = consultations_factories.consultation(conversations.Method.OPINIONS)
+    assert (
+        "before people vote"
+        in signed(consultations_factories.facilitator(bare)).get(address(bare, "groups")).content.decode()
+    )
+    with pytest.raises(NotAllowedError):
+        group_names.name_group(consultation=bare, user=consultations_factories.facilitator(bare), name=NAME, leans={})
     row, items = conversations.opened()
-    assert "There is no map yet" in signed(made.facilitator(row)).get(address(row, "groups")).content.decode()
+    assert (
+        "There is no map yet"
+        in signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
+    )
     for _ in range(12):
         conversations.person(row, items, [1] * len(items))
-    opinions_maps.refresh_map(row)
-    assert "Everybody votes the same" in signed(made.facilitator(row)).get(address(row, "groups")).content.decode()
+    maps.refresh_map(row)
+    assert (
+        "Everybody votes the same"
+        in signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
+    )
 
 
 def test_a_stranger_names_nothing() -> None:
@@ -195,15 +209,15 @@ def test_a_stranger_names_nothing() -> None:
     given = give(row)
     somebody = accounts.stranger()
     for forbidden in (
-        lambda: opinions_names.name_group(consultation=row, user=somebody, name="Faux", leans=leans(row)[0]),
-        lambda: opinions_names.take_name_back(consultation=row, user=somebody, number=given.pk),
+        lambda: group_names.name_group(consultation=row, user=somebody, name="Faux", leans=leans(row)[0]),
+        lambda: group_names.delete_group_name(consultation=row, user=somebody, number=given.pk),
     ):
-        with pytest.raises(NotAllowed):
+        with pytest.raises(ForbiddenError):
             forbidden()
     assert signed(somebody).get(address(row, "groups")).status_code == 403
     assert signed(somebody).post(address(row, "group_take_back", given.pk)).status_code == 403
-    other = made.consultation()
-    assert signed(made.facilitator(other)).get(address(other, "groups")).status_code == 404
+    other = consultations_factories.consultation()
+    assert signed(consultations_factories.facilitator(other)).get(address(other, "groups")).status_code == 404
 
 
 def test_two_names_of_a_consultation_are_never_the_same() -> None:
@@ -215,7 +229,7 @@ def test_two_names_of_a_consultation_are_never_the_same() -> None:
 
 def test_the_page_asks_as_many_queries_for_many_names_as_for_one() -> None:
     row, _items = two_groups()
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     client.get(address(row, "groups"))  # what is looked up once stays known
     found = []
     for group in (0, 1):

@@ -8,10 +8,10 @@ from playwright.sync_api import Locator, Page, ViewportSize, expect
 
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs
-from boucle.together.consultations.deciding import decision as deciding_decision
+from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access, ItemType, Method
 from config import translations
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.site import axe
 from tests.together.consultations.clicking import link
 
@@ -34,11 +34,11 @@ def press_on_first_screen(found: Locator) -> None:
 
 def test_a_vote_from_its_invitation_to_its_decision(page: Page) -> None:
     translations.compile_all()
-    row = made.consultation(Method.VOTE, access=Access.PANEL)
-    somebody = made.invited(row, 2)[0].panellist.contact
+    row = consultations_factories.consultation(Method.VOTE, access=Access.PANEL)
+    somebody = consultations_factories.invited(row, 2)[0].panellist.contact
     assert somebody is not None
-    item = made.item(row, ItemType.PROPOSAL, "Ouvrir la salle le dimanche ?")
-    made.open_round(row, [item])
+    item = consultations_factories.item(row, ItemType.PROPOSAL, "Ouvrir la salle le dimanche ?")
+    consultations_factories.open_round(row, [item])
     page.set_viewport_size(PHONE)
     opened(page, somebody.email)
     expect(page.get_by_role("heading", level=1)).to_contain_text("Ouvrir la salle le dimanche")
@@ -52,11 +52,15 @@ def test_a_vote_from_its_invitation_to_its_decision(page: Page) -> None:
     opened(page, somebody.email)  # the device finds the answer by the new link
     expect(page.get_by_text("Votre feuille compte")).to_be_visible()
     axe.assert_accessible(page)
-    made.close(row)
-    outcomes = {item: deciding_decision.ItemOutcome(True, "Le vote le demande.")}
+    consultations_factories.close(row)
+    outcomes = {item: decisions_actions.ItemOutcome(True, "Le vote le demande.")}
     review = clock.today().replace(year=clock.today().year + 1, day=1)
-    deciding_decision.publish_decision(
-        consultation=row, user=made.facilitator(row), text="Elle ouvre.", review_on=review, outcomes=outcomes
+    decisions_actions.publish_decision(
+        consultation=row,
+        user=consultations_factories.facilitator(row),
+        text="Elle ouvre.",
+        review_on=review,
+        outcomes=outcomes,
     )
     opened(page, somebody.email)
     expect(page.get_by_text("Elle ouvre.")).to_be_visible()
@@ -67,8 +71,10 @@ def test_a_vote_from_its_invitation_to_its_decision(page: Page) -> None:
 def test_one_browser_joins_an_open_vote_once(page: Page) -> None:
     """Its cookies go back to the pages that read them, and to no other."""
     translations.compile_all()
-    row = made.consultation(Method.VOTE)
-    made.open_round(row, [made.item(row, ItemType.PROPOSAL, "Ouvrir la salle le dimanche ?")])
+    row = consultations_factories.consultation(Method.VOTE)
+    consultations_factories.open_round(
+        row, [consultations_factories.item(row, ItemType.PROPOSAL, "Ouvrir la salle le dimanche ?")]
+    )
     page.set_viewport_size(PHONE)
     for visit in range(2):
         page.goto(f"/c/{row.contribution.reference}/")

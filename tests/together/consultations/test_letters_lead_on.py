@@ -11,20 +11,20 @@ import pytest
 
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.coding import actions as coding_actions
 from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.consent import process
-from boucle.together.consultations.deciding import decision as deciding_decision
+from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access, ConsentStep, ItemType, Method
 from boucle.together.consultations.models import Answer, Consultation, Item, Panellist, Sheet
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.queries import public
-from boucle.together.consultations.rounds import actions as rounds_actions
 from boucle.together.consultations.rounds import next_step
+from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.vote import results as vote_results
 from tests import scenes
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations.clicking import Person, link
 from tests.together.consultations.test_facilitate import address, signed
 
@@ -36,8 +36,8 @@ class Group:
     """The people of one consultation, and what its facilitator does between their letters."""
 
     def __init__(self, method: Method) -> None:
-        self.row = made.consultation(method, access=Access.PANEL)
-        self.user = made.facilitator(self.row)
+        self.row = consultations_factories.consultation(method, access=Access.PANEL)
+        self.user = consultations_factories.facilitator(self.row)
         self.people = [Person(f"p{number}@exemple.fr", keeps_device=number != FORGETFUL) for number in range(5)]
         for person in self.people:
             self.invite(ContactDetails(email=person.address))
@@ -71,14 +71,14 @@ class Group:
 
     def decide(self) -> None:
         """The end: everybody with an address is led to what was decided."""
-        self.row = made.close(self.row)
+        self.row = consultations_factories.close(self.row)
         items = self.row.items.exclude(type=ItemType.OPEN)
-        deciding_decision.publish_decision(
+        decisions_actions.publish_decision(
             consultation=self.row,
             user=self.user,
             text="La commune commence lundi.",
             review_on=(clock.now() + timedelta(days=90)).date(),
-            outcomes={item: deciding_decision.ItemOutcome(True, "Le groupe le demande.") for item in items},
+            outcomes={item: decisions_actions.ItemOutcome(True, "Le groupe le demande.") for item in items},
         )
         for person in self.people[:5]:
             page = person.client.get(link(person.letter()))
@@ -86,14 +86,16 @@ class Group:
 
 
 def days(number: int) -> AbstractContextManager[None]:
-    return clock.at(clock.now() + timedelta(days=number))
+    return clock.freeze(clock.now() + timedelta(days=number))
 
 
 @scenes.scene
 def asked_group() -> Group:
     """A Delphi whose first round, an open question, six people answered by their letters."""
     group = Group(Method.DELPHI)
-    made.open_round(group.row, [made.item(group.row, ItemType.OPEN, "Que manque-t-il le soir ?")])
+    consultations_factories.open_round(
+        group.row, [consultations_factories.item(group.row, ItemType.OPEN, "Que manque-t-il le soir ?")]
+    )
     group.everybody({"value": "Une lampe dans l’escalier.", "may_quote": "on"})
     return group
 
@@ -101,27 +103,27 @@ def asked_group() -> Group:
 def test_a_delphi_of_three_rounds_is_walked_by_its_letters(asked_group: Group) -> None:
     group = asked_group
     assert group.sent() == 6
-    made.close_round(group.row.rounds.get(number=1))
+    consultations_factories.close_round(group.row.rounds.get(number=1))
     group.row.refresh_from_db()
-    assert next_step.find_facilitator_step(group.row, list(group.row.rounds.all())).route == "coding"
+    assert next_step.get_next_step(group.row, list(group.row.rounds.all())).route == "coding"
     item = born(group.row, group.row.items.get())
     with days(7):
-        made.open_round(group.row, [item])
+        consultations_factories.open_round(group.row, [item])
         group.everybody(*({"value": str(mark)} for mark in (1, 9, 2, 8, 1, 9)))
         seen = group.people[0].seen
         assert "Née de 6 réponses libres d’un tour précédent" in seen and "Une lampe, dit quelqu’un." in seen
         assert "Ce que vous aviez écrit" in seen or "Une lampe dans l’escalier." in seen
         assert group.sent() == 6
-        made.close_round(group.row.rounds.get(number=2))
+        consultations_factories.close_round(group.row.rounds.get(number=2))
     with days(14):
-        made.open_round(group.row, [item])
+        consultations_factories.open_round(group.row, [item])
         group.everybody({"value": "8"})
         assert "Trait sous le 1" in group.people[0].seen  # their own mark, found again by the new link
         assert "Trait sous" not in group.people[FORGETFUL].seen  # nothing joins a lost letter to an answer
         assert group.sent() == 6
-        made.close_round(group.row.rounds.get(number=3))
-        with pytest.raises(NotPossible, match="3"):
-            rounds_actions.plan_round(consultation=group.row, user=group.user, items=[item])
+        consultations_factories.close_round(group.row.rounds.get(number=3))
+        with pytest.raises(NotAllowedError, match="3"):
+            rounds.plan_round(consultation=group.row, user=group.user, items=[item])
         group.decide()
         results = signed().get(address(group.row, "results")).content.decode()
         assert "6 people answered" in results  # not eight: one of them spoke by three voices
@@ -129,12 +131,14 @@ def test_a_delphi_of_three_rounds_is_walked_by_its_letters(asked_group: Group) -
 
 def born(row: Consultation, question: Item) -> Item:
     """What the facilitator makes of the open answers: a code, an item, words beside it."""
-    user = made.facilitator(row)
+    user = consultations_factories.facilitator(row)
     code = coding_actions.add_code(consultation=row, user=user, label="lampes")
     answers = list(Answer.objects.filter(item=question))
     coding_actions.code_answers(consultation=row, user=user, ticks={answer.pk: [code.pk] for answer in answers})
-    item = coding_actions.item_of_codes(consultation=row, user=user, text="La commune prête des lampes.", codes=[code])
-    coding_actions.write_quotes(
+    item = coding_actions.create_item_from_codes(
+        consultation=row, user=user, text="La commune prête des lampes.", codes=[code]
+    )
+    coding_actions.set_quotes(
         item=item, user=user, words=[coding_actions.QuotedPassage(answers[0].pk, "Une lampe, dit quelqu’un.")]
     )
     return item
@@ -144,10 +148,10 @@ def born(row: Consultation, question: Item) -> Item:
 def reacted_group() -> Group:
     """A proposal that six people asked about, and reacted to, by their letters."""
     group = Group(Method.CONSENT)
-    consent_actions.write_proposal(
+    consent_actions.save_proposal(
         consultation=group.row, user=group.user, text="La salle ouvre chaque soir de coupure."
     )
-    consent_actions.begin_consent(consultation=group.row, user=group.user)
+    consent_actions.start_consent(consultation=group.row, user=group.user)
     group.everybody({"text": "Qui ouvre ?"})
     for question in group.row.remarks.all():
         consent_actions.answer_question(remark=question, user=group.user, text="La mairie.")
@@ -160,21 +164,24 @@ def test_a_consent_process_writes_at_each_step_and_counts_no_silence(reacted_gro
     group = reacted_group
     with days(4):
         consent_actions.go_to_next_step(consultation=group.row, user=group.user)
-        with pytest.raises(NotPossible, match="0"):
+        with pytest.raises(NotAllowedError, match="0"):
             consent_actions.go_to_next_step(consultation=group.row, user=group.user)
         group.everybody({})  # each presses “I see no harm”
         assert consent_actions.go_to_next_step(consultation=group.row, user=group.user).step == ConsentStep.DECIDE
     with days(6):
         group.everybody({"value": "1"})
-        assert process.count_answered(group.row) == public.count_taking_part(group.row) == 6
+        assert process.count_final_votes(group.row) == public.count_respondents(group.row) == 6
         group.decide()
-    assert process.count_stands(group.row).is_adopted
+    assert process.compute_result(group.row).is_adopted
 
 
 def test_a_budget_is_walked_by_its_letters() -> None:
     group = Group(Method.BUDGET)
-    options = [made.item(group.row, ItemType.OPTION, text) for text in ("Des lampes", "Des radios", "Des bancs")]
-    made.open_round(group.row, options)
+    options = [
+        consultations_factories.item(group.row, ItemType.OPTION, text)
+        for text in ("Des lampes", "Des radios", "Des bancs")
+    ]
+    consultations_factories.open_round(group.row, options)
     group.everybody({f"option_{options[0].number}": "2"})
     assert group.sent() == 6
     with days(7):
@@ -183,11 +190,13 @@ def test_a_budget_is_walked_by_its_letters() -> None:
 
 def test_a_vote_is_walked_by_its_letters_and_its_last_reminder() -> None:
     group = Group(Method.VOTE)
-    made.open_round(group.row, [made.item(group.row, ItemType.PROPOSAL, "Ouvrir la salle le dimanche ?")])
+    consultations_factories.open_round(
+        group.row, [consultations_factories.item(group.row, ItemType.PROPOSAL, "Ouvrir la salle le dimanche ?")]
+    )
     late = group.people.pop(0)
     group.everybody({"value": "1", "reason": "Il fait froid."})
     with days(3):
-        panel_actions.remind_late(round=group.row.rounds.get(), user=group.user)
+        panel_actions.remind_nonrespondents(round=group.row.rounds.get(), user=group.user)
         late.answer(value="-1")
     group.people.insert(0, late)
     assert group.sent() == 6

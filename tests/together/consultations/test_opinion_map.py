@@ -14,10 +14,10 @@ from pytest_django.fixtures import DjangoAssertNumQueries
 from boucle.foundation.core import clock
 from boucle.together.consultations.engine.opinions import Why
 from boucle.together.consultations.models import Consultation, Group
-from boucle.together.consultations.opinions import maps as opinions_maps
-from boucle.together.consultations.opinions import statements as opinions_statements
-from boucle.together.consultations.opinions import votes as opinions_votes
-from boucle.together.consultations.preparing import actions as preparing_actions
+from boucle.together.consultations.opinions import actions as opinions_actions
+from boucle.together.consultations.opinions import maps
+from boucle.together.consultations.opinions import queries as opinions_queries
+from boucle.together.consultations.setup.actions import consultation
 from tests.factories import accounts, consultations
 from tests.together.consultations import conversations
 
@@ -39,7 +39,7 @@ def content(row: Consultation, name: str, client: Client | None = None) -> str:
 def test_two_camps_are_two_groups_and_what_joins_them_is_found() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    found = opinions_maps.compute_map(row)
+    found = maps.compute_map(row)
     assert found.found.count == 2
     assert found.sizes == [8, 8]
     assert {found.statements[one.statement] for one in found.ties} == {items[at].number for at in conversations.JOINING}
@@ -76,7 +76,7 @@ def test_the_page_shows_points_groups_and_how_sure_it_is_but_no_pseudonym() -> N
     page = content(row, "results")
     assert "Groupe A" in page and "Groupe B" in page
     assert "Ce n’est pas un sondage" in page
-    assert all(str(opinions_votes.find_pseudonym(voice)) not in page and str(voice.pk) not in page for voice in voices)
+    assert all(str(opinions_queries.get_pseudonym(voice)) not in page and str(voice.pk) not in page for voice in voices)
 
 
 def test_too_few_people_give_a_page_without_any_figure_of_what_they_said(client: Client) -> None:
@@ -93,7 +93,7 @@ def test_a_group_under_the_minimum_is_not_shown() -> None:
     row, items = conversations.opened(minimum_cell=5)
     for says in conversations.camp(10, 1) + conversations.camp(3, -1):
         conversations.person(row, items, says)
-    found = opinions_maps.compute_map(row)
+    found = maps.compute_map(row)
     assert found.found.count == 0
     assert found.found.why == Why.SMALL_GROUPS
     assert "Pas de groupes nets" in content(row, "results")
@@ -103,7 +103,7 @@ def test_everybody_voting_the_same_has_no_groups_and_says_what_is_shared() -> No
     row, items = conversations.opened()
     for _ in range(12):
         conversations.person(row, items, [1] * len(items))
-    found = opinions_maps.compute_map(row)
+    found = maps.compute_map(row)
     assert found.found.why == Why.SAME_VOTES
     assert len(found.shared) > 0
     assert "Tout le monde vote de la même façon" in content(row, "results")
@@ -112,16 +112,16 @@ def test_everybody_voting_the_same_has_no_groups_and_says_what_is_shared() -> No
 def test_a_conversation_without_a_vote_has_a_page() -> None:
     row, _items = conversations.opened()
     assert "Pas encore assez de votes" in content(row, "results")
-    assert opinions_maps.compute_map(row).people == 0
+    assert maps.compute_map(row).people == 0
 
 
 def test_a_person_who_voted_on_one_statement_is_counted_and_in_no_group() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
     lone = conversations.person(row, items, [1] + [None] * (len(items) - 1))
-    found = opinions_maps.compute_map(row)
-    assert found.loose == 1
-    mine = opinions_maps.find_own_place(found, lone)
+    found = maps.compute_map(row)
+    assert found.unplaced_count == 1
+    mine = maps.find_own_position(found, lone)
     assert mine is not None and mine.group == -1 and mine.seen == 1
 
 
@@ -140,8 +140,8 @@ def test_the_holder_of_a_code_sees_their_own_place_and_nobody_else_does(client: 
     conversations.two_camps(row, items)
     voice, code = consultations.voice(row)
     for item, value in zip(items, conversations.camp(1, 1)[0], strict=True):
-        opinions_statements.cast_vote(voice=voice, item=item, value=value)
-    opinions_maps.refresh_map(row)
+        opinions_actions.cast_vote(participant=voice, item=item, value=value)
+    maps.refresh_map(row)
     page = client.get(reverse("consultations:own_map", args=[code]))
     assert "vous êtes dans le groupe A" in page.content.decode()
     assert "no-store" in page["Cache-Control"]
@@ -164,17 +164,17 @@ def test_hidden_results_leave_by_no_door_before_the_close() -> None:
 def test_a_new_vote_reaches_the_map_by_the_worker_and_the_page_does_not_wait_for_it() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    opinions_maps.refresh_map(row)
+    maps.refresh_map(row)
     conversations.person(row, items, conversations.camp(1, 1)[0])
     assert json.loads(content(row, "map_json"))["people"] == 16
-    opinions_maps.refresh_maps([row])
+    maps.refresh_maps([row])
     assert json.loads(content(row, "map_json"))["people"] == 17
 
 
 def test_the_last_vote_before_the_close_is_in_the_final_map() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    opinions_maps.refresh_map(row)
+    maps.refresh_map(row)
     conversations.person(row, items, conversations.camp(1, 1)[0])
     consultations.close(row)
     assert json.loads(content(row, "map_json"))["people"] == 17
@@ -183,16 +183,16 @@ def test_the_last_vote_before_the_close_is_in_the_final_map() -> None:
 def test_a_map_that_counts_every_vote_is_not_computed_again() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    assert opinions_maps.list_late_maps() == [row]
-    opinions_maps.refresh_map(row)
-    assert opinions_maps.list_late_maps() == []
+    assert maps.list_outdated_maps() == [row]
+    maps.refresh_map(row)
+    assert maps.list_outdated_maps() == []
 
 
 def test_two_computations_of_one_map_do_not_run_at_once() -> None:
     row, _items = conversations.opened()
-    cache.add(f"{opinions_maps.make_map_key(row.pk)}:computing", True, 60)
-    assert opinions_maps.refresh_map(row) is None
-    assert opinions_maps.find_map(row) is None
+    cache.add(f"{maps.build_cache_key(row.pk)}:computing", True, 60)
+    assert maps.refresh_map(row) is None
+    assert maps.find_map(row) is None
 
 
 def test_the_page_asks_the_database_as_often_for_many_votes_as_for_few(
@@ -200,7 +200,7 @@ def test_the_page_asks_the_database_as_often_for_many_votes_as_for_few(
 ) -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    opinions_maps.refresh_map(row)
+    maps.refresh_map(row)
     with django_assert_max_num_queries(16):
         content(row, "results")
 
@@ -209,7 +209,7 @@ def test_families_of_participants_are_told_against_the_population() -> None:
     row, items = conversations.opened()
     user = consultations.facilitator(row)
     groups = [
-        preparing_actions.add_group(consultation=row, user=user, name=name, population=100) for name in ("Nord", "Sud")
+        consultation.add_group(consultation=row, user=user, name=name, population=100) for name in ("Nord", "Sud")
     ]
     said = conversations.camp(12, 1) + conversations.camp(6, -1)
     for at, says in enumerate(said):
@@ -222,7 +222,7 @@ def test_families_of_participants_are_told_against_the_population() -> None:
 def test_the_sheet_of_a_participant_leads_to_their_place_once_results_are_shown(client: Client) -> None:
     row, items = conversations.opened()
     voice, code = consultations.voice(row)
-    opinions_statements.cast_vote(voice=voice, item=items[0], value=1)
+    opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
     assert reverse("consultations:own_map", args=[code]) in client.get(f"/take-part/{code}/").content.decode()
     hidden, _items = conversations.opened(is_hidden=True)
     _voice, other = consultations.voice(hidden)
@@ -234,8 +234,8 @@ def test_a_map_that_was_lost_long_after_the_close_is_made_again() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
     consultations.close(row)
-    opinions_maps.refresh_map(row)
-    with clock.at(clock.now() + timedelta(days=40)):
-        assert opinions_maps.list_late_maps() == []
+    maps.refresh_map(row)
+    with clock.freeze(clock.now() + timedelta(days=40)):
+        assert maps.list_outdated_maps() == []
         cache.clear()
-        assert opinions_maps.list_late_maps() == [row]
+        assert maps.list_outdated_maps() == [row]

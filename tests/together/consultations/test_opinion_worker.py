@@ -3,9 +3,9 @@
 import pytest
 from django.core.cache import cache
 
-from boucle.foundation.core import beside
+from boucle.foundation.core import background
 from boucle.foundation.lifecycle import registry
-from boucle.together.consultations.opinions import maps as opinions_maps
+from boucle.together.consultations.opinions import maps
 from tests.together.consultations import conversations
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -19,10 +19,10 @@ def no_map_kept() -> None:
 def test_the_worker_begins_what_is_late_on_a_thread_and_leaves_what_is_ready() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    turn = registry.PERIODIC["opinion maps"]
+    turn = registry.PERIODIC_TASKS["opinion maps"]
     assert turn.run() == 1
-    beside.wait()
-    kept = opinions_maps.find_kept_map(row.pk)
+    background.join_all()
+    kept = maps.get_cached_map(row.pk)
     assert kept is not None and kept.people == 16
     assert turn.run() == 0
 
@@ -34,10 +34,10 @@ def test_a_map_that_fails_does_not_stop_the_worker(monkeypatch: pytest.MonkeyPat
         raise ValueError("broken")
 
     with monkeypatch.context() as patched:
-        patched.setattr(opinions_maps, "compute_map", fail)
-        assert opinions_maps.start_maps() == 1
-        beside.wait()
-    assert opinions_maps.find_kept_map(row.pk) is None
-    assert opinions_maps.start_maps() == 1
-    beside.wait()
-    assert opinions_maps.find_kept_map(row.pk) is not None
+        patched.setattr(maps, "compute_map", fail)
+        assert maps.start_map_refresh() == 1
+        background.join_all()
+    assert maps.get_cached_map(row.pk) is None
+    assert maps.start_map_refresh() == 1
+    background.join_all()
+    assert maps.get_cached_map(row.pk) is not None

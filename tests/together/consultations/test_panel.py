@@ -10,42 +10,42 @@ from django.test.utils import CaptureQueriesContext
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import ContactReading
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import Letter
+from boucle.together.consultations.ballots import codes
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType
 from boucle.together.consultations.models import Consultation, Panellist
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.panel import lists, paper_letters, turnout
-from boucle.together.consultations.queries import finding
-from boucle.together.consultations.rounds import actions as rounds_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
-from boucle.together.consultations.sheets import codes
+from boucle.together.consultations.panel import imports, paper_letters, turnout
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.rounds.actions import rounds
 from tests.factories import accounts
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations.test_facilitate import address, signed
 
 pytestmark = pytest.mark.django_db
 
 
 def panel_of(row: Consultation, number: int = 3) -> list[panel_actions.Invitation]:
-    return made.invited(row, number)
+    return consultations_factories.invited(row, number)
 
 
 def test_one_person_is_invited_once_and_the_mail_leaves_with_the_round() -> None:
-    row = made.consultation(access=Access.PANEL)
-    client = signed(made.facilitator(row))
+    row = consultations_factories.consultation(access=Access.PANEL)
+    client = signed(consultations_factories.facilitator(row))
     sent = {"name": "Personne inventée", "email": "un@exemple.fr"}
     for sentence in ("the mail leaves when the next round opens", "is invited already"):
         page = client.post(address(row, "panel"), sent, follow=True)
         assert sentence in page.content.decode()
-    made.invited(row, 1)
+    consultations_factories.invited(row, 1)
     assert not Letter.objects.exists()  # its link would lead to nothing to do
-    made.open_round(row)
+    consultations_factories.open_round(row)
     page = client.post(address(row, "panel"), {"email": "deux@exemple.fr"}, follow=True)
     assert "the email is queued" in page.content.decode()
     letters = Letter.objects.filter(template=Template.PANEL_INVITATION)
-    assert [codes.read_code(code_in(letter)) != "" for letter in letters] == [True, True, True]
+    assert [codes.normalize_code(code_in(letter)) != "" for letter in letters] == [True, True, True]
     letters.update(trouble="post")
     assert client.get(address(row, "panel")).text.count("message not sent") == 3
 
@@ -59,16 +59,16 @@ def code_in(letter: Letter) -> str:
     [({}, "Give a name, or an e-mail address."), ({"name": "X", "email": "pas une adresse"}, "Enter a valid email")],
 )
 def test_an_invitation_to_nobody_is_refused_and_stays(typed: dict[str, str], sentence: str) -> None:
-    row = made.consultation(access=Access.PANEL)
-    answer = signed(made.facilitator(row)).post(address(row, "panel"), typed)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    answer = signed(consultations_factories.facilitator(row)).post(address(row, "panel"), typed)
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert all(value in answer.content.decode() for value in typed.values())
 
 
 def test_somebody_without_an_address_is_led_to_their_letter_and_the_code_opens() -> None:
-    row = made.consultation(access=Access.PANEL)
-    client = signed(made.facilitator(row))
+    row = consultations_factories.consultation(access=Access.PANEL)
+    client = signed(consultations_factories.facilitator(row))
     to_letters = client.post(address(row, "panel"), {"name": "Voisine du 4e"})["Location"]
     somebody = Panellist.objects.get()
     assert to_letters == address(row, "letters") + f"?who={somebody.pk}"
@@ -76,20 +76,20 @@ def test_somebody_without_an_address_is_led_to_their_letter_and_the_code_opens()
     code = printed.context["made"][0]["code"]
     assert code in printed.content.decode() and "<svg" in printed.content.decode()
     assert printed["Cache-Control"] and "no-store" in printed["Cache-Control"]
-    assert finding.find_panellist_of_code(code) == somebody
+    assert lookups.find_panellist_by_code(code) == somebody
     again = client.post(to_letters, {"who": [somebody.pk]}).context["made"][0]["code"]
-    assert (finding.find_panellist_of_code(code), finding.find_panellist_of_code(again)) == (somebody, somebody)
+    assert (lookups.find_panellist_by_code(code), lookups.find_panellist_by_code(again)) == (somebody, somebody)
 
 
 def test_letters_for_nobody_are_refused() -> None:
-    row = made.consultation(access=Access.PANEL)
-    page = signed(made.facilitator(row)).post(address(row, "letters"), follow=True)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    page = signed(consultations_factories.facilitator(row)).post(address(row, "letters"), follow=True)
     assert "Tick at least one person." in page.content.decode()
 
 
 def test_a_list_says_row_by_row_what_it_took_and_runs_again_with_no_double() -> None:
-    row = made.consultation(access=Access.PANEL)
-    client = signed(made.facilitator(row))
+    row = consultations_factories.consultation(access=Access.PANEL)
+    client = signed(consultations_factories.facilitator(row))
     text = "Nom;Courriel;Groupe\nAnne;anne@exemple.fr;Soins\nBob;;Soins\nRien;pas-une-adresse;Secours\n;;Secours\n"
     page = client.post(address(row, "panel_list"), {"text": text})
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (2, 0, 2)
@@ -102,9 +102,9 @@ def test_a_list_says_row_by_row_what_it_took_and_runs_again_with_no_double() -> 
 
 
 def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:
-    row = made.consultation(access=Access.PANEL)
+    row = consultations_factories.consultation(access=Access.PANEL)
     file = SimpleUploadedFile("gens.csv", "nom,mail\nÉlodie,e@exemple.fr\n".encode("cp1252"))
-    signed(made.facilitator(row)).post(address(row, "panel_list"), {"file": file})
+    signed(consultations_factories.facilitator(row)).post(address(row, "panel_list"), {"file": file})
     contact = row.panel.get().contact
     assert contact is not None and (contact.name, contact.email) == ("Élodie", "e@exemple.fr")
 
@@ -120,8 +120,8 @@ def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:
     ],
 )
 def test_what_is_no_list_is_refused_and_stays(text: str, sentence: str) -> None:
-    row = made.consultation(access=Access.PANEL)
-    answer = signed(made.facilitator(row)).post(address(row, "panel_list"), {"text": text})
+    row = consultations_factories.consultation(access=Access.PANEL)
+    answer = signed(consultations_factories.facilitator(row)).post(address(row, "panel_list"), {"text": text})
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert text.strip()[:20] in answer.content.decode()
@@ -129,8 +129,8 @@ def test_what_is_no_list_is_refused_and_stays(text: str, sentence: str) -> None:
 
 def test_rows_that_are_broken_are_set_aside_alone(in_english: None) -> None:
     long = "x" * 81
-    people = lists.read_people(
-        lists.read_pasted(f"name;email\nAnne;a@exemple.fr;trop\n{long};b@exemple.fr\nBob;bob@exemple.fr\n")
+    people = imports.parse_people(
+        imports.text_to_file(f"name;email\nAnne;a@exemple.fr;trop\n{long};b@exemple.fr\nBob;bob@exemple.fr\n")
     )
     assert [person.problem for person in people] == [
         "This row has more cells than the first line has columns.",
@@ -140,93 +140,98 @@ def test_rows_that_are_broken_are_set_aside_alone(in_english: None) -> None:
 
 
 def test_only_the_late_are_reminded_and_once_a_day() -> None:
-    row = made.consultation(access=Access.PANEL, is_anonymous=False)
+    row = consultations_factories.consultation(access=Access.PANEL, is_anonymous=False)
     first, second, gone = panel_of(row)
-    round_ = made.open_round(row)
-    voice = sheets_actions.open_voice(code=first.code)
-    sheets_actions.keep_answer(voice=voice, item=round_.asked.get().item, value=7)
-    sheets_actions.send_sheet(voice=voice, code=first.code)
-    panel_actions.stop_taking_part(panellist=gone.panellist)
-    client = signed(made.facilitator(row))
+    round_ = consultations_factories.open_round(row)
+    voice = answers.get_or_create_participant(code=first.code)
+    answers.save_answer(participant=voice, item=round_.asked.get().item, value=7)
+    answers.submit_ballot(participant=voice, code=first.code)
+    panel_actions.opt_out(panellist=gone.panellist)
+    client = signed(consultations_factories.facilitator(row))
     assert "1 reminder is queued." in client.post(address(row, "panel_remind"), follow=True).content.decode()
     assert "reminded today already" in client.post(address(row, "panel_remind"), follow=True).content.decode()
     letters = Letter.objects.filter(template=Template.PANEL_REMINDER)
     assert [letter.contact_id for letter in letters] == [second.panellist.contact_id]
-    with clock.at(clock.now() + timedelta(days=1)):
-        assert panel_actions.remind_late(round=round_, user=made.facilitator(row)) == 1
+    with clock.freeze(clock.now() + timedelta(days=1)):
+        assert panel_actions.remind_nonrespondents(round=round_, user=consultations_factories.facilitator(row)) == 1
 
 
 def test_nobody_is_late_before_a_round_opens() -> None:
-    row = made.consultation(access=Access.PANEL)
+    row = consultations_factories.consultation(access=Access.PANEL)
     panel_of(row)
-    page = signed(made.facilitator(row)).post(address(row, "panel_remind"), follow=True)
+    page = signed(consultations_factories.facilitator(row)).post(address(row, "panel_remind"), follow=True)
     assert "No round is open: nobody is late." in page.content.decode()
 
 
 def test_a_renewed_code_opens_beside_the_lost_one() -> None:
-    row = made.consultation(access=Access.PANEL)
+    row = consultations_factories.consultation(access=Access.PANEL)
     lost = panel_of(row)[0]
-    made.open_round(row)
-    client = signed(made.facilitator(row))
+    consultations_factories.open_round(row)
+    client = signed(consultations_factories.facilitator(row))
     page = client.post(address(row, "panel_renew", lost.panellist.pk), follow=True)
     assert "Earlier links still work." in page.content.decode()
     fresh = code_in(Letter.objects.order_by("-pk")[0])
-    assert finding.find_panellist_of_code(fresh) == finding.find_panellist_of_code(lost.code) == lost.panellist
+    assert lookups.find_panellist_by_code(fresh) == lookups.find_panellist_by_code(lost.code) == lost.panellist
 
 
 def test_where_a_key_is_kept_the_voice_follows_the_new_code() -> None:
-    row = made.consultation(access=Access.PANEL, is_anonymous=False)
+    row = consultations_factories.consultation(access=Access.PANEL, is_anonymous=False)
     somebody = panel_of(row)[0]
-    round_ = made.open_round(row)
-    voice = sheets_actions.open_voice(code=somebody.code)
-    sheets_actions.keep_answer(voice=voice, item=round_.asked.get().item, value=7)
-    sheets_actions.send_sheet(voice=voice, code=somebody.code)
+    round_ = consultations_factories.open_round(row)
+    voice = answers.get_or_create_participant(code=somebody.code)
+    answers.save_answer(participant=voice, item=round_.asked.get().item, value=7)
+    answers.submit_ballot(participant=voice, code=somebody.code)
     renewed = panel_actions.renew_code(
-        panellist=Panellist.objects.get(pk=somebody.panellist.pk), user=made.facilitator(row)
+        panellist=Panellist.objects.get(pk=somebody.panellist.pk), user=consultations_factories.facilitator(row)
     )
-    assert sheets_actions.open_voice(code=renewed.code) == voice
+    assert answers.get_or_create_participant(code=renewed.code) == voice
 
 
 def test_whoever_stops_is_shown_and_can_be_replaced() -> None:
-    row = made.consultation(access=Access.PANEL, is_anonymous=False)
+    row = consultations_factories.consultation(access=Access.PANEL, is_anonymous=False)
     gone = panel_of(row)[0]
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     page = client.post(address(row, "panel_leave", gone.panellist.pk), follow=True)
     assert "stopped on" in page.content.decode() and "Replace" in page.content.decode()
     assert page.context["people"].total.left == 1
-    with pytest.raises(NotPossible, match=r"ended|terminée"):
-        sheets_actions.open_voice(code=gone.code)
+    with pytest.raises(NotAllowedError, match=r"ended|terminée"):
+        answers.get_or_create_participant(code=gone.code)
 
 
 def test_people_of_another_consultation_are_not_found() -> None:
-    row, other = made.consultation(access=Access.PANEL), made.consultation(access=Access.PANEL)
+    row, other = (
+        consultations_factories.consultation(access=Access.PANEL),
+        consultations_factories.consultation(access=Access.PANEL),
+    )
     elsewhere = panel_of(other)[0].panellist
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     for route in ("panel_leave", "panel_renew"):
         assert client.post(address(row, route, elsewhere.pk)).status_code == 404
 
 
 def test_a_closed_consultation_invites_nobody(in_english: None) -> None:
-    row = made.consultation()
-    made.open_round(row)
-    row = made.close(row)
-    with pytest.raises(NotPossible, match="This consultation is closed"):
-        panel_actions.invite_person(consultation=row, user=made.facilitator(row), details=ContactDetails(name="Anne"))
+    row = consultations_factories.consultation()
+    consultations_factories.open_round(row)
+    row = consultations_factories.close(row)
+    with pytest.raises(NotAllowedError, match="This consultation is closed"):
+        panel_actions.invite_person(
+            consultation=row, user=consultations_factories.facilitator(row), details=ContactDetails(name="Anne")
+        )
 
 
 def test_a_stranger_does_none_of_it() -> None:
-    row = made.consultation(access=Access.PANEL)
+    row = consultations_factories.consultation(access=Access.PANEL)
     somebody, panellist = accounts.stranger(), panel_of(row)[0].panellist
-    round_ = made.open_round(row)
+    round_ = consultations_factories.open_round(row)
     for forbidden in (
         lambda: panel_actions.invite_person(consultation=row, user=somebody, details=ContactDetails(name="Anne")),
-        lambda: lists.invite_many(consultation=row, user=somebody, people=[]),
-        lambda: panel_actions.remind_late(round=round_, user=somebody),
+        lambda: imports.invite_many(consultation=row, user=somebody, people=[]),
+        lambda: panel_actions.remind_nonrespondents(round=round_, user=somebody),
         lambda: panel_actions.renew_code(panellist=panellist, user=somebody),
-        lambda: paper_letters.print_letters(panellists=[panellist], user=somebody),
-        lambda: panel_actions.strike_panellist(panellist=panellist, user=somebody),
+        lambda: paper_letters.issue_letter_codes(panellists=[panellist], user=somebody),
+        lambda: panel_actions.remove_panellist(panellist=panellist, user=somebody),
     ):
-        with pytest.raises(NotAllowed):
+        with pytest.raises(ForbiddenError):
             forbidden()
     client = signed(somebody)
     for route, rest in (
@@ -239,18 +244,18 @@ def test_a_stranger_does_none_of_it() -> None:
 
 
 def test_groups_are_counted_against_the_territory() -> None:
-    row = made.consultation(access=Access.PANEL)
-    client = signed(made.facilitator(row))
+    row = consultations_factories.consultation(access=Access.PANEL)
+    client = signed(consultations_factories.facilitator(row))
     client.post(address(row, "panel_group"), {"name": "Soins", "population": "120"})
     assert client.post(address(row, "panel_group"), {"name": ""}).status_code == 422
     group = row.groups.get()
-    came = made.invited(row, 2, group=group)[0]
-    made.invited(row, 1)
-    round_ = made.open_round(row)
-    voice = sheets_actions.open_voice(code=came.code)
-    sheets_actions.keep_answer(voice=voice, item=round_.asked.get().item, value=3)
-    sheets_actions.send_sheet(voice=voice, code=came.code)
-    found = turnout.count_participation(row, round_)
+    came = consultations_factories.invited(row, 2, group=group)[0]
+    consultations_factories.invited(row, 1)
+    round_ = consultations_factories.open_round(row)
+    voice = answers.get_or_create_participant(code=came.code)
+    answers.save_answer(participant=voice, item=round_.asked.get().item, value=3)
+    answers.submit_ballot(participant=voice, code=came.code)
+    found = turnout.count_turnout(row, round_)
     assert [(str(line.group), line.population, line.invited, line.came, line.sent) for line in found.lines] == [
         ("Soins", 120, 2, 1, 1),
         ("None", None, 1, 0, 0),
@@ -259,8 +264,8 @@ def test_groups_are_counted_against_the_territory() -> None:
 
 
 def test_reading_names_and_addresses_leaves_a_trace_and_counting_people_leaves_none() -> None:
-    row = made.consultation(access=Access.PANEL)
-    user = made.facilitator(row)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    user = consultations_factories.facilitator(row)
     client = signed(user)
     named = panel_actions.invite_person(
         consultation=row, user=user, details=ContactDetails(name="Voisine du 4e")
@@ -278,8 +283,8 @@ def test_reading_names_and_addresses_leaves_a_trace_and_counting_people_leaves_n
 
 
 def test_the_page_of_the_panel_asks_as_many_queries_for_a_crowd() -> None:
-    row = made.consultation(access=Access.PANEL)
-    client = signed(made.facilitator(row))
+    row = consultations_factories.consultation(access=Access.PANEL)
+    client = signed(consultations_factories.facilitator(row))
     panel_of(row, 2)
     counts = []
     for _ in range(2):
@@ -293,21 +298,27 @@ def test_the_page_of_the_panel_asks_as_many_queries_for_a_crowd() -> None:
 
 
 def test_the_questions_follow_each_letter_and_an_empty_sheet_can_be_copied() -> None:
-    row = made.consultation(access=Access.PANEL)
+    row = consultations_factories.consultation(access=Access.PANEL)
     items = [
-        made.item(row, ItemType.SCALE, settings={"scale": [0, 4], "ends": ["pas du tout", "tout à fait"]}),
-        made.item(row, ItemType.CHOICE, settings={"options": ["la commune", "la préfecture"], "most": 2}),
-        made.item(row, ItemType.RANKING, settings={"options": ["un", "deux"]}),
-        made.item(row, ItemType.PLACEMENT, settings={"axes": [["seul", "ensemble"], ["après", "avant"]]}),
-        made.item(row, ItemType.ESTIMATE, settings={"unit": "heures"}),
-        made.item(row, ItemType.OPEN),
-        made.item(row, ItemType.STATEMENT),
-        made.item(row, ItemType.OPTION, cost=4000),
+        consultations_factories.item(
+            row, ItemType.SCALE, settings={"scale": [0, 4], "ends": ["pas du tout", "tout à fait"]}
+        ),
+        consultations_factories.item(
+            row, ItemType.CHOICE, settings={"options": ["la commune", "la préfecture"], "most": 2}
+        ),
+        consultations_factories.item(row, ItemType.RANKING, settings={"options": ["un", "deux"]}),
+        consultations_factories.item(
+            row, ItemType.PLACEMENT, settings={"axes": [["seul", "ensemble"], ["après", "avant"]]}
+        ),
+        consultations_factories.item(row, ItemType.ESTIMATE, settings={"unit": "heures"}),
+        consultations_factories.item(row, ItemType.OPEN),
+        consultations_factories.item(row, ItemType.STATEMENT),
+        consultations_factories.item(row, ItemType.OPTION, cost=4000),
     ]
-    client = signed(made.facilitator(row))
+    client = signed(consultations_factories.facilitator(row))
     assert "Plan the round first" in client.get(address(row, "blank_sheet")).content.decode()
     client.post(address(row, "panel"), {"name": "Voisine du 4e"})
-    rounds_actions.plan_round(consultation=row, user=made.facilitator(row), items=items)
+    rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=items)
     blank = client.get(address(row, "blank_sheet")).content.decode()
     letters = client.post(address(row, "letters"), {"who": [Panellist.objects.get().pk]}).content.decode()
     for page in (blank, letters):

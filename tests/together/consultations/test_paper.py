@@ -4,66 +4,68 @@ from typing import Any
 
 import pytest
 
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
+from boucle.together.consultations.ballots.actions import answers, paper
+from boucle.together.consultations.ballots.views import paper as ballots_paper
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Answer, Attendance, Consultation, Item, Round, Sheet, Voice
 from boucle.together.consultations.panel import turnout
-from boucle.together.consultations.sheets import actions as sheets_actions
-from boucle.together.consultations.sheets import paper as sheets_paper
-from boucle.together.consultations.sheets import paper_views
 from tests.factories import accounts
-from tests.factories import consultations as made
+from tests.factories import consultations as consultations_factories
 from tests.together.consultations.test_facilitate import address, signed
 
 pytestmark = pytest.mark.django_db
 
 
 def asked(access: Access = Access.PUBLIC, method: Method = Method.DELPHI) -> tuple[Consultation, Round, Item]:
-    row = made.consultation(method, access=access)
-    people = made.invited(row, 2) if access == Access.PANEL else []
+    row = consultations_factories.consultation(method, access=access)
+    people = consultations_factories.invited(row, 2) if access == Access.PANEL else []
     del people
     type_ = {Method.OPINIONS: ItemType.STATEMENT, Method.BUDGET: ItemType.OPTION}.get(method, ItemType.SCALE)
-    item = made.item(row, type_)
-    return row, made.open_round(row, [item]), item
+    item = consultations_factories.item(row, type_)
+    return row, consultations_factories.open_round(row, [item]), item
 
 
 def type_sheet(row: Consultation, **typed: Any) -> Any:
-    return signed(made.facilitator(row)).post(address(row, "paper"), typed, follow=True)
+    return signed(consultations_factories.facilitator(row)).post(address(row, "paper"), typed, follow=True)
 
 
 def test_a_sheet_without_a_name_counts_with_the_others_and_says_who_typed_it() -> None:
     row, round_, item = asked()
-    made.answered(round_, 3)
+    consultations_factories.answered(round_, 3)
     page = type_sheet(row, **{f"item_{item.number}": "8"})
     assert "1 sheet on paper so far" in page.content.decode()
     assert {answer.value for answer in Answer.objects.all()} == {3, 8}
     voice = Voice.objects.get(is_paper=True)
-    assert (voice.entered_by, Sheet.objects.get(voice=voice).is_sent) == (made.facilitator(row), True)
-    found = turnout.count_participation(row, round_)
+    assert (voice.entered_by, Sheet.objects.get(voice=voice).is_sent) == (
+        consultations_factories.facilitator(row),
+        True,
+    )
+    found = turnout.count_turnout(row, round_)
     assert (found.others, found.on_paper) == (2, 1)
 
 
 def test_a_sheet_under_its_code_is_the_sheet_of_the_panel() -> None:
-    row = made.consultation(access=Access.PANEL)
-    item = made.item(row)
-    invited = made.invited(row, 2)[0]
-    round_ = made.open_round(row, [item])
+    row = consultations_factories.consultation(access=Access.PANEL)
+    item = consultations_factories.item(row)
+    invited = consultations_factories.invited(row, 2)[0]
+    round_ = consultations_factories.open_round(row, [item])
     type_sheet(row, code=invited.code.lower().replace("-", " "), **{f"item_{item.number}": "7"})
     assert Attendance.objects.get(round=round_).panellist == invited.panellist
-    assert sheets_actions.open_voice(code=invited.code).is_paper
+    assert answers.get_or_create_participant(code=invited.code).is_paper
 
 
 def test_a_second_sheet_for_a_code_is_refused_unless_it_replaces() -> None:
-    row = made.consultation(access=Access.PANEL)
-    item, other = made.item(row), made.item(row)
-    invited = made.invited(row, 2)[0]
-    round_ = made.open_round(row, [item, other])
-    voice = sheets_actions.open_voice(code=invited.code)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    item, other = consultations_factories.item(row), consultations_factories.item(row)
+    invited = consultations_factories.invited(row, 2)[0]
+    round_ = consultations_factories.open_round(row, [item, other])
+    voice = answers.get_or_create_participant(code=invited.code)
     for one in (item, other):
-        sheets_actions.keep_answer(voice=voice, item=one, value=2)
-    sheets_actions.send_sheet(voice=voice, code=invited.code)
+        answers.save_answer(participant=voice, item=one, value=2)
+    answers.submit_ballot(participant=voice, code=invited.code)
     typed = {"code": invited.code, f"item_{item.number}": "9"}
-    refused = signed(made.facilitator(row)).post(address(row, "paper"), typed)
+    refused = signed(consultations_factories.facilitator(row)).post(address(row, "paper"), typed)
     assert refused.status_code == 422
     assert "This code already answered." in refused.content.decode()
     assert 'value="9"' in refused.content.decode()
@@ -77,7 +79,7 @@ def test_votes_of_a_map_on_paper_are_votes() -> None:
     row, round_, item = asked(method=Method.OPINIONS)
     type_sheet(row, **{f"item_{item.number}": "-"})
     assert [(vote.item, vote.value) for vote in row.votes.all()] == [(item, -1)]
-    assert turnout.count_participation(row, round_).on_paper == 1
+    assert turnout.count_turnout(row, round_).on_paper == 1
 
 
 def test_dots_on_paper_are_checked_like_the_others() -> None:
@@ -103,7 +105,7 @@ def test_dots_on_paper_are_checked_like_the_others() -> None:
 def test_a_wrong_sheet_is_refused_and_stays(access: Access, typed: dict[str, str], sentence: str) -> None:
     row, _round, item = asked(access)
     sent = {name.replace("item", f"item_{item.number}"): value for name, value in typed.items()}
-    answer = signed(made.facilitator(row)).post(address(row, "paper"), sent)
+    answer = signed(consultations_factories.facilitator(row)).post(address(row, "paper"), sent)
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert all(f'value="{value}"' in answer.content.decode() for value in typed.values())
@@ -112,23 +114,25 @@ def test_a_wrong_sheet_is_refused_and_stays(access: Access, typed: dict[str, str
 
 def test_a_code_of_another_consultation_is_refused(in_english: None) -> None:
     row, round_, item = asked()
-    other = made.invited(made.consultation(access=Access.PANEL), 1)[0]
-    with pytest.raises(NotPossible, match="This code belongs to another consultation"):
-        sheets_paper.enter_paper(round=round_, user=made.facilitator(row), answers={item: 5}, code=other.code)
+    other = consultations_factories.invited(consultations_factories.consultation(access=Access.PANEL), 1)[0]
+    with pytest.raises(NotAllowedError, match="This code belongs to another consultation"):
+        paper.record_paper_ballot(
+            round=round_, user=consultations_factories.facilitator(row), answers={item: 5}, code=other.code
+        )
 
 
 def test_a_panel_takes_no_nameless_sheet(in_english: None) -> None:
     row, round_, item = asked(Access.PANEL)
-    with pytest.raises(NotPossible, match="type the code that is on the letter"):
-        sheets_paper.enter_paper(round=round_, user=made.facilitator(row), answers={item: 5})
+    with pytest.raises(NotAllowedError, match="type the code that is on the letter"):
+        paper.record_paper_ballot(round=round_, user=consultations_factories.facilitator(row), answers={item: 5})
 
 
 def test_nothing_is_typed_after_the_close_nor_by_a_stranger() -> None:
     row, round_, item = asked()
-    with pytest.raises(NotAllowed):
-        sheets_paper.enter_paper(round=round_, user=accounts.stranger(), answers={item: 5})
-    made.close(row)
-    page = signed(made.facilitator(row)).post(address(row, "paper"), {f"item_{item.number}": "5"})
+    with pytest.raises(ForbiddenError):
+        paper.record_paper_ballot(round=round_, user=accounts.stranger(), answers={item: 5})
+    consultations_factories.close(row)
+    page = signed(consultations_factories.facilitator(row)).post(address(row, "paper"), {f"item_{item.number}": "5"})
     assert page.status_code == 409
     assert "sheets of paper are taken while a round is open" in page.content.decode()
 
@@ -150,7 +154,7 @@ def test_nothing_is_typed_after_the_close_nor_by_a_stranger() -> None:
     ],
 )
 def test_each_type_is_typed_in_one_short_field(type_: ItemType, settings: Any, typed: str, value: Any) -> None:
-    assert paper_views.read_paper_answer(Item(type=type_, settings=settings), typed) == value
+    assert ballots_paper.parse_paper_answer(Item(type=type_, settings=settings), typed) == value
 
 
 @pytest.mark.parametrize(
@@ -167,5 +171,5 @@ def test_each_type_is_typed_in_one_short_field(type_: ItemType, settings: Any, t
     ],
 )
 def test_what_no_sheet_can_say_is_refused(type_: ItemType, settings: Any, typed: str) -> None:
-    with pytest.raises(NotPossible):
-        paper_views.read_paper_answer(Item(type=type_, settings=settings), typed)
+    with pytest.raises(NotAllowedError):
+        ballots_paper.parse_paper_answer(Item(type=type_, settings=settings), typed)

@@ -13,13 +13,13 @@ from django.test.utils import CaptureQueriesContext
 
 from boucle.foundation.core import clock
 from boucle.together.consultations import rules
+from boucle.together.consultations.ballots import codes
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Answer, Attendance, Consultation, Item, Sheet, Shown, Voice
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.rounds import actions as rounds_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
-from boucle.together.consultations.sheets import codes
-from tests.factories import consultations as factory
+from boucle.together.consultations.rounds.actions import rounds
+from boucle.together.consultations.setup.actions import consultation
+from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
 
@@ -42,10 +42,10 @@ def post(client: Client, path: str, typed: dict[str, Any] | None = None, status:
 
 
 def delphi(*types: ItemType, **fields: Any) -> tuple[Consultation, list[Item], str]:
-    row = factory.consultation()
-    items = [factory.item(row, kind, **fields) for kind in types or (ItemType.SCALE,)]
-    factory.open_round(row, items)
-    _voice, code = factory.voice(row)
+    row = consultations_factories.consultation()
+    items = [consultations_factories.item(row, kind, **fields) for kind in types or (ItemType.SCALE,)]
+    consultations_factories.open_round(row, items)
+    _voice, code = consultations_factories.voice(row)
     return row, items, f"/take-part/{code}/"
 
 
@@ -53,8 +53,8 @@ def delphi(*types: ItemType, **fields: Any) -> tuple[Consultation, list[Item], s
 
 
 def test_whoever_joins_gets_a_code_once_then_their_sheet(client: Client) -> None:
-    row = factory.consultation()
-    factory.open_round(row, [factory.item(row), factory.item(row)])
+    row = consultations_factories.consultation()
+    consultations_factories.open_round(row, [consultations_factories.item(row), consultations_factories.item(row)])
     address = f"/c/{row.contribution.reference}/join/"
     drawn = re.search(r'name="drawn" value="([^"]+)"', get(client, address))
     assert drawn
@@ -63,21 +63,21 @@ def test_whoever_joins_gets_a_code_once_then_their_sheet(client: Client) -> None
     assert Voice.objects.count() == 1
     shown = re.search(r'<dd class="code">([^<]+)</dd>', get(client, link))
     assert shown
-    assert codes.voice_print(shown[1]) == Voice.objects.get().code_hash
+    assert codes.hash_for_participant(shown[1]) == Voice.objects.get().code_hash
     assert "Answer what you can" in get(client, f"/take-part/{shown[1]}/")
 
 
 def test_a_code_that_a_form_did_not_draw_is_not_taken(client: Client) -> None:
-    row = factory.consultation()
-    factory.open_round(row)
+    row = consultations_factories.consultation()
+    consultations_factories.open_round(row)
     link = post(client, f"/c/{row.contribution.reference}/join/", {"drawn": "7K4P-92QX-M3TD:forged"})
     assert "7K4P-92QX-M3TD" not in link
 
 
 def test_where_there_are_families_one_is_chosen(client: Client) -> None:
-    row = factory.consultation()
-    group = preparing_actions.add_group(consultation=row, user=factory.facilitator(row), name="Secours")
-    factory.open_round(row)
+    row = consultations_factories.consultation()
+    group = consultation.add_group(consultation=row, user=consultations_factories.facilitator(row), name="Secours")
+    consultations_factories.open_round(row)
     address = f"/c/{row.contribution.reference}/join/"
     assert "Secours" in post(client, address, {}, 200)
     assert "Choose the family" in post(client, address, {"drawn": ""}, 422)
@@ -86,9 +86,9 @@ def test_where_there_are_families_one_is_chosen(client: Client) -> None:
 
 
 def test_a_panel_is_not_joined(client: Client) -> None:
-    row = factory.consultation(access=Access.PANEL)
-    factory.invited(row)
-    factory.open_round(row)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    consultations_factories.invited(row)
+    consultations_factories.open_round(row)
     address = f"/c/{row.contribution.reference}/join/"
     assert "for the people who were invited" in get(client, address)
     assert "for the people who were invited" in post(client, address, {}, 409)
@@ -96,13 +96,13 @@ def test_a_panel_is_not_joined(client: Client) -> None:
 
 
 def test_a_consultation_in_preparation_is_not_there_for_a_stranger(client: Client) -> None:
-    row = factory.consultation()
+    row = consultations_factories.consultation()
     get(client, f"/c/{row.contribution.reference}/join/", 404)
 
 
 def test_a_network_that_joins_without_end_waits(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
-    row = factory.consultation()
-    factory.open_round(row)
+    row = consultations_factories.consultation()
+    consultations_factories.open_round(row)
     monkeypatch.setattr(rules.network, "MAX_JOINS", 2)
     address = f"/c/{row.contribution.reference}/join/"
     for _ in range(2):
@@ -132,9 +132,9 @@ def test_a_page_says_what_forwarding_does(client: Client) -> None:
 
 
 def test_the_code_of_whoever_stopped_says_so_and_leads_to_what_is_public(client: Client) -> None:
-    row = factory.consultation(access=Access.PANEL)
-    invitation, _other = factory.invited(row)
-    factory.open_round(row)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    invitation, _other = consultations_factories.invited(row)
+    consultations_factories.open_round(row)
     page = f"/take-part/{invitation.code}/"
     assert "Stop here?" in get(client, f"{page}leave/")
     post(client, f"{page}leave/")
@@ -149,10 +149,10 @@ def test_whoever_joined_by_themselves_has_nothing_to_leave(client: Client) -> No
 
 
 def test_somebody_invited_who_comes_after_the_close_is_led_to_the_results(client: Client) -> None:
-    row = factory.consultation(access=Access.PANEL)
-    invitation, _other = factory.invited(row)
-    factory.open_round(row)
-    factory.close(row)
+    row = consultations_factories.consultation(access=Access.PANEL)
+    invitation, _other = consultations_factories.invited(row)
+    consultations_factories.open_round(row)
+    consultations_factories.close(row)
     html = get(client, f"/take-part/{invitation.code}/")
     assert "This consultation is closed." in html
     assert f'href="/c/{row.contribution.reference}/"' in html
@@ -242,9 +242,9 @@ def test_each_type_says_what_is_wrong(
 
 def test_a_question_of_another_round_says_so_and_shows_what_is_asked(client: Client) -> None:
     row, items, page = delphi()
-    factory.close_round(row.rounds.get())
-    other = factory.item(row)
-    factory.open_round(row, [other])
+    consultations_factories.close_round(row.rounds.get())
+    other = consultations_factories.item(row)
+    consultations_factories.open_round(row, [other])
     html = get(client, f"{page}{items[0].number}/", 404)
     assert f"does not ask question {items[0].number}" in html
     assert other.text in html
@@ -252,19 +252,19 @@ def test_a_question_of_another_round_says_so_and_shows_what_is_asked(client: Cli
 
 def test_an_answer_after_the_close_is_refused_with_a_sentence(client: Client) -> None:
     row, items, page = delphi()
-    factory.close(row)
+    consultations_factories.close(row)
     html = post(client, f"{page}{items[0].number}/", {"value": "7"}, 409)
     assert "answers are no longer taken" in html
     assert Answer.objects.count() == 0
 
 
 def test_at_its_hour_the_page_takes_nothing_more(client: Client) -> None:
-    row = factory.consultation()
-    item = factory.item(row)
+    row = consultations_factories.consultation()
+    item = consultations_factories.item(row)
     end = clock.now() + timedelta(hours=1)
-    factory.open_round(row, [item], closes_at=end)
-    _voice, code = factory.voice(row)
-    with clock.at(end):
+    consultations_factories.open_round(row, [item], closes_at=end)
+    _voice, code = consultations_factories.voice(row)
+    with clock.freeze(end):
         assert "This round has ended" in post(client, f"/take-part/{code}/{item.number}/", {"value": "7"}, 409)
 
 
@@ -272,16 +272,16 @@ def test_at_its_hour_the_page_takes_nothing_more(client: Client) -> None:
 
 
 def second_round(**fields: Any) -> tuple[Item, str]:
-    row = factory.consultation(minimum_cell=3, **fields)
-    item = factory.item(row)
-    first = factory.open_round(row, [item])
+    row = consultations_factories.consultation(minimum_cell=3, **fields)
+    item = consultations_factories.item(row)
+    first = consultations_factories.open_round(row, [item])
     for value in (6, 7, 7, 8):
-        factory.answered(first, value)
-    voice, code = factory.voice(row)
-    sheets_actions.keep_answer(voice=voice, item=item, value=5, reason="Qui paie ?")
-    sheets_actions.send_sheet(voice=voice, code=code)
-    factory.close_round(first)
-    factory.open_round(row, [item])
+        consultations_factories.answered(first, value)
+    voice, code = consultations_factories.voice(row)
+    answers.save_answer(participant=voice, item=item, value=5, reason="Qui paie ?")
+    answers.submit_ballot(participant=voice, code=code)
+    consultations_factories.close_round(first)
+    consultations_factories.open_round(row, [item])
     return item, f"/take-part/{code}/{item.number}/"
 
 
@@ -300,7 +300,7 @@ def test_from_round_two_one_sees_the_group_and_ones_own_former_answer(client: Cl
 
 def test_in_round_one_nobody_sees_what_others_say(client: Client) -> None:
     row, items, page = delphi()
-    factory.answered(row.rounds.get(), 3, reason="Secret de la première heure.")
+    consultations_factories.answered(row.rounds.get(), 3, reason="Secret de la première heure.")
     html = get(client, f"{page}{items[0].number}/")
     assert "Secret de la première heure." not in html
     assert Shown.objects.count() == 0
@@ -332,10 +332,10 @@ def test_an_empty_sheet_is_refused_with_a_sentence(client: Client) -> None:
 
 
 def test_a_sheet_is_sent_twice_and_counts_once(client: Client) -> None:
-    row = factory.consultation(access=Access.PANEL)
-    invitation, _other = factory.invited(row)
-    item = factory.item(row)
-    factory.open_round(row, [item])
+    row = consultations_factories.consultation(access=Access.PANEL)
+    invitation, _other = consultations_factories.invited(row)
+    item = consultations_factories.item(row)
+    consultations_factories.open_round(row, [item])
     page = f"/take-part/{invitation.code}/"
     post(client, f"{page}{item.number}/", {"value": "7"})
     for _ in range(2):
@@ -356,25 +356,25 @@ def test_nothing_is_sent_by_opening_a_link(client: Client) -> None:
 
 def test_between_two_rounds_the_page_says_what_comes(client: Client) -> None:
     row, items, page = delphi()
-    factory.close_round(row.rounds.get())
+    consultations_factories.close_round(row.rounds.get())
     opens = clock.now() + timedelta(days=3)
-    rounds_actions.plan_round(consultation=row, user=factory.facilitator(row), items=items, opens_at=opens)
+    rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=items, opens_at=opens)
     assert "The next round opens on" in get(client, page)
 
 
 def test_after_the_close_the_page_leads_to_the_results(client: Client) -> None:
     row, _items, page = delphi()
-    factory.close(row)
+    consultations_factories.close(row)
     html = get(client, page)
     assert "See the results" in html
     assert "no longer taken" in html
 
 
 def test_a_vote_on_one_thing_is_one_page_and_one_press(client: Client) -> None:
-    row = factory.consultation(Method.VOTE)
-    item = factory.item(row, ItemType.PROPOSAL)
-    factory.open_round(row, [item])
-    _voice, code = factory.voice(row)
+    row = consultations_factories.consultation(Method.VOTE)
+    item = consultations_factories.item(row, ItemType.PROPOSAL)
+    consultations_factories.open_round(row, [item])
+    _voice, code = consultations_factories.voice(row)
     page = f"/take-part/{code}/"
     answer = client.get(page)
     assert answer["Location"] == f"{page}{item.number}/"
@@ -390,7 +390,7 @@ def test_the_page_of_a_long_sheet_asks_the_database_as_often_as_a_short_one(clie
         row, items, page = delphi(*[ItemType.SCALE] * number)
         voice = Voice.objects.get(consultation=row)
         for item in items:
-            sheets_actions.keep_answer(voice=voice, item=item, value=7)
+            answers.save_answer(participant=voice, item=item, value=7)
         get(client, page)
         with CaptureQueriesContext(
             connection,

@@ -10,8 +10,8 @@ from django.test.utils import CaptureQueriesContext
 
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Answer, Item, Sheet
-from boucle.together.consultations.preparing import actions as preparing_actions
-from tests.factories import consultations as factory
+from boucle.together.consultations.setup.actions import consultation
+from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
 DOTS = {"ballot": "dots", "points": 2, "per_item": 2, "allocation": "most-votes", "winners": 1}
@@ -21,11 +21,11 @@ RANKS = DOTS | {"ballot": "ranking", "points": 3}
 
 
 def ballot(rule: dict[str, Any], number: int = 3) -> tuple[list[Item], str]:
-    row = factory.consultation(Method.BUDGET)
-    preparing_actions.write_rule(consultation=row, user=factory.facilitator(row), rule=rule)
-    items = [factory.item(row, ItemType.OPTION, cost=3000 + 1000 * place) for place in range(number)]
-    factory.open_round(row, items)
-    _voice, code = factory.voice(row)
+    row = consultations_factories.consultation(Method.BUDGET)
+    consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
+    items = [consultations_factories.item(row, ItemType.OPTION, cost=3000 + 1000 * place) for place in range(number)]
+    consultations_factories.open_round(row, items)
+    _voice, code = consultations_factories.voice(row)
     return items, f"/take-part/{code}/ballot/"
 
 
@@ -119,15 +119,15 @@ def test_an_empty_ballot_is_not_sent(client: Client) -> None:
 
 def test_a_ballot_after_the_close_is_refused(client: Client) -> None:
     items, address = ballot(DOTS)
-    factory.close(items[0].consultation)
+    consultations_factories.close(items[0].consultation)
     assert "no longer taken" in post(client, address, given(items, ("1", "", "")) | {"send": "1"}, 409)
     assert kept() == {}
 
 
 def test_where_there_are_no_options_there_is_no_ballot(client: Client) -> None:
-    row = factory.consultation()
-    factory.open_round(row)
-    _voice, code = factory.voice(row)
+    row = consultations_factories.consultation()
+    consultations_factories.open_round(row)
+    _voice, code = consultations_factories.voice(row)
     assert "does not ask that" in get(client, f"/take-part/{code}/ballot/", 404)
 
 
@@ -140,10 +140,10 @@ def test_an_option_that_was_set_aside_is_not_on_the_ballot(client: Client) -> No
 
 
 def test_a_straw_poll_takes_one_option(client: Client) -> None:
-    row = factory.consultation(Method.VOTE)
-    items = [factory.item(row, ItemType.OPTION, text=day) for day in ("Samedi", "Dimanche")]
-    factory.open_round(row, items)
-    _voice, code = factory.voice(row)
+    row = consultations_factories.consultation(Method.VOTE)
+    items = [consultations_factories.item(row, ItemType.OPTION, text=day) for day in ("Samedi", "Dimanche")]
+    consultations_factories.open_round(row, items)
+    _voice, code = consultations_factories.voice(row)
     address = client.get(f"/take-part/{code}/")["Location"]
     assert address == f"/take-part/{code}/ballot/"
     assert "Choose one." in post(client, address, {"send": "1"}, 422)

@@ -6,13 +6,13 @@ import pytest
 from django.core.cache import cache
 from playwright.sync_api import Page, ViewportSize, expect
 
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Answer, Consultation, Item, Sheet, Vote
-from boucle.together.consultations.opinions import votes as opinions_votes
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
+from boucle.together.consultations.opinions import queries as opinions_queries
+from boucle.together.consultations.setup.actions import consultation
 from config import translations
-from tests.factories import consultations as factory
+from tests.factories import consultations as consultations_factories
 from tests.site import axe
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -23,13 +23,16 @@ PHONE: ViewportSize = {"width": 375, "height": 800}
 def fresh() -> None:
     translations.compile_all()
     cache.clear()
-    opinions_votes.kept.clear()
+    opinions_queries.tally_cache.clear()
 
 
 def delphi(*asked: tuple[ItemType, dict[str, object]]) -> tuple[Consultation, list[Item]]:
-    row = factory.consultation(minimum_cell=3)
-    items = [factory.item(row, kind, settings=settings) for kind, settings in asked or ((ItemType.SCALE, {}),)]
-    factory.open_round(row, items)
+    row = consultations_factories.consultation(minimum_cell=3)
+    items = [
+        consultations_factories.item(row, kind, settings=settings)
+        for kind, settings in asked or ((ItemType.SCALE, {}),)
+    ]
+    consultations_factories.open_round(row, items)
     return row, items
 
 
@@ -73,10 +76,10 @@ def test_somebody_joins_answers_sends_and_changes_without_scripts(page_without_s
 
 
 def statements(number: int = 3) -> tuple[list[Item], str]:
-    row = factory.consultation(Method.OPINIONS, is_open_to_statements=True)
-    items = [factory.item(row, ItemType.STATEMENT) for _ in range(number)]
-    factory.open_round(row, items)
-    return items, f"/take-part/{factory.voice(row)[1]}/"
+    row = consultations_factories.consultation(Method.OPINIONS, is_open_to_statements=True)
+    items = [consultations_factories.item(row, ItemType.STATEMENT) for _ in range(number)]
+    consultations_factories.open_round(row, items)
+    return items, f"/take-part/{consultations_factories.voice(row)[1]}/"
 
 
 def vote_on_all(page: Page) -> None:
@@ -135,7 +138,7 @@ def test_votes_without_network_are_kept_and_leave_when_it_is_back(page: Page) ->
 
 def test_what_is_typed_survives_a_closed_page_until_the_server_has_it(page: Page) -> None:
     row, [item] = delphi((ItemType.OPEN, {}))
-    address = f"/take-part/{factory.voice(row)[1]}/{item.number}/"
+    address = f"/take-part/{consultations_factories.voice(row)[1]}/{item.number}/"
     page.goto(address)
     page.get_by_label("Votre réponse").fill("Une longue réponse.")
     page.goto("about:blank")
@@ -149,7 +152,7 @@ def test_what_is_typed_survives_a_closed_page_until_the_server_has_it(page: Page
 
 def test_an_answer_given_offline_leaves_when_the_network_is_back(page: Page) -> None:
     row, [item] = delphi()
-    page.goto(f"/take-part/{factory.voice(row)[1]}/{item.number}/")
+    page.goto(f"/take-part/{consultations_factories.voice(row)[1]}/{item.number}/")
     page.get_by_role("radio", name="7", exact=True).check()
     page.context.set_offline(True)
     page.get_by_role("button", name="Envoyer ma réponse").click()
@@ -161,10 +164,10 @@ def test_an_answer_given_offline_leaves_when_the_network_is_back(page: Page) -> 
 
 
 def dots() -> tuple[list[Item], str]:
-    row = factory.consultation(Method.BUDGET)
-    items = [factory.item(row, ItemType.OPTION) for _ in range(33)]
-    factory.open_round(row, items)
-    return items, f"/take-part/{factory.voice(row)[1]}/ballot/"
+    row = consultations_factories.consultation(Method.BUDGET)
+    items = [consultations_factories.item(row, ItemType.OPTION) for _ in range(33)]
+    consultations_factories.open_round(row, items)
+    return items, f"/take-part/{consultations_factories.voice(row)[1]}/ballot/"
 
 
 def test_dots_are_counted_as_the_finger_goes(page: Page) -> None:
@@ -200,7 +203,7 @@ def test_dots_without_scripts_are_refused_with_everything_still_there(page_witho
 
 def test_a_ranking_is_moved_by_keyboard(page: Page) -> None:
     row, [item] = delphi((ItemType.RANKING, {"options": ["Eau", "Soins", "Logements"]}))
-    page.goto(f"/take-part/{factory.voice(row)[1]}/{item.number}/")
+    page.goto(f"/take-part/{consultations_factories.voice(row)[1]}/{item.number}/")
     up = page.get_by_role("button", name="Monter : Soins")
     up.focus()
     page.keyboard.press("Enter")
@@ -212,7 +215,7 @@ def test_a_ranking_is_moved_by_keyboard(page: Page) -> None:
 
 def test_a_press_on_the_picture_places_the_point(page: Page) -> None:
     row, [item] = delphi((ItemType.PLACEMENT, {"axes": [["cher", "gratuit"], ["lent", "vite"]]}))
-    page.goto(f"/take-part/{factory.voice(row)[1]}/{item.number}/")
+    page.goto(f"/take-part/{consultations_factories.voice(row)[1]}/{item.number}/")
     frame = page.locator(".plane rect").bounding_box()
     assert frame
     page.mouse.click(frame["x"] + frame["width"] * 0.75, frame["y"] + frame["height"] * 0.25)
@@ -244,7 +247,7 @@ def looked_at(page: Page, address: str) -> None:
 @pytest.mark.look
 def test_each_form_is_accessible_on_a_phone_empty_and_refused(page: Page) -> None:
     row, items = delphi(*TYPES)
-    code = factory.voice(row)[1]
+    code = consultations_factories.voice(row)[1]
     page.set_viewport_size(PHONE)
     for item in items:
         looked_at(page, f"/take-part/{code}/{item.number}/")
@@ -259,13 +262,13 @@ def test_the_other_pages_are_accessible_on_a_phone(page: Page) -> None:
     row, items = delphi()
     round_ = row.rounds.get()
     for value in (6, 7, 8):
-        factory.answered(round_, value)
-    voice, code = factory.voice(row)
-    sheets_actions.keep_answer(voice=voice, item=items[0], value=5, reason="Qui paie ?")
-    sheets_actions.send_sheet(voice=voice, code=code)
-    factory.close_round(round_)
-    factory.open_round(row, items)
-    preparing_actions.add_group(consultation=row, user=factory.facilitator(row), name="Secours")
+        consultations_factories.answered(round_, value)
+    voice, code = consultations_factories.voice(row)
+    answers.save_answer(participant=voice, item=items[0], value=5, reason="Qui paie ?")
+    answers.submit_ballot(participant=voice, code=code)
+    consultations_factories.close_round(round_)
+    consultations_factories.open_round(row, items)
+    consultation.add_group(consultation=row, user=consultations_factories.facilitator(row), name="Secours")
     page.set_viewport_size(PHONE)
     for step in ("", f"{items[0].number}/", "link/"):
         looked_at(page, f"/take-part/{code}/{step}")

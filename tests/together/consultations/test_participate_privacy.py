@@ -9,10 +9,10 @@ from django.db import models
 from django.test import Client
 
 from boucle.foundation.lifecycle.models import Contact
+from boucle.together.consultations.ballots import codes, receipts
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Answer, Attendance, Consultation, Panellist, Sheet, Shown, Voice, Vote
-from boucle.together.consultations.sheets import codes, receipts
-from tests.factories import consultations as factory
+from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
 PANEL: tuple[type[models.Model], ...] = (Panellist, Attendance, Contact)
@@ -43,10 +43,10 @@ def signs(value: Any) -> Iterable[str]:
 
 def taken_part(client: Client, **settings: Any) -> tuple[Consultation, list[str]]:
     """A panel of three, each of whom answers and sends in their own way; one opens the link only."""
-    row = factory.consultation(access=Access.PANEL, **settings)
-    invitations = factory.invited(row, 3)
-    items = [factory.item(row), factory.item(row, ItemType.OPEN)]
-    factory.open_round(row, items)
+    row = consultations_factories.consultation(access=Access.PANEL, **settings)
+    invitations = consultations_factories.invited(row, 3)
+    items = [consultations_factories.item(row), consultations_factories.item(row, ItemType.OPEN)]
+    consultations_factories.open_round(row, items)
     for place, invitation in enumerate(invitations):
         page = f"/take-part/{invitation.code}/"
         client.get(page)
@@ -74,7 +74,7 @@ def test_no_code_is_kept_on_either_side(client: Client) -> None:
     _row, drawn = taken_part(client)
     everything = telling(PANEL) | telling(SAID)
     for code in drawn:
-        assert not {code, codes.read_code(code)} & everything
+        assert not {code, codes.normalize_code(code)} & everything
 
 
 def test_no_column_of_what_is_said_holds_a_moment() -> None:
@@ -90,10 +90,10 @@ def test_no_order_of_what_is_said_tells_who_came_first(client: Client) -> None:
 
 
 def test_an_opinion_map_keeps_votes_without_a_name(client: Client) -> None:
-    row = factory.consultation(Method.OPINIONS, access=Access.PANEL)
-    invitations = factory.invited(row)
-    item = factory.item(row, ItemType.STATEMENT)
-    factory.open_round(row, [item])
+    row = consultations_factories.consultation(Method.OPINIONS, access=Access.PANEL)
+    invitations = consultations_factories.invited(row)
+    item = consultations_factories.item(row, ItemType.STATEMENT)
+    consultations_factories.open_round(row, [item])
     for invitation in invitations:
         page = f"/take-part/{invitation.code}/"
         client.post(f"{page}vote/", {"item": item.number, "value": "1"})

@@ -11,24 +11,23 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from playwright.sync_api import Page, expect
 
-from boucle.foundation.core import clock
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.situations.enums import Nature
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Consultation, Item
-from boucle.together.consultations.opinions import statements as opinions_statements
+from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.preparing import rule_words
-from boucle.together.consultations.preparing.rule import START
 from boucle.together.consultations.queries import public
-from boucle.together.consultations.rounds import actions as rounds_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
+from boucle.together.consultations.rounds.actions import rounds
+from boucle.together.consultations.setup import rule_text
+from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.setup.decision_rule import DEFAULT_RULES
 from config import translations
-from tests.factories import consultations as factory
+from tests.factories import consultations as consultations_factories
 from tests.factories import contributions
 from tests.site import axe
 
@@ -42,7 +41,7 @@ def reading(language: str = "en") -> Client:
 
 def open_commune() -> Territory:
     place = contributions.commune()
-    territories.open_territory(territory=place)
+    territories_actions.open_territory(territory=place)
     return place
 
 
@@ -64,8 +63,8 @@ def shown(row: Consultation) -> str:
 
 
 def opened(method: Method = Method.DELPHI, **settings: Any) -> Consultation:
-    row = factory.consultation(method, **settings)
-    factory.open_round(row)
+    row = consultations_factories.consultation(method, **settings)
+    consultations_factories.open_round(row)
     return row
 
 
@@ -76,20 +75,20 @@ def test_a_territory_without_consultation_says_so_and_leads_on() -> None:
 
 
 def test_running_ones_stand_before_those_that_are_over_and_drafts_nowhere() -> None:
-    over, running, draft = opened(), opened(), factory.consultation()
-    factory.close(over)
+    over, running, draft = opened(), opened(), consultations_factories.consultation()
+    consultations_factories.close(over)
     html = listed()
-    found = [html.find(texts.spaced(row.contribution.title)) for row in (running, over)]
+    found = [html.find(text.apply_french_spacing(row.contribution.title)) for row in (running, over)]
     assert -1 < found[0] < found[1]
-    assert texts.spaced(draft.contribution.title) not in html
+    assert text.apply_french_spacing(draft.contribution.title) not in html
 
 
 def test_with_only_past_ones_the_list_says_that_nothing_is_asked_now() -> None:
     row = opened()
-    factory.close(row)
+    consultations_factories.close(row)
     html = listed()
     assert "Nothing is asked at the moment" in html
-    assert texts.spaced(row.contribution.title) in html
+    assert text.apply_french_spacing(row.contribution.title) in html
 
 
 def test_the_list_asks_the_database_as_much_for_two_as_for_six() -> None:
@@ -106,7 +105,7 @@ def test_the_list_asks_the_database_as_much_for_two_as_for_six() -> None:
 
 
 def test_a_draft_or_an_unknown_reference_has_no_page() -> None:
-    assert reading().get(address(factory.consultation())).status_code == 404
+    assert reading().get(address(consultations_factories.consultation())).status_code == 404
     assert reading().get("/c/ZZZZZZZZ/").status_code == 404
     assert reading().get("/t/nowhere/consultations/").status_code == 404
 
@@ -115,7 +114,7 @@ def test_the_page_says_what_by_which_rule_and_shows_its_print() -> None:
     row = opened()
     html = shown(row)
     for said in (
-        texts.spaced(row.contribution.title),
+        text.apply_french_spacing(row.contribution.title),
         row.rule_hash,
         "locked on",
         "from 1 to 9",
@@ -128,9 +127,9 @@ def test_somebody_comes_in_by_joining_or_by_a_code() -> None:
     join = reverse("consultations:join", args=["X"]).replace("X", "{}")
     row = opened()
     assert join.format(row.contribution.reference) in shown(row)
-    invited = factory.consultation(access=Access.PANEL)
-    factory.invited(invited)
-    factory.open_round(invited)
+    invited = consultations_factories.consultation(access=Access.PANEL)
+    consultations_factories.invited(invited)
+    consultations_factories.open_round(invited)
     html = shown(invited)
     assert join.format(invited.contribution.reference) not in html
     assert reverse("consultations:type_code") in html
@@ -138,17 +137,17 @@ def test_somebody_comes_in_by_joining_or_by_a_code() -> None:
 
 def test_between_two_rounds_nothing_is_to_be_done() -> None:
     row = opened()
-    factory.close_round(row.rounds.get())
+    consultations_factories.close_round(row.rounds.get())
     html = shown(row)
     assert "The answers are being read." in html
-    user, ahead = factory.facilitator(row), clock.now() + timedelta(days=2)
-    rounds_actions.plan_round(consultation=row, user=user, items=row.items.all(), opens_at=ahead)
+    user, ahead = consultations_factories.facilitator(row), clock.now() + timedelta(days=2)
+    rounds.plan_round(consultation=row, user=user, items=row.items.all(), opens_at=ahead)
     assert "The next round opens" in shown(row)
 
 
 def test_a_closed_one_leads_to_its_results() -> None:
     row = opened(Method.VOTE)
-    factory.close(row)
+    consultations_factories.close(row)
     html = shown(row)
     assert "Answers are no longer taken since" in html
     assert reverse("consultations:results", args=[row.contribution.reference]) in html
@@ -162,19 +161,19 @@ def test_hidden_results_are_not_linked_while_it_runs_and_shown_ones_are() -> Non
 
 
 def test_participation_is_counted_against_the_panel_and_small_families_are_hidden() -> None:
-    row = factory.consultation(access=Access.PUBLIC, population=4200)
-    user = factory.facilitator(row)
-    big, small = (preparing_actions.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours"))
-    round_ = factory.open_round(row)
+    row = consultations_factories.consultation(access=Access.PUBLIC, population=4200)
+    user = consultations_factories.facilitator(row)
+    big, small = (consultation.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours"))
+    round_ = consultations_factories.open_round(row)
     for group, people in ((big, 12), (small, 2)):
         for _ in range(people):
-            factory.answered(round_, 7, group=group)
-    part = public.describe_participation(row)
+            consultations_factories.answered(round_, 7, group=group)
+    part = public.get_public_turnout(row)
     assert (part.taking, part.population) == (14, 4200)
     assert {family.group.name: family.answered for family in part.families} == {"Soins": None, "Secours": None}
     for _ in range(3):
-        factory.answered(round_, 7, group=small)
-    families = public.describe_participation(row).families
+        consultations_factories.answered(round_, 7, group=small)
+    families = public.get_public_turnout(row).families
     assert {family.group.name: family.answered for family in families} == {"Soins": 12, "Secours": 5}
 
 
@@ -182,37 +181,40 @@ def test_participation_is_counted_against_the_panel_and_small_families_are_hidde
 def test_a_panel_counts_those_who_stopped_but_never_one_alone_where_anonymity_is_set(
     is_anonymous: bool, stopped: int
 ) -> None:
-    row = factory.consultation(access=Access.PANEL, is_anonymous=is_anonymous)
-    people = factory.invited(row, 3)
-    round_ = factory.open_round(row)
-    voice = sheets_actions.open_voice(code=people[0].code)
-    sheets_actions.keep_answer(voice=voice, item=round_.asked.get().item, value=4)
-    sheets_actions.send_sheet(voice=voice, code=people[0].code)
-    panel_actions.stop_taking_part(panellist=people[1].panellist)
-    part = public.describe_participation(row)
+    row = consultations_factories.consultation(access=Access.PANEL, is_anonymous=is_anonymous)
+    people = consultations_factories.invited(row, 3)
+    round_ = consultations_factories.open_round(row)
+    voice = answers.get_or_create_participant(code=people[0].code)
+    answers.save_answer(participant=voice, item=round_.asked.get().item, value=4)
+    answers.submit_ballot(participant=voice, code=people[0].code)
+    panel_actions.opt_out(panellist=people[1].panellist)
+    part = public.get_public_turnout(row)
     assert (part.taking, part.invited, part.stopped, part.share) == (1, 3, stopped, 1 / 3)
-    assert [turn.sent for turn in part.turns] == [1]
+    assert [turn.sent for turn in part.rounds] == [1]
 
 
 def test_an_opinion_map_counts_who_voted() -> None:
-    row = factory.consultation(Method.OPINIONS)
-    item = factory.item(row, ItemType.STATEMENT)
-    factory.open_round(row, [item])
+    row = consultations_factories.consultation(Method.OPINIONS)
+    item = consultations_factories.item(row, ItemType.STATEMENT)
+    consultations_factories.open_round(row, [item])
     row.refresh_from_db()
-    voice, _code = factory.voice(row)
-    factory.voice(row)
-    assert public.count_taking_part(row) == 0
-    opinions_statements.cast_vote(voice=voice, item=item, value=1)
-    assert public.count_taking_part(row) == 1
+    voice, _code = consultations_factories.voice(row)
+    consultations_factories.voice(row)
+    assert public.count_respondents(row) == 0
+    opinions_actions.cast_vote(participant=voice, item=item, value=1)
+    assert public.count_respondents(row) == 1
 
 
 def test_a_question_shows_those_that_it_comes_from() -> None:
-    row = factory.consultation(Method.BUDGET)
-    collected = [factory.item(row, ItemType.OPTION, text) for text in ("Qui ouvre la pompe ?", "Qui garde de l’eau ?")]
-    factory.open_round(row, collected)
+    row = consultations_factories.consultation(Method.BUDGET)
+    collected = [
+        consultations_factories.item(row, ItemType.OPTION, text)
+        for text in ("Qui ouvre la pompe ?", "Qui garde de l’eau ?")
+    ]
+    consultations_factories.open_round(row, collected)
     assert "Where these questions come from" not in shown(row)
-    burning = factory.item(row, ItemType.OPTION, "Qui pense à l’eau ?", parents=collected)
-    factory.item(row, ItemType.OPTION, "À quelles conditions garde-t-on de l’eau ?", parents=[burning])
+    burning = consultations_factories.item(row, ItemType.OPTION, "Qui pense à l’eau ?", parents=collected)
+    consultations_factories.item(row, ItemType.OPTION, "À quelles conditions garde-t-on de l’eau ?", parents=[burning])
     [lineage] = public.list_lineages(row)
     assert (lineage.tip.text, lineage.generations) == (
         "À quelles conditions garde-t-on de l’eau ?",
@@ -227,8 +229,8 @@ def test_an_exercise_wears_its_watermark() -> None:
     row = opened(territory=place)
     drill = contributions.situation(place, nature=Nature.EXERCISE)
     assert "watermark" not in shown(row)
-    trial = factory.consultation(territory=place, situation=drill)
-    factory.open_round(trial)
+    trial = consultations_factories.consultation(territory=place, situation=drill)
+    consultations_factories.open_round(trial)
     html = shown(trial)
     assert "watermark" in html
     assert "[Exercise]" in html
@@ -236,9 +238,9 @@ def test_an_exercise_wears_its_watermark() -> None:
 
 @pytest.mark.parametrize("method", list(Method))
 def test_each_usual_rule_is_said_in_sentences(method: Method) -> None:
-    row = factory.consultation(method, quorum=20)
-    sentences = rule_words.write_rule_sentences(row)
-    assert row.rule == START[method]
+    row = consultations_factories.consultation(method, quorum=20)
+    sentences = rule_text.describe_rule(row)
+    assert row.rule == DEFAULT_RULES[method]
     assert sentences[-1] == "Il faut au moins 20\xa0personnes ; sinon, rien n’est décidé." or "20" in sentences[-1]
     assert len(sentences) >= 2
 
@@ -260,7 +262,7 @@ def test_each_usual_rule_is_said_in_sentences(method: Method) -> None:
 def test_other_rules_are_said_too(method: Method, rule: dict[str, object], said: str) -> None:
     translations.compile_all()
     row = Consultation(method=method, rule=rule)
-    assert said in " ".join(rule_words.write_rule_sentences(row))
+    assert said in " ".join(rule_text.describe_rule(row))
 
 
 def test_a_code_that_cannot_be_one_is_refused_with_what_was_typed() -> None:
@@ -274,9 +276,11 @@ def test_a_code_that_cannot_be_one_is_refused_with_what_was_typed() -> None:
 def test_the_page_is_for_everybody_and_names_nobody_who_holds_it() -> None:
     row = opened()
     html = shown(row)
-    assert factory.facilitator(row).email not in html
-    rounds_actions.close_consultation(consultation=row, by=lifecycle_rules.By(user=factory.facilitator(row)))
-    assert factory.facilitator(row).email not in shown(row)
+    assert consultations_factories.facilitator(row).email not in html
+    rounds.close_consultation(
+        consultation=row, by=lifecycle_rules.Principal(user=consultations_factories.facilitator(row))
+    )
+    assert consultations_factories.facilitator(row).email not in shown(row)
 
 
 @pytest.fixture
@@ -310,10 +314,10 @@ def test_everybody_reads_without_scripts(page_without_scripts: Page, in_french: 
 
 def test_no_page_lets_a_question_mark_begin_a_line_alone(client: Client) -> None:
     """Titles and statements as they are typed, with a plain space; stored as they are."""
-    row = factory.consultation(Method.OPINIONS, is_hidden=False)
-    item = factory.item(row, ItemType.STATEMENT, "Faut-il ouvrir une « salle fraîche » ?")
-    factory.open_round(row, [item])
-    _voice, code = factory.voice(row)
+    row = consultations_factories.consultation(Method.OPINIONS, is_hidden=False)
+    item = consultations_factories.item(row, ItemType.STATEMENT, "Faut-il ouvrir une « salle fraîche » ?")
+    consultations_factories.open_round(row, [item])
+    _voice, code = consultations_factories.voice(row)
     shown = "Faut-il ouvrir une «\u00a0salle fraîche\u00a0»\u202f?"
     reference = row.contribution.reference
     for path in (f"/c/{reference}/", f"/c/{reference}/results/", f"/take-part/{code}/", f"/take-part/{code}/vote/"):

@@ -14,7 +14,7 @@ from django.core.management import call_command
 from django.core.management.base import CommandError
 from django.utils import translation
 
-from boucle.together.consultations.engine.delphi_terms import Rule
+from boucle.together.consultations.engine.delphi_types import Rule
 from boucle.together.consultations.engine.quantiles import METHODS
 from boucle.together.consultations.management.recompute import delphi
 

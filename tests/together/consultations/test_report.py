@@ -15,8 +15,7 @@ from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation
 from tests import scenes
 from tests.factories import accounts, consultations, contributions, delphi
-from tests.together.consultations import consent_story as story
-from tests.together.consultations import conversations
+from tests.together.consultations import consent_story, conversations
 
 pytestmark = pytest.mark.django_db
 NAMES = ("report", "report_pdf", "report_json")
@@ -81,7 +80,7 @@ def test_what_is_not_there_has_no_report(client: Client) -> None:
 def begun(method: Method, **settings: Any) -> Consultation:
     """One that takes answers, of any method."""
     if method == Method.CONSENT:
-        return story.begun(**settings)
+        return consent_story.begun(**settings)
     if method == Method.OPINIONS:
         return conversations.opened(**({"is_hidden": True} | settings))[0]
     row = consultations.consultation(method, **settings)

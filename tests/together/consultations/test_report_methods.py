@@ -13,16 +13,15 @@ from django.urls import reverse
 from pytest_django.fixtures import DjangoAssertNumQueries
 
 from boucle.foundation.core import clock
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.consent import actions as consent_actions
-from boucle.together.consultations.deciding import decision as deciding_decision
+from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import ConsentStep, ItemType, Method
 from boucle.together.consultations.models import Consultation, Item
-from boucle.together.consultations.opinions import maps as opinions_maps
+from boucle.together.consultations.opinions import maps
 from boucle.together.consultations.results import report
-from boucle.together.consultations.sheets import actions as sheets_actions
 from tests.factories import consultations
-from tests.together.consultations import consent_story as story
-from tests.together.consultations import conversations
+from tests.together.consultations import consent_story, conversations
 
 pytestmark = pytest.mark.django_db
 Content = dict[str, Any]
@@ -97,8 +96,8 @@ def dotted(values: list[dict[int, int]]) -> Consultation:
     row.refresh_from_db()
     for dots in values:
         voice, code = consultations.voice(row)
-        sheets_actions.keep_ballot(voice=voice, values={items[at]: count for at, count in dots.items()})
-        sheets_actions.send_sheet(voice=voice, code=code)
+        answers.save_option_answers(participant=voice, values={items[at]: count for at, count in dots.items()})
+        answers.submit_ballot(participant=voice, code=code)
     return consultations.close(row)
 
 
@@ -113,21 +112,21 @@ def voted(values: list[int], **settings: Any) -> Consultation:
 
 def consented(*values: int) -> Consultation:
     """One objection that entered the text, a question, a reaction, these answers."""
-    row = story.begun(minimum_cell=3)
+    row = consent_story.begun(minimum_cell=3)
     user = consultations.facilitator(row)
     voice, _code = consultations.voice(row)
-    question = consent_actions.ask_question(voice=voice, text="Qui a la clé ?")
+    question = consent_actions.ask_question(participant=voice, text="Qui a la clé ?")
     consent_actions.answer_question(remark=question, user=user, text="La gardienne.")
-    row = story.at(ConsentStep.REACT, row)
-    consent_actions.react_to_proposal(voice=voice, text="Cela me rassure.")
-    row = story.at(ConsentStep.OBJECT, row)
-    objection, _voice = story.objected(row)
+    row = consent_story.at(ConsentStep.REACT, row)
+    consent_actions.react_to_proposal(participant=voice, text="Cela me rassure.")
+    row = consent_story.at(ConsentStep.OBJECT, row)
+    objection, _voice = consent_story.objected(row)
     row = consent_actions.go_to_next_step(consultation=row, user=user)
     taken = {objection.pk: "Un agent est là."}
     consent_actions.amend_proposal(
-        consultation=row, user=user, text=story.MENDED, note="Un agent de soin", integrates=taken
+        consultation=row, user=user, text=consent_story.MENDED, note="Un agent de soin", integrates=taken
     )
-    return story.decided_by(row, *values)
+    return consent_story.decided_by(row, *values)
 
 
 def test_the_report_of_a_map_says_groups_what_joins_them_and_how_sure_that_is() -> None:
@@ -175,7 +174,7 @@ def test_a_map_without_clear_groups_says_so_and_what_most_share() -> None:
 
 def test_a_map_that_is_being_computed_is_waited_for(monkeypatch: pytest.MonkeyPatch) -> None:
     row, _items = mapped()
-    monkeypatch.setattr(opinions_maps, "FEW", 10)
+    monkeypatch.setattr(maps, "MAX_INLINE_VOTES", 10)
     client = Client()
     assert client.get(address(row, "report")).headers["Location"] == address(row, "results")
     for name in ("report_pdf", "report_json"):
@@ -299,7 +298,7 @@ def test_the_report_of_consent_tells_the_way_of_the_proposal() -> None:
     assert [said[1:] for said in rows(found, "Questions et réponses")] == [["Qui a la clé ?", "La gardienne."]]
     assert [said[1:] for said in rows(found, "Réactions")] == [["Cela me rassure."]]
     texts = [each["paragraphs"][-1] for each in found["sections"] if each["title"].startswith("Version ")]
-    assert texts == [story.MENDED, story.TEXT]
+    assert texts == [consent_story.MENDED, consent_story.TEXT]
     assert files(found) == ["ballots.csv", "results/rule.json", "receipts.json"]
 
 
@@ -320,10 +319,10 @@ def test_two_answers_are_in_no_report_and_no_file_of_consent() -> None:
 
 
 def test_consent_that_hides_nothing_keeps_its_last_answers_until_the_close() -> None:
-    row = story.at(ConsentStep.DECIDE, story.begun(is_hidden=False, minimum_cell=3))
+    row = consent_story.at(ConsentStep.DECIDE, consent_story.begun(is_hidden=False, minimum_cell=3))
     for value in (1, 1, 0):
         voice, code = consultations.voice(row)
-        consent_actions.take_stand(voice=voice, code=code, value=value)
+        consent_actions.cast_final_vote(participant=voice, code=code, value=value)
     found = given(row)
     assert section(found, "Ce qui en est sorti")["paragraphs"] == [
         "La proposition est encore en chemin : rien n’est décidé."
@@ -334,9 +333,9 @@ def test_consent_that_hides_nothing_keeps_its_last_answers_until_the_close() -> 
 
 def test_the_decision_stands_in_the_report_with_what_is_kept_and_why() -> None:
     row = voted([1, 1, 1])
-    choices = {item: deciding_decision.ItemOutcome(True, "Trois oui, aucun non.") for item in row.items.all()}
+    choices = {item: decisions_actions.ItemOutcome(True, "Trois oui, aucun non.") for item in row.items.all()}
     user = consultations.facilitator(row)
-    deciding_decision.publish_decision(
+    decisions_actions.publish_decision(
         consultation=row,
         user=user,
         text="La salle ouvre.",
@@ -353,7 +352,7 @@ def test_the_json_of_a_report_is_the_content_of_its_page() -> None:
     response = Client().get(address(row, "report"))
     made = response.context["report"]
     assert isinstance(made, report.Report)
-    assert json.loads(plain(json.dumps(report.export_report(made), ensure_ascii=False))) == given(row)
+    assert json.loads(plain(json.dumps(report.serialize_report(made), ensure_ascii=False))) == given(row)
     assert made.filled == sum(1 for one in made.checklist if one.said) < len(made.checklist)
 
 

@@ -4,10 +4,10 @@ import pytest
 from django.core.cache import cache
 from playwright.sync_api import Page, expect
 
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.opinions import statements as opinions_statements
-from boucle.together.consultations.sheets import actions as sheets_actions
+from boucle.together.consultations.opinions import actions as opinions_actions
 from tests.factories import consultations
 from tests.site import axe
 from tests.together.consultations import conversations
@@ -26,7 +26,7 @@ def conversation() -> tuple[Consultation, str]:
     conversations.two_camps(row, items)
     voice, code = consultations.voice(row)
     for item, value in zip(items, conversations.camp(1, 1)[0], strict=True):
-        opinions_statements.cast_vote(voice=voice, item=item, value=value)
+        opinions_actions.cast_vote(participant=voice, item=item, value=value)
     return row, code
 
 
@@ -38,8 +38,8 @@ def dots() -> Consultation:
     row.refresh_from_db()
     for dots in ({items[0]: 2}, {items[0]: 1, items[1]: 1}, {items[1]: 1}, {items[0]: 1}):
         voice, code = consultations.voice(row)
-        sheets_actions.keep_ballot(voice=voice, values=dots)
-        sheets_actions.send_sheet(voice=voice, code=code)
+        answers.save_option_answers(participant=voice, values=dots)
+        answers.submit_ballot(participant=voice, code=code)
     return consultations.close(row)
 
 

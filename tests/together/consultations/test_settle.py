@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Item, Round
-from boucle.together.consultations.sheets import actions as sheets_actions
 from tests import scenes
 from tests.factories import consultations
 
@@ -27,8 +27,8 @@ def asked(*columns: Any, **fields: Any) -> tuple[Round, list[Item]]:
     for marks in zip(*columns, strict=True):
         voice, code = consultations.voice(row)
         for item, mark in zip(items, marks, strict=True):
-            sheets_actions.keep_answer(voice=voice, item=item, value=mark)
-        sheets_actions.send_sheet(voice=voice, code=code)
+            answers.save_answer(participant=voice, item=item, value=mark)
+        answers.submit_ballot(participant=voice, code=code)
     return round_, items
 
 
@@ -72,7 +72,7 @@ def test_no_opinion_from_everybody_settles_nothing() -> None:
 def test_a_sheet_that_was_not_sent_counts_for_nothing() -> None:
     round_, items = asked((7, 7, 8, 8))
     voice, _code = consultations.voice(round_.consultation)
-    sheets_actions.keep_answer(voice=voice, item=items[0], value=9)
+    answers.save_answer(participant=voice, item=items[0], value=9)
 
     consultations.close_round(round_)
 

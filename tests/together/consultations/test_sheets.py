@@ -8,15 +8,16 @@ import orjson
 import pytest
 
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations.ballots import queries as ballots_queries
+from boucle.together.consultations.ballots import receipts
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Answer, Consultation, Item, Round, Shown, Voice
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
-from boucle.together.consultations.sheets import reading, receipts
+from boucle.together.consultations.setup.actions import consultation
 from tests import scenes
-from tests.factories import consultations as factory
+from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
 DOTS = {"ballot": "dots", "points": 2, "per_item": 2, "allocation": "most-votes", "winners": 1}
@@ -24,28 +25,28 @@ DOTS = {"ballot": "dots", "points": 2, "per_item": 2, "allocation": "most-votes"
 
 @scenes.scene
 def row() -> Consultation:
-    return factory.consultation(access=Access.PANEL)
+    return consultations_factories.consultation(access=Access.PANEL)
 
 
 def asked(*types: ItemType, **fields: Any) -> tuple[Consultation, Round, list[Item]]:
-    row = factory.consultation()
-    items = [factory.item(row, type, **fields) for type in types or (ItemType.SCALE,)]  # noqa: A001
-    return row, factory.open_round(row, items), items
+    row = consultations_factories.consultation()
+    items = [consultations_factories.item(row, type, **fields) for type in types or (ItemType.SCALE,)]  # noqa: A001
+    return row, consultations_factories.open_round(row, items), items
 
 
 def ballot(rule: dict[str, Any], costs: tuple[int, ...] = (3, 4, 5)) -> tuple[Consultation, list[Item]]:
-    row = factory.consultation(Method.BUDGET)
-    preparing_actions.write_rule(consultation=row, user=factory.facilitator(row), rule=rule)
-    items = [factory.item(row, ItemType.OPTION, cost=cost) for cost in costs]
-    factory.open_round(row, items)
+    row = consultations_factories.consultation(Method.BUDGET)
+    consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
+    items = [consultations_factories.item(row, ItemType.OPTION, cost=cost) for cost in costs]
+    consultations_factories.open_round(row, items)
     row.refresh_from_db()
     return row, items
 
 
 def test_an_answer_is_kept_before_anything_is_sent() -> None:
     row, round_, [item] = asked()
-    voice, _code = factory.voice(row)
-    sheets_actions.keep_answer(voice=voice, item=item, value=7, reason="Parce que.", may_quote=True)
+    voice, _code = consultations_factories.voice(row)
+    answers.save_answer(participant=voice, item=item, value=7, reason="Parce que.", may_quote=True)
     [answer] = Answer.objects.all()
     assert (answer.value, answer.reason, answer.may_quote, answer.sheet.is_sent) == (7, "Parce que.", True, False)
     assert answer.sheet.round == round_
@@ -53,91 +54,91 @@ def test_an_answer_is_kept_before_anything_is_sent() -> None:
 
 def test_a_second_answer_of_the_same_person_replaces_the_first() -> None:
     row, _round, [item] = asked()
-    voice, _code = factory.voice(row)
+    voice, _code = consultations_factories.voice(row)
     for value in (7, 3):
-        sheets_actions.keep_answer(voice=voice, item=item, value=value)
+        answers.save_answer(participant=voice, item=item, value=value)
     assert [answer.value for answer in Answer.objects.all()] == [3]
 
 
 def test_after_the_close_no_answer_is_taken_and_what_was_sent_stays() -> None:
     row, round_, [item] = asked()
-    voice, code = factory.voice(row)
-    sheets_actions.keep_answer(voice=voice, item=item, value=7)
-    sheets_actions.send_sheet(voice=voice, code=code)
-    factory.close_round(round_)
+    voice, code = consultations_factories.voice(row)
+    answers.save_answer(participant=voice, item=item, value=7)
+    answers.submit_ballot(participant=voice, code=code)
+    consultations_factories.close_round(round_)
     for act in (
-        lambda: sheets_actions.keep_answer(voice=voice, item=item, value=1),
-        lambda: sheets_actions.send_sheet(voice=voice, code=code),
+        lambda: answers.save_answer(participant=voice, item=item, value=1),
+        lambda: answers.submit_ballot(participant=voice, code=code),
     ):
-        with pytest.raises(NotPossible, match=r"Aucun tour n’est ouvert|No round is open"):
+        with pytest.raises(NotAllowedError, match=r"Aucun tour n’est ouvert|No round is open"):
             act()
     assert [answer.value for answer in Answer.objects.all()] == [7]
 
 
 def test_at_its_hour_a_round_takes_nothing_even_before_anybody_closes_it() -> None:
-    row = factory.consultation()
-    item = factory.item(row)
+    row = consultations_factories.consultation()
+    item = consultations_factories.item(row)
     end = clock.now() + timedelta(hours=1)
-    factory.open_round(row, [item], closes_at=end)
-    voice, _code = factory.voice(row)
-    sheets_actions.keep_answer(voice=voice, item=item, value=7)
-    with clock.at(end), pytest.raises(NotPossible):
-        sheets_actions.keep_answer(voice=voice, item=item, value=1)
+    consultations_factories.open_round(row, [item], closes_at=end)
+    voice, _code = consultations_factories.voice(row)
+    answers.save_answer(participant=voice, item=item, value=7)
+    with clock.freeze(end), pytest.raises(NotAllowedError):
+        answers.save_answer(participant=voice, item=item, value=1)
 
 
 def test_an_item_of_another_round_is_refused() -> None:
     row, round_, [item] = asked()
-    factory.close_round(round_)
-    factory.open_round(row, [factory.item(row)])
-    voice, _code = factory.voice(row)
-    with pytest.raises(NotPossible):
-        sheets_actions.keep_answer(voice=voice, item=item, value=7)
+    consultations_factories.close_round(round_)
+    consultations_factories.open_round(row, [consultations_factories.item(row)])
+    voice, _code = consultations_factories.voice(row)
+    with pytest.raises(NotAllowedError):
+        answers.save_answer(participant=voice, item=item, value=7)
 
 
 def test_an_empty_sheet_is_not_sent() -> None:
     row, _round, _items = asked()
-    voice, code = factory.voice(row)
-    with pytest.raises(NotPossible):
-        sheets_actions.send_sheet(voice=voice, code=code)
+    voice, code = consultations_factories.voice(row)
+    with pytest.raises(NotAllowedError):
+        answers.submit_ballot(participant=voice, code=code)
 
 
 def test_a_receipt_is_the_hash_of_the_salt_and_the_answers_and_follows_each_change() -> None:
     row, _round, items = asked(ItemType.SCALE, ItemType.OPEN)
-    voice, code = factory.voice(row)
-    sheets_actions.keep_answer(voice=voice, item=items[0], value=7)
-    sheet = sheets_actions.send_sheet(voice=voice, code=code)
+    voice, code = consultations_factories.voice(row)
+    answers.save_answer(participant=voice, item=items[0], value=7)
+    sheet = answers.submit_ballot(participant=voice, code=code)
     before = sheet.receipt
     said = orjson.dumps({str(items[0].number): 7})
     assert before == hashlib.sha256(sheet.salt.encode() + said).hexdigest()
     assert before == receipts.compute_receipt(sheet.salt, {items[0].number: 7})
-    sheets_actions.keep_answer(voice=voice, item=items[1], value="Des lampes.")
+    answers.save_answer(participant=voice, item=items[1], value="Des lampes.")
     sheet.refresh_from_db()
     assert sheet.is_sent
     assert sheet.receipt != before
-    assert sheet.receipt == hashlib.sha256((sheet.salt + receipts.read_sealed_words(sheet)).encode()).hexdigest()
+    assert sheet.receipt == hashlib.sha256((sheet.salt + receipts.get_canonical_answers(sheet)).encode()).hexdigest()
 
 
 def test_two_people_who_say_the_same_have_different_receipts() -> None:
     _row, round_, _items = asked()
-    factory.answered(round_, 7)
-    factory.answered(round_, 7)
+    consultations_factories.answered(round_, 7)
+    consultations_factories.answered(round_, 7)
     assert len(set(round_.sheets.values_list("receipt", flat=True))) == 2
 
 
 def test_no_opinion_is_an_answer_and_a_sheet_of_nothing_else_is_sent() -> None:
     row, _round, items = asked(ItemType.SCALE, ItemType.PLACEMENT)
-    voice, code = factory.voice(row)
+    voice, code = consultations_factories.voice(row)
     for item in items:
-        sheets_actions.keep_answer(voice=voice, item=item, value=None)
-    assert sheets_actions.send_sheet(voice=voice, code=code).is_sent
+        answers.save_answer(participant=voice, item=item, value=None)
+    assert answers.submit_ballot(participant=voice, code=code).is_sent
     assert [answer.value for answer in Answer.objects.all()] == [None, None]
 
 
 def test_what_was_shown_first_stays() -> None:
     row, round_, [item] = asked()
-    voice, _code = factory.voice(row)
+    voice, _code = consultations_factories.voice(row)
     for median in (7, 3):
-        sheets_actions.note_shown(voice=voice, round=round_, item=item, feedback={"median": median})
+        answers.record_shown_feedback(participant=voice, round=round_, item=item, feedback={"median": median})
     assert [shown.feedback for shown in Shown.objects.all()] == [{"median": 7}]
 
 
@@ -158,8 +159,8 @@ def test_what_was_shown_first_stays() -> None:
 )
 def test_each_type_keeps_its_value(settings: dict[str, Any], kind: ItemType, value: Any, kept: Any) -> None:
     row, _round, [item] = asked(kind, settings=settings)
-    voice, _code = factory.voice(row)
-    assert sheets_actions.keep_answer(voice=voice, item=item, value=value).value == kept
+    voice, _code = consultations_factories.voice(row)
+    assert answers.save_answer(participant=voice, item=item, value=value).value == kept
 
 
 @pytest.mark.parametrize(
@@ -181,9 +182,9 @@ def test_each_type_keeps_its_value(settings: dict[str, Any], kind: ItemType, val
 )
 def test_each_type_refuses_what_is_none_of_its_values(settings: dict[str, Any], kind: ItemType, value: Any) -> None:
     row, _round, [item] = asked(kind, settings=settings)
-    voice, _code = factory.voice(row)
-    with pytest.raises(NotPossible):
-        sheets_actions.keep_answer(voice=voice, item=item, value=value)
+    voice, _code = consultations_factories.voice(row)
+    with pytest.raises(NotAllowedError):
+        answers.save_answer(participant=voice, item=item, value=value)
     assert Answer.objects.count() == 0
 
 
@@ -209,94 +210,94 @@ def test_a_ballot_adds_up_or_nothing_of_it_is_kept(
     rule: dict[str, Any], values: tuple[int, ...], is_right: bool
 ) -> None:
     row, items = ballot(rule)
-    voice, _code = factory.voice(row)
+    voice, _code = consultations_factories.voice(row)
     given = dict(zip(items, values, strict=True))
     if is_right:
-        sheets_actions.keep_ballot(voice=voice, values=given)
+        answers.save_option_answers(participant=voice, values=given)
     else:
-        with pytest.raises(NotPossible):
-            sheets_actions.keep_ballot(voice=voice, values=given)
+        with pytest.raises(NotAllowedError):
+            answers.save_option_answers(participant=voice, values=given)
     kept = {answer.item: answer.value for answer in Answer.objects.select_related("item")}
     assert kept == ({item: value for item, value in given.items() if value} if is_right else {})
 
 
 def test_a_ballot_that_was_sent_cannot_grow_beyond_its_dots_one_line_at_a_time() -> None:
     row, items = ballot(DOTS)
-    voice, code = factory.voice(row)
-    sheets_actions.keep_ballot(voice=voice, values={items[0]: 2})
-    before = sheets_actions.send_sheet(voice=voice, code=code).receipt
-    with pytest.raises(NotPossible):
-        sheets_actions.keep_answer(voice=voice, item=items[1], value=1)
+    voice, code = consultations_factories.voice(row)
+    answers.save_option_answers(participant=voice, values={items[0]: 2})
+    before = answers.submit_ballot(participant=voice, code=code).receipt
+    with pytest.raises(NotAllowedError):
+        answers.save_answer(participant=voice, item=items[1], value=1)
     assert [(answer.item, answer.value) for answer in Answer.objects.all()] == [(items[0], 2)]
     assert voice.sheets.get().receipt == before
 
 
 def test_dots_on_an_option_that_is_set_aside_come_back_with_the_next_change() -> None:
     row, items = ballot(DOTS)
-    voice, code = factory.voice(row)
-    sheets_actions.keep_ballot(voice=voice, values={items[0]: 2})
-    sheets_actions.send_sheet(voice=voice, code=code)
+    voice, code = consultations_factories.voice(row)
+    answers.save_option_answers(participant=voice, values={items[0]: 2})
+    answers.submit_ballot(participant=voice, code=code)
     Item.objects.filter(pk=items[0].pk).update(is_withdrawn=True)
-    sheets_actions.keep_ballot(voice=voice, values={items[1]: 2})
+    answers.save_option_answers(participant=voice, values={items[1]: 2})
     assert [(answer.item, answer.value) for answer in Answer.objects.all()] == [(items[1], 2)]
 
 
 def test_a_ballot_takes_only_options_of_its_round() -> None:
     row, _items = ballot(DOTS)
     _other, others = ballot(DOTS)
-    voice, _code = factory.voice(row)
-    with pytest.raises(NotPossible):
-        sheets_actions.keep_ballot(voice=voice, values={others[0]: 1})
+    voice, _code = consultations_factories.voice(row)
+    with pytest.raises(NotAllowedError):
+        answers.save_option_answers(participant=voice, values={others[0]: 1})
 
 
 def test_the_same_form_of_joining_sent_twice_makes_one_voice() -> None:
     row, _round, _items = asked()
-    first, code = sheets_actions.join_consultation(consultation=row)
-    again, _same = sheets_actions.join_consultation(consultation=row, code=code)
+    first, code = answers.join_consultation(consultation=row)
+    again, _same = answers.join_consultation(consultation=row, code=code)
     assert first == again
     assert Voice.objects.count() == 1
 
 
 def test_nobody_joins_by_themselves_where_people_are_invited(row: Consultation) -> None:
-    factory.invited(row)
-    factory.open_round(row)
-    with pytest.raises(NotPossible):
-        sheets_actions.join_consultation(consultation=row)
+    consultations_factories.invited(row)
+    consultations_factories.open_round(row)
+    with pytest.raises(NotAllowedError):
+        answers.join_consultation(consultation=row)
 
 
 def test_an_invitation_replayed_is_the_same_voice(row: Consultation) -> None:
-    invitation, _other = factory.invited(row)
-    factory.open_round(row)
-    assert sheets_actions.open_voice(code=invitation.code) == sheets_actions.open_voice(
+    invitation, _other = consultations_factories.invited(row)
+    consultations_factories.open_round(row)
+    assert answers.get_or_create_participant(code=invitation.code) == answers.get_or_create_participant(
         code=invitation.code.lower().replace("-", " ")
     )
     assert Voice.objects.count() == 1
 
 
 def test_whoever_stopped_comes_in_no_more_and_what_they_sent_stays(row: Consultation) -> None:
-    invitation, _other = factory.invited(row)
-    item = factory.item(row)
-    factory.open_round(row, [item])
-    voice = sheets_actions.open_voice(code=invitation.code)
-    sheets_actions.keep_answer(voice=voice, item=item, value=7)
-    sheets_actions.send_sheet(voice=voice, code=invitation.code)
-    panel_actions.stop_taking_part(panellist=invitation.panellist)
-    with pytest.raises(NotPossible):
-        sheets_actions.open_voice(code=invitation.code)
+    invitation, _other = consultations_factories.invited(row)
+    item = consultations_factories.item(row)
+    consultations_factories.open_round(row, [item])
+    voice = answers.get_or_create_participant(code=invitation.code)
+    answers.save_answer(participant=voice, item=item, value=7)
+    answers.submit_ballot(participant=voice, code=invitation.code)
+    panel_actions.opt_out(panellist=invitation.panellist)
+    with pytest.raises(NotAllowedError):
+        answers.get_or_create_participant(code=invitation.code)
     assert voice.sheets.get().is_sent
 
 
 @pytest.mark.parametrize("code", ["", "7K4P-92QX-M3TD", "forged", "968f0d8b-8b07-484d-8afe-13ccb4bf224d"])
 def test_a_code_that_nobody_has_opens_nothing(code: str) -> None:
-    with pytest.raises(NotPossible):
-        sheets_actions.open_voice(code=code)
+    with pytest.raises(NotAllowedError):
+        answers.get_or_create_participant(code=code)
 
 
 def test_the_next_line_is_the_next_without_an_answer_then_from_the_top() -> None:
     row, round_, items = asked(ItemType.SCALE, ItemType.SCALE, ItemType.SCALE)
-    voice, _code = factory.voice(row)
-    sheets_actions.keep_answer(voice=voice, item=items[1], value=7)
-    filled = reading.read_sheet(voice, round_)
-    following = [filled.next(place) for place in (0, 1, 2, 3)]
+    voice, _code = consultations_factories.voice(row)
+    answers.save_answer(participant=voice, item=items[1], value=7)
+    filled = ballots_queries.load_progress(voice, round_)
+    following = [filled.next_unanswered(place) for place in (0, 1, 2, 3)]
     assert [line and line.place for line in following] == [1, 3, 3, 1]
     assert (filled.done, filled.total, filled.missing, filled.share) == (1, 3, 2, 33)

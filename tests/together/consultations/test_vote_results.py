@@ -7,11 +7,11 @@ from django.test import Client
 from django.urls import reverse
 from pytest_django.fixtures import DjangoAssertNumQueries
 
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation, Item, Sheet
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
-from boucle.together.consultations.vote import results as vote_results
+from boucle.together.consultations.setup.actions import consultation
+from boucle.together.consultations.vote import results
 from tests.factories import accounts, consultations
 
 pytestmark = pytest.mark.django_db
@@ -29,8 +29,8 @@ def opened(item_type: ItemType = ItemType.PROPOSAL, **fields: Any) -> tuple[Cons
 def cast(row: Consultation, item: Item, values: list[Any], **fields: Any) -> None:
     for value in values:
         voice, code = consultations.voice(row, **fields)
-        sheets_actions.keep_answer(voice=voice, item=item, value=value)
-        sheets_actions.send_sheet(voice=voice, code=code)
+        answers.save_answer(participant=voice, item=item, value=value)
+        answers.submit_ballot(participant=voice, code=code)
 
 
 def content(row: Consultation, name: str = "results", **query: str) -> str:
@@ -53,8 +53,8 @@ def test_more_yes_than_no_is_adopted() -> None:
 
 def test_three_rules_say_three_things_of_the_same_votes() -> None:
     row = closed([1, 1, 1, 0])
-    (found,) = vote_results.compute_votes(row, vote_results.list_cast_votes(row))
-    assert isinstance(found, vote_results.StandResult)
+    (found,) = results.compute_results(row, results.list_cast_votes(row))
+    assert isinstance(found, results.ProposalResult)
     compared = found.compared
     assert [compared.consent.met, compared.consensus.met, compared.majority.met] == [True, False, True]
     page = content(row)
@@ -97,8 +97,8 @@ def test_a_straw_poll_says_which_answer_comes_first_and_shows_ties() -> None:
 def test_several_answers_are_shares_of_people_not_of_crosses() -> None:
     options = {"options": ["lundi", "mardi"], "most": 2}
     row = closed([[0, 1], [0], [0, 1]], item_type=ItemType.CHOICE, settings=options)
-    (found,) = vote_results.compute_votes(row, vote_results.list_cast_votes(row))
-    assert isinstance(found, vote_results.ChoiceResult)
+    (found,) = results.compute_results(row, results.list_cast_votes(row))
+    assert isinstance(found, results.ChoiceResult)
     assert (found.people, found.counts, found.is_chosen) == (3, [3, 2], True)
 
 
@@ -117,13 +117,13 @@ def test_a_small_family_is_masked() -> None:
     row, item = opened()
     user = consultations.facilitator(row)
     groups = [
-        preparing_actions.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours", "Communes")
+        consultation.add_group(consultation=row, user=user, name=name) for name in ("Soins", "Secours", "Communes")
     ]
     for group, values in zip(groups, ([1, 1, 1], [-1, -1], [1] * 4), strict=True):
         cast(row, item, values, group=group)
     consultations.close(row)
-    (found,) = vote_results.compute_votes(row, vote_results.list_cast_votes(row))
-    assert [found.families[group.pk] for group in groups] == [None, None, {"yes": 4}]
+    (found,) = results.compute_results(row, results.list_cast_votes(row))
+    assert [found.by_group[group.pk] for group in groups] == [None, None, {"yes": 4}]
     assert "masqué" in content(row)
 
 

@@ -14,10 +14,10 @@ from hypothesis import strategies as st
 
 from boucle.foundation.situations.enums import Nature
 from boucle.together.consultations.models import Consultation, Item
-from boucle.together.consultations.opinions import statements as opinions_statements
-from boucle.together.consultations.opinions import views
-from boucle.together.consultations.opinions import votes as opinions_votes
-from boucle.together.consultations.opinions.votes import VoteLines
+from boucle.together.consultations.opinions import actions as opinions_actions
+from boucle.together.consultations.opinions import queries as opinions_queries
+from boucle.together.consultations.opinions.queries import VoteLog
+from boucle.together.consultations.opinions.views import results
 from tests.factories import contributions
 from tests.together.consultations import conversations
 
@@ -40,8 +40,8 @@ def changed() -> tuple[Consultation, list[Item]]:
     """Sixteen people; the last one to come changes their mind on the first statement, twice."""
     row, items = conversations.opened()
     last = conversations.two_camps(row, items)[-1]
-    opinions_statements.cast_vote(voice=last, item=items[0], value=0)
-    opinions_statements.cast_vote(voice=last, item=items[0], value=-1)
+    opinions_actions.cast_vote(participant=last, item=items[0], value=0)
+    opinions_actions.cast_vote(participant=last, item=items[0], value=-1)
     return row, items
 
 
@@ -67,7 +67,7 @@ def test_statements_hold_both_counts() -> None:
 def test_pseudonyms_are_stable_and_tell_nothing_of_who_came_first() -> None:
     row, items = conversations.opened()
     voices = conversations.two_camps(row, items)
-    names = [opinions_votes.find_pseudonym(voice) for voice in voices]
+    names = [opinions_queries.get_pseudonym(voice) for voice in voices]
     assert sorted({int(line["voter-id"]) for line in rows(row, "votes_csv")}) == sorted(names)
     assert names != sorted(names)
     assert rows(row, "votes_csv") == sorted(
@@ -99,16 +99,16 @@ def test_an_exercise_gives_no_file() -> None:
 @settings(max_examples=80, suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture])
 def test_the_last_votes_are_those_that_came_last(cast: list[tuple[int, int, int]]) -> None:
     who, what, values = list(zip(*cast, strict=True)) or [(), (), ()]
-    lines = VoteLines(np.array(who, np.int64), np.array(what, np.int64), np.array(values, np.int8), len(cast))
-    text = "".join(views.write_last_votes(lines))
+    lines = VoteLog(np.array(who, np.int64), np.array(what, np.int64), np.array(values, np.int8), len(cast))
+    text = "".join(results.render_last_votes(lines))
     kept = {
         (int(one["voter-id"]), int(one["comment-id"])): int(one["vote"]) for one in csv.DictReader(io.StringIO(text))
     }
     assert kept == {(person, statement): value for person, statement, value in cast}
-    assert "".join(views.write_all_votes(lines)).count("\n") == len(cast) + 1
+    assert "".join(results.render_all_votes(lines)).count("\n") == len(cast) + 1
 
 
 def test_the_reference_page_names_the_columns_that_leave() -> None:
     page = (Path(__file__).parents[3] / "docs/reference/result-files.md").read_text(encoding="utf-8")
-    for columns in (views.VOTE_COLUMNS, views.STATEMENT_COLUMNS):
+    for columns in (results.VOTE_COLUMNS, results.STATEMENT_COLUMNS):
         assert all(f"| `{name}` |" in page for name in columns)

@@ -9,19 +9,19 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Attendance, Consultation, Item, Statement, Voice, Vote
-from boucle.together.consultations.opinions import statements as opinions_statements
-from boucle.together.consultations.opinions import votes as opinions_votes
-from boucle.together.consultations.queries import finding
-from tests.factories import consultations as factory
+from boucle.together.consultations.opinions import actions as opinions_actions
+from boucle.together.consultations.opinions import queries as opinions_queries
+from boucle.together.consultations.queries import lookups
+from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
 
@@ -29,14 +29,14 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture(autouse=True)
 def nothing_counted(db: None) -> None:
     cache.clear()
-    opinions_votes.kept.clear()
+    opinions_queries.tally_cache.clear()
 
 
 def opinions(number: int = 3, **fields: Any) -> tuple[Consultation, list[Item], Voice, str]:
-    row = factory.consultation(Method.OPINIONS, **fields)
-    items = [factory.item(row, ItemType.STATEMENT) for _ in range(number)]
-    factory.open_round(row, items)
-    voice, code = factory.voice(row)
+    row = consultations_factories.consultation(Method.OPINIONS, **fields)
+    items = [consultations_factories.item(row, ItemType.STATEMENT) for _ in range(number)]
+    consultations_factories.open_round(row, items)
+    voice, code = consultations_factories.voice(row)
     return row, items, voice, f"/take-part/{code}/"
 
 
@@ -55,7 +55,7 @@ def post(client: Client, path: str, typed: dict[str, Any] | None = None, status:
 def test_each_vote_leads_to_another_statement_until_all_are_seen(client: Client) -> None:
     _row, items, voice, page = opinions()
     seen = []
-    while (item := opinions_votes.find_next_statements(voice).item) is not None:
+    while (item := opinions_queries.get_next_statements(voice).item) is not None:
         assert item.text.replace("'", "&#x27;") in get(client, f"{page}vote/")
         assert post(client, f"{page}vote/", {"item": item.number, "value": "1"}) == f"{page}vote/"
         seen.append(item.number)
@@ -65,12 +65,12 @@ def test_each_vote_leads_to_another_statement_until_all_are_seen(client: Client)
 
 def test_the_same_page_loaded_again_shows_the_same_statement() -> None:
     _row, _items, voice, _page = opinions(20)
-    assert opinions_votes.find_next_statements(voice).item == opinions_votes.find_next_statements(voice).item
+    assert opinions_queries.get_next_statements(voice).item == opinions_queries.get_next_statements(voice).item
 
 
 def test_two_people_do_not_begin_with_the_same_statement_by_rule() -> None:
     row, _items, _voice, _page = opinions(20)
-    firsts = {opinions_votes.find_next_statements(factory.voice(row)[0]).item for _ in range(20)}
+    firsts = {opinions_queries.get_next_statements(consultations_factories.voice(row)[0]).item for _ in range(20)}
     assert len(firsts) > 5
 
 
@@ -85,7 +85,7 @@ def test_the_last_vote_counts_and_every_vote_is_kept(client: Client) -> None:
     _row, items, voice, page = opinions()
     for value in ("1", "-1"):
         assert post(client, f"{page}vote/", {"item": items[0].number, "value": value, "back": "1"}) == f"{page}votes/"
-    assert opinions_votes.find_last_votes(voice) == {items[0].pk: -1}
+    assert opinions_queries.get_latest_votes(voice) == {items[0].pk: -1}
     assert list(Vote.objects.values_list("value", flat=True)) == [1, -1]
 
 
@@ -113,20 +113,20 @@ def test_what_is_no_vote_is_refused_with_a_sentence(client: Client, typed: dict[
 
 def test_a_statement_that_was_set_aside_takes_no_vote_and_keeps_those_it_had(client: Client) -> None:
     row, items, voice, page = opinions()
-    opinions_statements.cast_vote(voice=voice, item=items[0], value=1)
+    opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
     Item.objects.filter(pk=items[0].pk).update(is_withdrawn=True)
-    other, code = factory.voice(row)
+    other, code = consultations_factories.voice(row)
     typed = {"item": items[0].number, "value": "1"}
     assert "no longer asked" in post(client, f"/take-part/{code}/vote/", typed, 422)
     assert [vote.voice for vote in Vote.objects.all()] == [voice]
-    assert items[0] not in opinions_votes.find_next_statements(other).ahead
+    assert items[0] not in opinions_queries.get_next_statements(other).ahead
     assert items[0].text not in get(client, f"{page}votes/")
 
 
 def test_after_the_close_votes_are_not_taken_and_stay(client: Client) -> None:
     row, items, voice, page = opinions()
-    opinions_statements.cast_vote(voice=voice, item=items[0], value=1)
-    factory.close(row)
+    opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
+    consultations_factories.close(row)
     assert "closed" in post(client, f"{page}vote/", {"item": items[1].number, "value": "1"}, 422)
     assert "Votes are not taken now" in get(client, f"{page}vote/")
     assert "I agree" in get(client, f"{page}votes/")
@@ -136,33 +136,33 @@ def test_after_the_close_votes_are_not_taken_and_stay(client: Client) -> None:
 def test_a_statement_of_another_consultation_takes_no_vote() -> None:
     _row, _items, voice, _page = opinions()
     _other, others, _voice, _address = opinions()
-    with pytest.raises(NotPossible):
-        opinions_statements.cast_vote(voice=voice, item=others[0], value=1)
+    with pytest.raises(NotAllowedError):
+        opinions_actions.cast_vote(participant=voice, item=others[0], value=1)
 
 
 def test_where_results_are_hidden_the_order_tells_nothing_of_them() -> None:
     row, items, _voice, _page = opinions()
     keys = [item.pk for item in items]
     for number in range(6):
-        voice, _code = factory.voice(row)
-        opinions_statements.cast_vote(voice=voice, item=items[0], value=1)
-        opinions_statements.cast_vote(voice=voice, item=items[1], value=-1 if number % 2 else 0)
-    hidden = opinions_votes.count_by_statement(row, keys)
+        voice, _code = consultations_factories.voice(row)
+        opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
+        opinions_actions.cast_vote(participant=voice, item=items[1], value=-1 if number % 2 else 0)
+    hidden = opinions_queries.count_by_statement(row, keys)
     assert (hidden.agree[0], hidden.disagree[0], hidden.passed[0]) == (hidden.agree[1], hidden.disagree[1], 0)
     row.is_hidden = False
-    assert np.array_equal(opinions_votes.count_by_statement(row, keys).agree, [6, 0, 0])
+    assert np.array_equal(opinions_queries.count_by_statement(row, keys).agree, [6, 0, 0])
 
 
 def test_counting_on_gives_what_counting_everything_gives() -> None:
     row, items, voice, _page = opinions()
-    opinions_statements.cast_vote(voice=voice, item=items[0], value=1)
-    first = opinions_votes.count_newer_votes(row.pk, opinions_votes.SeenTally())
-    opinions_statements.cast_vote(voice=voice, item=items[0], value=-1)
-    opinions_statements.cast_vote(voice=voice, item=items[1], value=0)
-    later = opinions_votes.count_newer_votes(row.pk, first)
+    opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
+    first = opinions_queries.update_tally(row.pk, opinions_queries.CachedTally())
+    opinions_actions.cast_vote(participant=voice, item=items[0], value=-1)
+    opinions_actions.cast_vote(participant=voice, item=items[1], value=0)
+    later = opinions_queries.update_tally(row.pk, first)
     assert later.seen == {items[0].pk: (1, 1, 0), items[1].pk: (0, 0, 1)}
-    assert later.seen == opinions_votes.count_newer_votes(row.pk, opinions_votes.SeenTally()).seen
-    assert opinions_votes.count_newer_votes(row.pk, later).seen == later.seen
+    assert later.seen == opinions_queries.update_tally(row.pk, opinions_queries.CachedTally()).seen
+    assert opinions_queries.update_tally(row.pk, later).seen == later.seen
 
 
 def test_voting_asks_the_database_as_often_with_many_votes_as_with_few() -> None:
@@ -170,10 +170,10 @@ def test_voting_asks_the_database_as_often_with_many_votes_as_with_few() -> None
     for number in (2, 40):
         _row, items, voice, _page = opinions(number)
         for item in items[: number // 2]:
-            opinions_statements.cast_vote(voice=voice, item=item, value=1)
-        opinions_votes.find_next_statements(voice)
+            opinions_actions.cast_vote(participant=voice, item=item, value=1)
+        opinions_queries.get_next_statements(voice)
         with CaptureQueriesContext(connection) as queries:
-            opinions_votes.find_next_statements(voice)
+            opinions_queries.get_next_statements(voice)
         counted.append(len(queries))
     assert counted == [2, 2]
 
@@ -187,19 +187,19 @@ def test_the_page_of_a_vote_asks_little(client: Client) -> None:
 
 
 def test_whoever_was_invited_says_that_they_finished(client: Client) -> None:
-    row = factory.consultation(Method.OPINIONS, access=Access.PANEL)
-    invitation, _other = factory.invited(row)
-    item = factory.item(row, ItemType.STATEMENT)
-    factory.open_round(row, [item])
+    row = consultations_factories.consultation(Method.OPINIONS, access=Access.PANEL)
+    invitation, _other = consultations_factories.invited(row)
+    item = consultations_factories.item(row, ItemType.STATEMENT)
+    consultations_factories.open_round(row, [item])
     page = f"/take-part/{invitation.code}/"
     post(client, f"{page}vote/", {"item": item.number, "value": "1"})
     assert "I have finished: no reminder" in get(client, f"{page}vote/")
     for _ in range(2):
         post(client, f"{page}finish/")
     assert [one.panellist for one in Attendance.objects.all()] == [invitation.panellist]
-    opened = finding.find_open_round(row)
+    opened = lookups.find_open_round(row)
     assert opened is not None
-    assert invitation.panellist not in finding.select_late(opened)
+    assert invitation.panellist not in lookups.select_nonrespondents(opened)
 
 
 # Statements that people bring
@@ -212,9 +212,9 @@ def brought(client: Client, page: str, text: str = "Dire après chaque coupure c
 
 def decide(verb: str, **fields: Any) -> None:
     contribution = Contribution.objects.get(statement__isnull=False)
-    by = lifecycle_rules.By(user=factory.facilitator(Consultation.objects.get()))
-    getattr(lifecycle, verb)(contribution=contribution, by=by, **fields)
-    jobs.work(100)
+    by = lifecycle_rules.Principal(user=consultations_factories.facilitator(Consultation.objects.get()))
+    getattr(lifecycle_actions, verb)(contribution=contribution, by=by, **fields)
+    jobs.process_outbox(100)
 
 
 def test_a_statement_is_read_by_referents_before_anybody_votes_on_it(client: Client) -> None:
@@ -263,9 +263,9 @@ def test_where_no_statements_are_taken_none_is(client: Client) -> None:
 
 
 def test_an_option_for_a_ballot_is_brought_the_same_way(client: Client) -> None:
-    row = factory.consultation(Method.BUDGET, is_open_to_statements=True)
-    factory.open_round(row, [factory.item(row, ItemType.OPTION)])
-    page = f"/take-part/{factory.voice(row)[1]}/"
+    row = consultations_factories.consultation(Method.BUDGET, is_open_to_statements=True)
+    consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.OPTION)])
+    page = f"/take-part/{consultations_factories.voice(row)[1]}/"
     assert f'href="{page}statement/"' in get(client, page)
     brought(client, page, "Une salle chauffée.")
     decide("publish")

@@ -10,15 +10,15 @@ import pytest
 from django.core import mail
 from django.test import Client
 
-from boucle.foundation.actors.actions import present as actions_present
+from boucle.foundation.actors.actions import submission
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.core import clock
-from boucle.foundation.guard import forms as guard
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.guard import forms as guard_forms
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.messages import jobs as letters
+from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, actors, contributions, search, territories
@@ -45,7 +45,7 @@ def typed(**changes: Any) -> dict[str, Any]:
         "email": "lea@acteurs.example",
         "phone": "0465710000",
         "agrees": "on",
-        "stamp": guard.STAMP.sign(earlier),
+        "stamp": guard_forms.TIMESTAMP_SIGNER.sign(earlier),
     }
     return {**sent, **changes}
 
@@ -86,7 +86,7 @@ def test_anybody_presents_themselves_without_an_account(place: Territory) -> Non
     )
     assert actor.agreed_at is not None
     assert row.reference in html and "/actor/" in html
-    letters.send_due()
+    messages_jobs.send_due()
     assert [letter.to for letter in mail.outbox] == [["lea@acteurs.example"]]
 
 
@@ -266,7 +266,7 @@ def test_a_correction_waits_behind_what_is_shown(place: Territory) -> None:
     assert Client().post(f"/actor/{secret}/revise/", {**changed, "role": ""}).status_code == 422
     assert Client().post(f"/actor/{secret}/revise/", changed).status_code == 302
     assert "Les pompes." in read(f"/a/{actor.contribution.reference}/")
-    lifecycle.publish(contribution=actor.contribution, by=rules.By(user=accounts.coordinator(place)))
+    lifecycle_actions.publish(contribution=actor.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     page = read(f"/a/{actor.contribution.reference}/")
     assert "Les vannes." in page and "Les pompes." not in page
 
@@ -293,8 +293,8 @@ def test_a_private_page_opens_to_nobody_else(place: Territory) -> None:
 def test_a_member_finds_their_private_page_by_their_account(place: Territory) -> None:
     user = accounts.referent(place)
     content = contributions.content(place, "actor", title="Référente de Bron", address="", knows_themes=["eau"])
-    made = actions_present.present_actor(territory=place, content=content, by=rules.By(user=user))
-    contributions.walk(made.contribution, State.PUBLISHED, rules.By(secret=made.secret))
+    made = submission.submit_actor(territory=place, content=content, by=rules.Principal(user=user))
+    contributions.walk(made.contribution, State.PUBLISHED, rules.Principal(secret=made.secret))
     client = Client()
     client.force_login(user)
     assert "Ma page privée" in read(f"/actor/{made.contribution.reference}/", client=client)

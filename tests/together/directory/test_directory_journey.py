@@ -7,10 +7,10 @@ from django.core import mail
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages import jobs as letters
+from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, actors, contributions, search
 from tests.site import axe
@@ -40,12 +40,12 @@ def present(page: Page, place: Territory) -> None:
 
 def publish(place: Territory) -> None:
     row = Contribution.objects.get(title="Léa Pré")
-    lifecycle.publish(contribution=row, by=rules.By(user=accounts.coordinator(place)))
+    lifecycle_actions.publish(contribution=row, by=rules.Principal(user=accounts.coordinator(place)))
     search.work()
 
 
 def letter_link(live_server: LiveServer, word: str) -> str:
-    letters.send_due()
+    messages_jobs.send_due()
     found = [re.search(rf"/{word}/[^/\s]+/", str(letter.body)) for letter in mail.outbox]
     return live_server.url + next(each[0] for each in reversed(found) if each is not None)
 
@@ -73,7 +73,7 @@ def test_two_who_did_not_know_each_other_are_introduced(page_without_scripts: Pa
     page.get_by_role("button", name="Accepter").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Vous voilà en relation")
     mail.outbox.clear()
-    letters.send_due()
+    messages_jobs.send_due()
     told = {letter.to[0]: str(letter.body) for letter in mail.outbox}
     assert "regie@acteurs.example" in told["lea@acteurs.example"]
     assert "lea@acteurs.example" in told["regie@acteurs.example"]

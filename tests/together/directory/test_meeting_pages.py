@@ -9,8 +9,8 @@ from django.test import Client
 
 from boucle.foundation.actors.models import Actor, Meeting, Tie
 from boucle.foundation.core import clock
-from boucle.foundation.guard import forms as guard
-from boucle.foundation.messages import jobs as letters
+from boucle.foundation.guard import forms as guard_forms
+from boucle.foundation.messages import jobs as messages_jobs
 from tests import scenes
 from tests.factories import actors, search
 from tests.together.directory.test_directory import plain, read
@@ -30,12 +30,12 @@ def other() -> Made:
 
 
 def stamped(**typed: Any) -> dict[str, Any]:
-    return {"stamp": guard.STAMP.sign(str(int(clock.now().timestamp()) - 60)), **typed}
+    return {"stamp": guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp()) - 60)), **typed}
 
 
 def path_in_mail(word: str) -> str:
     mail.outbox.clear()
-    letters.send_due()
+    messages_jobs.send_due()
     found = [re.search(rf"/{word}/[^/\s]+/", str(letter.body)) for letter in mail.outbox]
     return next(each[0] for each in found if each is not None)
 
@@ -65,7 +65,7 @@ def test_the_other_one_accepts_by_one_button(one: Made, other: Made) -> None:
     assert Meeting.objects.get().answer == "asked"
     assert "Vous voilà en relation" in plain(Client().post(path, {"answer": "yes"}).content.decode())
     mail.outbox.clear()
-    letters.send_due()
+    messages_jobs.send_due()
     assert sorted(letter.to[0] for letter in mail.outbox) == ["equipe@acteurs.example", "regie@acteurs.example"]
     again = Client().post(path, {"answer": "no"})
     assert again.status_code == 409

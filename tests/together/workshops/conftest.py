@@ -4,13 +4,13 @@ from collections.abc import Iterator
 
 import pytest
 
-from boucle.foundation.live import queries as live
+from boucle.foundation.live import queries as live_queries
 
 
 @pytest.fixture(autouse=True)
 def forgotten_tails(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Channels of other tests have the same names."""
-    monkeypatch.setattr(live, "READ_EVERY", 0)
-    live.tails.clear()
+    monkeypatch.setattr(live_queries, "REFRESH_SECONDS", 0)
+    live_queries.buffers.clear()
     yield
-    live.tails.clear()
+    live_queries.buffers.clear()

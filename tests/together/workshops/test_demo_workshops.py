@@ -6,9 +6,9 @@ from django.test import Client
 from boucle.foundation.accounts.models import User
 from boucle.foundation.tasks.models import Task
 from boucle.together.workshops.models import Workshop
-from boucle.together.workshops.steps.board import read_board
-from boucle.together.workshops.steps.showing import show_card
-from boucle.together.workshops.telling import demo as workshops
+from boucle.together.workshops.steps.board import load_board
+from boucle.together.workshops.steps.context import build_display_card
+from boucle.together.workshops.telling import demo
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo")]
 
@@ -23,9 +23,9 @@ def test_three_projects_lead_back_to_the_first_questions(client: Client) -> None
 
 def test_four_models_stand_on_two_axes() -> None:
     models = Workshop.objects.get(contribution__title="Quatre façons de tenir un plan d’urgence")
-    whole = read_board(models)
+    whole = load_board(models)
     plane = whole.steps[3]
-    middles = [show_card(whole, plane, card, None).middle for card in whole.list_shown(plane)]
+    middles = [build_display_card(whole, plane, card, None).median_position for card in whole.list_shown(plane)]
     lefts = [middle[0] for middle in middles if middle]
     assert len(lefts) == len(middles) == 4 and lefts == sorted(lefts)
 
@@ -33,7 +33,5 @@ def test_four_models_stand_on_two_axes() -> None:
 def test_they_are_told_once() -> None:
     workshop = Workshop.objects.select_related("contribution__territory").latest("pk")
     count = Workshop.objects.count()
-    workshops.tell_workshops(
-        territory=workshop.contribution.territory, situation=None, user=User.objects.earliest("pk")
-    )
+    demo.seed_workshops(territory=workshop.contribution.territory, situation=None, user=User.objects.earliest("pk"))
     assert Workshop.objects.count() == count

@@ -3,7 +3,7 @@
 import pytest
 
 from boucle.foundation.core import text
-from boucle.together.workshops.engine import likeness
+from boucle.together.workshops.engine import similarity
 
 ALONE = (
     "Qui a la clé du gymnase ?",
@@ -22,13 +22,13 @@ ALONE = (
 
 
 def test_nothing_is_proposed_where_nothing_is_alike() -> None:
-    assert likeness.propose_groups(ALONE, text.stems) == []
-    assert likeness.propose_groups([], text.stems) == likeness.propose_groups(ALONE[:1], text.stems) == []
+    assert similarity.cluster_texts(ALONE, text.list_stems) == []
+    assert similarity.cluster_texts([], text.list_stems) == similarity.cluster_texts(ALONE[:1], text.list_stems) == []
 
 
 @pytest.mark.parametrize(
     "other", ["Qui a les clés du gymnase ?", "qui a la cle du gymnaze", "La clé du gymnase, qui l’a ?"]
 )
 def test_two_cards_that_say_the_same_are_found_among_others(other: str) -> None:
-    [group] = likeness.propose_groups([*ALONE, other], text.stems)
-    assert group.texts == (0, len(ALONE)) and "gymna" in group.name
+    [group] = similarity.cluster_texts([*ALONE, other], text.list_stems)
+    assert group.indexes == (0, len(ALONE)) and "gymna" in group.name

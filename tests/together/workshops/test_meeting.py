@@ -74,7 +74,7 @@ def test_people_say_which_dates_suit_them_and_hear_of_the_one_that_is_chosen(
     ],
 )
 def test_roles_are_read_as_people_list_them(typed: str, roles: list[tuple[str, int]]) -> None:
-    assert attendance.read_roles(typed) == roles
+    assert attendance.parse_roles(typed) == roles
 
 
 def test_events_of_a_scenario_are_told_one_after_the_other(led: tuple[Workshop, User], client: Client) -> None:

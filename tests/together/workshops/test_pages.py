@@ -8,9 +8,9 @@ from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.foundation.accounts.models import User
-from boucle.together.workshops.enums import Way
+from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card, Participant, Step, Workshop
-from boucle.together.workshops.steps import actions
+from boucle.together.workshops.steps.actions import workshop
 from tests.factories import accounts, contributions, workshops
 from tests.together.workshops.pressing import join, press
 
@@ -36,11 +36,11 @@ def test_a_coordinator_prepares_a_workshop_from_a_format(client: Client) -> None
     desk = client.post(address, typed, follow=True).content.decode()
     assert "Quatre modèles" in desk and "Enjeux" not in desk  # its first step has no columns
     assert [step.way for step in Workshop.objects.get().steps.all()] == [
-        Way.TALK,
-        Way.CARDS,
-        Way.CARDS,
-        Way.PLANE,
-        Way.CARDS,
+        StepType.TALK,
+        StepType.CARDS,
+        StepType.CARDS,
+        StepType.PLANE,
+        StepType.CARDS,
     ]
     assert "Quatre modèles" in client.get(f"/t/{place.slug}/workshops/prepare/").content.decode()
 
@@ -110,7 +110,7 @@ def test_a_workshop_is_lived_from_questions_to_its_public_report(led: tuple[Work
 def test_only_whoever_facilitates_reaches_the_desk_and_the_files_before_the_end(led: tuple[Workshop, User]) -> None:
     made, user = led
     reference = made.contribution.reference
-    actions.go_to_step(workshop=made, user=user, number=1)
+    workshop.go_to_step(workshop=made, user=user, number=1)
     stranger = Client()
     assert stranger.get(f"/workshops/{reference}/lead/").status_code == 302
     assert stranger.get(f"/workshops/{reference}/cards.json").status_code == 403
@@ -118,7 +118,7 @@ def test_only_whoever_facilitates_reaches_the_desk_and_the_files_before_the_end(
     assert stranger.get(f"/workshops/{reference}/lead/").status_code == 403
     assert stranger.post(f"/workshops/{reference}/lead/end/").status_code == 403
     other = accounts.user()
-    actions.hand_over(workshop=made, user=user, to=other)
+    workshop.hand_over(workshop=made, user=user, to=other)
     stranger.force_login(other)
     assert stranger.get(f"/workshops/{reference}/lead/").status_code == 200
 
@@ -132,7 +132,7 @@ def test_each_step_of_each_format_has_its_pages(chain: str, client: Client) -> N
     device: Client | None = None
     for step in list(made.steps.all()):
         begun = workshops.step_under_way(made, user, step.number)
-        if step.way == Way.CARDS:
+        if step.way == StepType.CARDS:
             workshops.written(begun, "Une carte", "Une autre carte")
         device = device or join(made, "Gingko")
         for browser, address in (

@@ -2,7 +2,7 @@
 
 from django.test import Client
 
-from boucle.together.workshops.people import joining
+from boucle.together.workshops.people import actions as people_actions
 from tests.factories import accounts, workshops
 
 CARD = "Je dors mal depuis la crue"
@@ -10,7 +10,7 @@ CARD = "Je dors mal depuis la crue"
 
 def test_the_report_is_private_until_it_is_published(db: None, client: Client) -> None:
     workshop, user = workshops.workshop("debrief")
-    author, _secret = joining.join_workshop(workshop=workshop, nickname="Héron", email="heron@example.org")
+    author, _secret = people_actions.join_workshop(workshop=workshop, nickname="Héron", email="heron@example.org")
     workshops.written(workshops.step_under_way(workshop, user, 1), CARD, author=author)
     url, stranger = f"/workshops/{workshop.contribution.reference}/", Client()
     stranger.force_login(accounts.stranger())

@@ -1,1 +1,1 @@
-"""Writes the content of a testimony and of a lesson; other writes stand with their subject."""
+"""Content hooks for testimonies and lessons; other writes are in the subject folders."""

@@ -1,4 +1,4 @@
-"""Writes a content on the rows of a testimony and of a lesson."""
+"""Copy a revision's content to the Testimony or Lesson row."""
 
 from datetime import date
 from typing import Any
@@ -12,7 +12,7 @@ from boucle.foundation.situations.models import Situation
 
 
 def apply_testimony(contribution: Contribution, content: dict[str, Any]) -> None:
-    """What is said of an exercise is an exercise's, whatever it says: it stays out of open data."""
+    """A testimony inherits its event's nature, so that those about exercises stay out of open data."""
     testimony = Testimony.objects.filter(pk=contribution.pk).first() or Testimony(contribution=contribution)
     for name in TESTIMONY_FIELDS:
         if name in content:
@@ -27,7 +27,7 @@ def apply_testimony(contribution: Contribution, content: dict[str, Any]) -> None
 
 
 def apply_lesson(contribution: Contribution, content: dict[str, Any]) -> None:
-    """A lesson of an exercise is real: it changes the plan that will serve."""
+    """A lesson does not inherit its event's nature: even from an exercise, it changes the real plan."""
     lesson = Lesson.objects.filter(pk=contribution.pk).first() or Lesson(contribution=contribution)
     if lesson._state.adding:
         lesson.observed_on = timezone.localdate(contribution.created_at)

@@ -1,1 +1,1 @@
-"""Pure computation of the lessons: names to mask, levels, medians, the ring of the loop. Knows no Django."""
+"""Pure computation for lessons, without Django: name masking, debrief levels, medians and charts."""

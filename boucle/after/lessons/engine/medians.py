@@ -1,19 +1,19 @@
-"""The median of whole days told by a histogram."""
+"""Median of a histogram of integers."""
 
 from collections.abc import Mapping
 
 
 def median(counts: Mapping[int, int]) -> float | None:
-    """`counts`: how many for each value. The middle one, or half-way between the two middle ones; None of nothing."""
+    """Return the median of a {value: count} histogram, or None if it is empty."""
     total = sum(counts.values())
     if not total:
         return None
     low, high = (total - 1) // 2, total // 2
-    return (nth(counts, low) + nth(counts, high)) / 2
+    return (_get_value_at_rank(counts, low) + _get_value_at_rank(counts, high)) / 2
 
 
-def nth(counts: Mapping[int, int], rank: int) -> int:
-    """The value at a rank, from 0, in order."""
+def _get_value_at_rank(counts: Mapping[int, int], rank: int) -> int:
+    """Ranks start at 0."""
     passed = 0
     for value in sorted(counts):
         passed += counts[value]

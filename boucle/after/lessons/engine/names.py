@@ -1,55 +1,60 @@
-"""Finds what looks like somebody's name, telephone or address in a text, so that whoever wrote it can mask it.
+"""Detect personal names, phone numbers and email addresses in a text, so that its author can mask them.
 
-It warns, it never decides: a heuristic on capitals and titles takes a street for a person now and then.
+Advisory only: the heuristic, based on capitals and honorifics, sometimes takes a street for a person.
 """
 
 import re
 from collections.abc import Collection
 from typing import NamedTuple
 
-CAPITAL = r"[A-ZÀ-ÖØ-Þ][\w’'-]*[a-zà-öø-ÿ]"
-TITLED = re.compile(
-    rf"\b(?:M\.|MM\.|Mr|Mme|Mlle|Monsieur|Madame|Mademoiselle|Dr|Docteur|Maître)\s+(?:{CAPITAL})(?:\s+{CAPITAL})?"
+CAPITALISED_WORD = r"[A-ZÀ-ÖØ-Þ][\w’'-]*[a-zà-öø-ÿ]"
+HONORIFIC_PATTERN = re.compile(
+    rf"\b(?:M\.|MM\.|Mr|Mme|Mlle|Monsieur|Madame|Mademoiselle|Dr|Docteur|Maître)\s+(?:{CAPITALISED_WORD})(?:\s+{CAPITALISED_WORD})?"
 )
-FULL = re.compile(rf"\b{CAPITAL}\s+{CAPITAL}\b")
-PHONE = re.compile(r"(?<!\d)(?:\+\d{2,3}[ .]?|0)\d(?:[ ./-]?\d{2,3}){3,4}(?!\d)")
-MAIL = re.compile(r"\b[\w.+-]+@[\w-]+\.[\w.]+\b")
-ENDS = '.!?…:\n«“”"'
+FULL_NAME_PATTERN = re.compile(rf"\b{CAPITALISED_WORD}\s+{CAPITALISED_WORD}\b")
+PHONE_PATTERN = re.compile(r"(?<!\d)(?:\+\d{2,3}[ .]?|0)\d(?:[ ./-]?\d{2,3}){3,4}(?!\d)")
+EMAIL_PATTERN = re.compile(r"\b[\w.+-]+@[\w-]+\.[\w.]+\b")
+SENTENCE_ENDINGS = '.!?…:\n«“”"'
 MASK = "[…]"
 
 
-class Found(NamedTuple):
+class Span(NamedTuple):
     start: int
     end: int
     text: str
 
 
-def find(text: str, known: Collection[str] = ()) -> list[Found]:
-    """Stretches that look like people, in order, none inside another. `known`: names of places, never people."""
-    places = {name.casefold() for name in known}
-    matches = [match for pattern in (MAIL, PHONE, TITLED, FULL) for match in pattern.finditer(text)]
-    found_names: list[Found] = []
+def find_personal_data(text: str, place_names: Collection[str] = ()) -> list[Span]:
+    """Return non-overlapping matches in order. `place_names` are never treated as people."""
+    places = {name.casefold() for name in place_names}
+    matches = [
+        match
+        for pattern in (EMAIL_PATTERN, PHONE_PATTERN, HONORIFIC_PATTERN, FULL_NAME_PATTERN)
+        for match in pattern.finditer(text)
+    ]
+    spans: list[Span] = []
     for match in sorted(matches, key=lambda one: (one.start(), -one.end())):
-        if found_names and match.start() < found_names[-1].end:
+        if spans and match.start() < spans[-1].end:
             continue
-        if match.re is FULL and (begins(text, match.start()) or is_place(match.group(), places)):
+        if match.re is FULL_NAME_PATTERN and (
+            _is_sentence_start(text, match.start()) or _is_place(match.group(), places)
+        ):
             continue
-        found_names.append(Found(match.start(), match.end(), match.group()))
-    return found_names
+        spans.append(Span(match.start(), match.end(), match.group()))
+    return spans
 
 
-def begins(text: str, start: int) -> bool:
-    """Whether a sentence begins here: its first capital says nothing."""
+def _is_sentence_start(text: str, start: int) -> bool:
     before = text[:start].rstrip()
-    return not before or before[-1] in ENDS
+    return not before or before[-1] in SENTENCE_ENDINGS
 
 
-def is_place(words: str, places: Collection[str]) -> bool:
-    return words.casefold() in places or any(word.casefold() in places for word in words.split())
+def _is_place(phrase: str, places: Collection[str]) -> bool:
+    return phrase.casefold() in places or any(word.casefold() in places for word in phrase.split())
 
 
-def mask(text: str, known: Collection[str] = ()) -> str:
-    """The same text with a sign in the place of each."""
-    for found_name in reversed(find(text, known)):
-        text = text[: found_name.start] + MASK + text[found_name.end :]
+def mask_personal_data(text: str, place_names: Collection[str] = ()) -> str:
+    """Replace each match with MASK."""
+    for span in reversed(find_personal_data(text, place_names)):
+        text = text[: span.start] + MASK + text[span.end :]
     return text

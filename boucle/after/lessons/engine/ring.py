@@ -1,4 +1,4 @@
-"""The loop as a ring of six stations: what arrives at each, how long to the next, where most stops."""
+"""Ring chart of the learning loop: counts at six stations, delays between them and the bottleneck."""
 
 import math
 from collections.abc import Sequence
@@ -7,16 +7,23 @@ from xml.etree.ElementTree import Element
 
 from boucle.foundation.figures.engine import shapes
 
-CENTRE, RADIUS, NODE = (230.0, 176.0), 110.0, 23
-WIDEST, THINNEST = 15.0, 1.5  # half of a band's width, in pixels
-WORDS = 75.0  # radius at which the delays stand
-FIRST, STEP = -90.0, 60.0  # degrees: the first station is at the top, the others follow clockwise
-LABELS = ((230, 34, "m b"), (355, 119, "b"), (355, 243, "b"), (230, 330, "m b"), (105, 243, "e b"), (105, 119, "e b"))
+CENTRE, RADIUS, NODE_RADIUS = (230.0, 176.0), 110.0, 23
+MAX_HALF_WIDTH, MIN_HALF_WIDTH = 15.0, 1.5  # of a band, in pixels
+DELAY_LABEL_RADIUS = 75.0
+START_ANGLE, STEP_ANGLE = -90.0, 60.0  # degrees: the first station is at the top, the others follow clockwise
+LABEL_POSITIONS = (
+    (230, 34, "m b"),
+    (355, 119, "b"),
+    (355, 243, "b"),
+    (230, 330, "m b"),
+    (105, 243, "e b"),
+    (105, 119, "e b"),
+)
 
 
 @dataclass(frozen=True)
 class Station:
-    """`delay`: in words, from here to the next one; `is_stuck`: most stops before the next one."""
+    """`delay` is the formatted delay to the next station; `is_stuck` marks the bottleneck."""
 
     label: str
     count: int
@@ -25,13 +32,13 @@ class Station:
 
 
 @dataclass(frozen=True)
-class Ring:
-    """Six stations, the first at the top. A band is as wide as the root of what arrived where it begins."""
+class RingChart:
+    """Six stations, the first at the top. A band's width is proportional to the square root of its count."""
 
     stations: Sequence[Station]
     centre: str  # "9 out of 46"
-    under: str  # "went all the way round"
-    stop: str = ""  # what waits where it is stuck, in words
+    subtitle: str  # "went all the way round"
+    bottleneck_label: str = ""
 
     box = "-22 6 506 350"
     height = 350
@@ -41,65 +48,65 @@ class Ring:
         return []
 
     def draw(self, svg: Element) -> None:
-        most = max((one.count for one in self.stations), default=0)
-        for number, one in enumerate(self.stations[:-1]):
-            if one.count:
-                band(svg, number, one, most)
-        back(svg, len(self.stations) - 1)
-        for number, one in enumerate(self.stations):
-            station(svg, number, one, self.stations[number - 1].is_stuck if number else False)
-        if self.stop:
-            shapes.write(svg, "k b", f"▲ {self.stop}", x=298, y=303)
-        shapes.write(svg, "m xl", self.centre, x=CENTRE[0], y=172)
-        shapes.write(svg, "m s", self.under, x=CENTRE[0], y=194)
+        max_count = max((item.count for item in self.stations), default=0)
+        for number, item in enumerate(self.stations[:-1]):
+            if item.count:
+                _draw_band(svg, number, item, max_count)
+        _draw_return_arrow(svg, len(self.stations) - 1)
+        for number, item in enumerate(self.stations):
+            _draw_station(svg, number, item, self.stations[number - 1].is_stuck if number else False)
+        if self.bottleneck_label:
+            shapes.add_text(svg, "k b", f"▲ {self.bottleneck_label}", x=298, y=303)
+        shapes.add_text(svg, "m xl", self.centre, x=CENTRE[0], y=172)
+        shapes.add_text(svg, "m s", self.subtitle, x=CENTRE[0], y=194)
 
 
-def at(degrees: float, radius: float) -> tuple[float, float]:
+def _polar_to_xy(degrees: float, radius: float) -> tuple[float, float]:
     angle = math.radians(degrees)
     return CENTRE[0] + radius * math.cos(angle), CENTRE[1] + radius * math.sin(angle)
 
 
-def point(degrees: float, radius: float) -> str:
-    x, y = at(degrees, radius)
-    return f"{shapes.plain(round(x, 1))} {shapes.plain(round(y, 1))}"
+def _format_point(degrees: float, radius: float) -> str:
+    x, y = _polar_to_xy(degrees, radius)
+    return f"{shapes.format_number(round(x, 1))} {shapes.format_number(round(y, 1))}"
 
 
-def band(svg: Element, number: int, one: Station, most: int) -> None:
-    start, end = FIRST + number * STEP, FIRST + (number + 1) * STEP
-    half = max(THINNEST, WIDEST * math.sqrt(one.count / most))
+def _draw_band(svg: Element, number: int, item: Station, max_count: int) -> None:
+    start, end = START_ANGLE + number * STEP_ANGLE, START_ANGLE + (number + 1) * STEP_ANGLE
+    half = max(MIN_HALF_WIDTH, MAX_HALF_WIDTH * math.sqrt(item.count / max_count))
     outer, inner = RADIUS + half, RADIUS - half
-    turn = (
-        f"M{point(start, outer)}A{arc(outer)} 0 0 1 {point(end, outer)}"
-        f"L{point(end, inner)}A{arc(inner)} 0 0 0 {point(start, inner)}z"
+    path = (
+        f"M{_format_point(start, outer)}A{_format_radii(outer)} 0 0 1 {_format_point(end, outer)}"
+        f"L{_format_point(end, inner)}A{_format_radii(inner)} 0 0 0 {_format_point(start, inner)}z"
     )
-    kind = "f-clay" if one.is_stuck else "f-tint" if number == 0 else "f-loop"
-    shapes.add(svg, "path", kind, d=turn)
-    if one.delay:
-        x, y = at((start + end) / 2, WORDS)
-        shapes.write(svg, "m b k" if one.is_stuck else "m s", one.delay, x=round(x), y=round(y + 4))
+    kind = "f-clay" if item.is_stuck else "f-tint" if number == 0 else "f-loop"
+    shapes.add_element(svg, "path", kind, d=path)
+    if item.delay:
+        x, y = _polar_to_xy((start + end) / 2, DELAY_LABEL_RADIUS)
+        shapes.add_text(svg, "m b k" if item.is_stuck else "m s", item.delay, x=round(x), y=round(y + 4))
 
 
-def arc(radius: float) -> str:
-    shown = shapes.plain(round(radius, 1))
+def _format_radii(radius: float) -> str:
+    shown = shapes.format_number(round(radius, 1))
     return f"{shown} {shown}"
 
 
-def back(svg: Element, last: int) -> None:
-    """From the last station to the first: what was learnt meets the next event."""
-    start = FIRST + last * STEP
-    shapes.add(
+def _draw_return_arrow(svg: Element, last: int) -> None:
+    """Draw the dashed arrow from the last station to the first."""
+    start = START_ANGLE + last * STEP_ANGLE
+    shapes.add_element(
         svg,
         "path",
         "l-loop",
-        d=f"M{point(start, RADIUS)}A{arc(RADIUS)} 0 0 1 {point(FIRST + 360 - 12, RADIUS)}",
+        d=f"M{_format_point(start, RADIUS)}A{_format_radii(RADIUS)} 0 0 1 {_format_point(START_ANGLE + 360 - 12, RADIUS)}",
         **{"stroke-dasharray": "5 5"},
     )
-    shapes.add(svg, "path", "f-loop", d="M214 65l-14-4 3 13z")
+    shapes.add_element(svg, "path", "f-loop", d="M214 65l-14-4 3 13z")
 
 
-def station(svg: Element, number: int, one: Station, is_after_stop: bool) -> None:
-    x, y = at(FIRST + number * STEP, RADIUS)
-    shapes.add(svg, "circle", "o-clay" if is_after_stop else "o-ink", cx=round(x), cy=round(y), r=NODE)
-    shapes.write(svg, "m b", str(one.count), x=round(x), y=round(y) + 5)
-    left, top, kind = LABELS[number]
-    shapes.write(svg, kind, one.label, x=left, y=top)
+def _draw_station(svg: Element, number: int, item: Station, is_after_stop: bool) -> None:
+    x, y = _polar_to_xy(START_ANGLE + number * STEP_ANGLE, RADIUS)
+    shapes.add_element(svg, "circle", "o-clay" if is_after_stop else "o-ink", cx=round(x), cy=round(y), r=NODE_RADIUS)
+    shapes.add_text(svg, "m b", str(item.count), x=round(x), y=round(y) + 5)
+    left, top, kind = LABEL_POSITIONS[number]
+    shapes.add_text(svg, kind, item.label, x=left, y=top)

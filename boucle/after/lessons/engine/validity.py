@@ -1,33 +1,33 @@
-"""How much a review can be trusted: eleven plain questions, each answered yes or no.
+"""Score a review's validity from eleven yes/no questions.
 
-After the idea of a short validity summary beside a longer reporting tool (R. Davies and others, review of after action
-reviews for the European Centre for Disease Prevention and Control, 2019); the questions and their wording are ours.
+Inspired by the short validity summary in R. Davies et al., review of after action reviews for the European Centre for
+Disease Prevention and Control, 2019. The questions and their wording are ours.
 """
 
 from collections.abc import Collection
 
 QUESTIONS = (
-    "purpose",  # what it is for was written before
-    "outsider",  # led by somebody who had no part in it
+    "purpose",  # its purpose was written beforehand
+    "outsider",  # led by someone who was not involved
     "everyone",  # every role that acted was heard
     "residents",  # people who lived through it were heard
     "soon",  # held within six weeks
-    "records",  # the log and the figures were on the table
+    "records",  # the log and figures were available
     "sources",  # facts come from two sources at least
     "causes",  # causes were looked for, not culprits
-    "disagreement",  # what people disagree on is written too
-    "read_back",  # those who took part read it again
-    "followed",  # each lesson has somebody and a date
+    "disagreement",  # disagreements are recorded
+    "read_back",  # participants reviewed the report
+    "followed",  # each lesson has an owner and a date
 )
-GOOD, FAIR = 9, 6
+SOLID_THRESHOLD, FAIR_THRESHOLD = 9, 6
 
 
 def score(answers: Collection[str]) -> int:
-    """How many of the eleven hold; what is no question counts for nothing."""
+    """Count the questions answered yes, ignoring unknown ones."""
     return len(set(answers) & set(QUESTIONS))
 
 
 def grade(answers: Collection[str]) -> str:
     """`solid`, `fair` or `thin`."""
     number = score(answers)
-    return "solid" if number >= GOOD else "fair" if number >= FAIR else "thin"
+    return "solid" if number >= SOLID_THRESHOLD else "fair" if number >= FAIR_THRESHOLD else "thin"

@@ -1,4 +1,4 @@
-"""The published columns of testimonies and of lessons, after the shared ones."""
+"""Open data columns of testimonies and lessons, appended to the shared ones."""
 
 from collections.abc import Callable
 from operator import attrgetter
@@ -9,13 +9,13 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.lifecycle.registry import Column
 
 
-def quoted(name: str) -> Callable[[Any], str]:
-    """A field of a testimony whose author agrees to be quoted: of anybody else, a file says that they spoke."""
+def _if_quotable(name: str) -> Callable[[Any], str]:
+    """Build a getter that returns a testimony field only if its author agreed to be quoted."""
 
-    def read(row: Any) -> str:
+    def get_value(row: Any) -> str:
         return str(getattr(row.testimony, name)) if row.testimony.may_quote else ""
 
-    return read
+    return get_value
 
 
 COLUMNS = (
@@ -32,14 +32,14 @@ COLUMNS = (
     Column("reason", _("its reason"), attrgetter("lesson.reason")),
 )
 TESTIMONY_COLUMNS = (
-    Column("speaker", _("resident, field or volunteer; empty when not to be quoted"), quoted("speaker")),
-    Column("channel", _("form, phone or paper; empty when not to be quoted"), quoted("channel")),
+    Column("speaker", _("resident, field or volunteer; empty when not to be quoted"), _if_quotable("speaker")),
+    Column("channel", _("form, phone or paper; empty when not to be quoted"), _if_quotable("channel")),
     Column("may_quote", _("whether its author agrees to be quoted"), attrgetter("testimony.may_quote")),
 )
-LAST = "FROM lessons_decision d WHERE d.lesson_id = k.contribution_id ORDER BY d.id DESC LIMIT 1"
+LAST_DECISION_SQL = "FROM lessons_decision d WHERE d.lesson_id = k.contribution_id ORDER BY d.id DESC LIMIT 1"
 LOOKUPS = {
-    "verdict": f"COALESCE((SELECT d.verdict {LAST}), '')",
-    "reason": f"COALESCE((SELECT d.reason {LAST}), '')",
+    "verdict": f"COALESCE((SELECT d.verdict {LAST_DECISION_SQL}), '')",
+    "reason": f"COALESCE((SELECT d.reason {LAST_DECISION_SQL}), '')",
 }
 TESTIMONY_LOOKUPS: dict[str, str] = {}
 LABELS = {

@@ -1,4 +1,4 @@
-"""Fields that several forms of the room share."""
+"""Fields shared by the forms of the lessons app."""
 
 from collections.abc import Sequence
 from datetime import date
@@ -12,16 +12,16 @@ from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 
 
-def area(rows: int) -> forms.Textarea:
+def textarea(rows: int) -> forms.Textarea:
     return forms.Textarea(attrs={"rows": rows})
 
 
-def day_field(label: Any, **options: Any) -> forms.DateField:
+def date_field(label: Any, **options: Any) -> forms.DateField:
     widget = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
     return forms.DateField(label=label, widget=widget, **options)
 
 
-def not_to_come(day: date) -> None:
+def validate_not_future(day: date) -> None:
     if day > clock.today():
         raise forms.ValidationError(_("This day is still to come: check the date."))
 
@@ -37,8 +37,8 @@ def event_field(label: Any) -> Any:
     )
 
 
-class AboutEvent(forms.Form):
-    """A form with an `event` among those of the territory, the latest first."""
+class EventChoiceForm(forms.Form):
+    """Base form that limits its `event` field to the given events, newest first."""
 
     def __init__(self, *args: Any, events: Sequence[Situation], **options: Any) -> None:
         super().__init__(*args, **options)

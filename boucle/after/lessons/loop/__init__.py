@@ -1,1 +1,1 @@
-"""The loop of a territory: how many lessons come to each step, and where they stop."""
+"""A territory's learning loop: how many lessons reach each stage, and where they stall."""

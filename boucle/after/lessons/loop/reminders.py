@@ -1,4 +1,4 @@
-"""Lessons that have waited too long for their next step, and the letters about them."""
+"""Weekly reminder emails about stalled lessons, with escalation."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -14,87 +14,91 @@ from django.utils import translation
 
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
-from boucle.after.lessons.queries import finding
+from boucle.after.lessons.queries import lookups
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.messages import actions as messages
+from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import Letter
 
-PATIENCE = {Stage.OBSERVED: 30, Stage.ANALYSED: 60, Stage.DECIDED: 30, Stage.UNDER_WAY: 120, Stage.DONE: 90}  # days
+MAX_DAYS_IN_STAGE = {Stage.OBSERVED: 30, Stage.ANALYSED: 60, Stage.DECIDED: 30, Stage.UNDER_WAY: 120, Stage.DONE: 90}
 
 
 @dataclass(frozen=True)
-class WaitingLesson:
-    """`days`: since its last step. `climbs`: how many times its patience has passed, from 1."""
+class StalledLesson:
+    """`days` counts from the last move; `escalation_level` is how many times the stage's limit has elapsed."""
 
     lesson: Lesson
     days: int
-    climbs: int
+    escalation_level: int
 
 
-def list_waiting_lessons() -> Iterator[WaitingLesson]:
-    """Those that nobody has moved for longer than their stage bears, the longest first."""
-    lessons = finding.select_lessons().filter(stage__in=list(PATIENCE)).exclude(contribution__state=State.WITHDRAWN)
+def list_stalled_lessons() -> Iterator[StalledLesson]:
+    """Yield lessons that exceeded their stage's time limit, longest first."""
+    lessons = (
+        lookups.select_lessons().filter(stage__in=list(MAX_DAYS_IN_STAGE)).exclude(contribution__state=State.WITHDRAWN)
+    )
     now = clock.now()
-    shortest = min(PATIENCE.values())
+    shortest = min(MAX_DAYS_IN_STAGE.values())
     moved = lessons.annotate(moved_at=Max("moves__at")).filter(moved_at__lt=now - timedelta(days=shortest))
     for lesson in moved.order_by("moved_at", "pk"):
         days = (now - lesson.moved_at).days
-        patience = PATIENCE[Stage(lesson.stage)]
-        if days >= patience:
-            yield WaitingLesson(lesson, days, days // patience)
+        limit = MAX_DAYS_IN_STAGE[Stage(lesson.stage)]
+        if days >= limit:
+            yield StalledLesson(lesson, days, days // limit)
 
 
-def find_people_to_remind(waiting_lesson: WaitingLesson) -> list[User]:
-    """Who coordinates the closest territory that has somebody; each time its patience passes again, one further out."""
-    place = waiting_lesson.lesson.contribution.territory_id
+def list_recipients(stalled: StalledLesson) -> list[User]:
+    """Return the nearest territory's coordinators, plus those one territory further up per escalation level."""
+    place = stalled.lesson.contribution.territory_id
     scopes = Scope.objects.filter(post=Post.COORDINATOR, territory__inward__inside=place, user__is_active=True)
     rings: dict[int, dict[int, User]] = {}
     for scope in scopes.annotate(far=Max("territory__inward__distance")).select_related("user").order_by("far", "pk"):
         rings.setdefault(scope.far, {})[scope.user_id] = scope.user
-    near = [rings[far] for far in sorted(rings)][: waiting_lesson.climbs]
+    near = [rings[far] for far in sorted(rings)][: stalled.escalation_level]
     return list({key: user for ring in near for key, user in ring.items()}.values())
 
 
-NAMED = 20
+MAX_LESSONS_PER_EMAIL = 20
 
 
-def remind_keepers() -> int:
-    """What the worker does again and again; whoever was written to this week is not written to again. Two workers at
-    once write one letter: its name holds the person and the week."""
-    held: defaultdict[User, list[WaitingLesson]] = defaultdict(list)
-    for waiting_lesson in list_waiting_lessons():
-        for person in find_people_to_remind(waiting_lesson):
-            held[person].append(waiting_lesson)
+def send_reminders() -> int:
+    """Periodic task: email each coordinator at most once a week.
+
+    The deduplication key holds the user and the week, so concurrent workers send a single email.
+    """
+    by_person: defaultdict[User, list[StalledLesson]] = defaultdict(list)
+    for stalled in list_stalled_lessons():
+        for person in list_recipients(stalled):
+            by_person[person].append(stalled)
     year, week, _day = clock.today().isocalendar()
-    keys = {person: f"lessons_waiting:{person.pk}:{year}-{week}" for person in held}
+    keys = {person: f"lessons_waiting:{person.pk}:{year}-{week}" for person in by_person}
     sent = set(Letter.objects.filter(dedupe__in=keys.values()).values_list("dedupe", flat=True))
-    waited = {person: waiting_lessons for person, waiting_lessons in held.items() if keys[person] not in sent}
+    pending = {person: stalled_lessons for person, stalled_lessons in by_person.items() if keys[person] not in sent}
     with translation.override(settings.LANGUAGE_CODE):
-        for person, waiting_lessons in waited.items():
-            write_reminder(person, waiting_lessons, keys[person])
-    return len(waited)
+        for person, stalled_lessons in pending.items():
+            _send_reminder_email(person, stalled_lessons, keys[person])
+    return len(pending)
 
 
 @transaction.atomic
-def write_reminder(person: User, waiting_lessons: list[WaitingLesson], key: str) -> None:
-    messages.send(
+def _send_reminder_email(person: User, stalled_lessons: list[StalledLesson], key: str) -> None:
+    messages_actions.enqueue_email(
         template=Template.LESSONS_WAITING,
         user=person,
         dedupe=key,
-        context={"fiches": [describe_waiting(waiting_lesson) for waiting_lesson in waiting_lessons[:NAMED]]},
+        context={"fiches": [_serialize_stalled_lesson(stalled) for stalled in stalled_lessons[:MAX_LESSONS_PER_EMAIL]]},
     )
 
 
-def describe_waiting(waiting_lesson: WaitingLesson) -> dict[str, Any]:
-    contribution = waiting_lesson.lesson.contribution
+def _serialize_stalled_lesson(stalled: StalledLesson) -> dict[str, Any]:
+    contribution = stalled.lesson.contribution
     return {
         "title": contribution.title,
         "place": contribution.territory.name,
         "path": reverse("lessons:lesson", args=[contribution.reference]),
-        "stage": str(waiting_lesson.lesson.get_stage_display()),
-        "days": waiting_lesson.days,
+        "stage": str(stalled.lesson.get_stage_display()),
+        "days": stalled.days,
     }

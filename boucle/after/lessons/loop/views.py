@@ -1,4 +1,4 @@
-"""The loop of a territory in one picture; its register of errors, and what went well."""
+"""Views for a territory's learning loop and its register of errors."""
 
 from typing import Any
 
@@ -9,53 +9,52 @@ from django.views.decorators.http import require_safe
 
 from boucle.after.lessons import rules
 from boucle.after.lessons.enums import Stage
-from boucle.after.lessons.loop import counts as loop_counts
-from boucle.after.lessons.loop import words
-from boucle.after.lessons.queries import finding
+from boucle.after.lessons.loop import queries, summary
+from boucle.after.lessons.queries import lookups
 from boucle.after.lessons.register import views
-from boucle.after.lessons.views import frames
-from boucle.foundation.core import ready
-from boucle.foundation.situations.views import standing
+from boucle.after.lessons.views import base
+from boucle.foundation.core import page_cache
+from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
-ON_A_PAGE = 50
+PAGE_SIZE = 50
 
 
 @require_safe
-def show_loop(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Does what is learnt change the plan: counts, delays, where things stop."""
-    place = standing.enter_territory(request, slug)
-    response = frames.render_lessons_page(request, "loop", gather_loop(request, place))
-    return ready.shared(request, response, place)
+def loop_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Show a territory's learning loop: counts, delays and where lessons stall."""
+    place = layout.enter_territory(request, slug)
+    response = base.render_lessons_page(request, "loop", _build_loop_context(request, place))
+    return page_cache.mark_public_if_anonymous(request, response, place)
 
 
-def gather_loop(request: HttpRequest, place: Territory) -> dict[str, Any]:
-    counts = loop_counts.count_loop(place)
+def _build_loop_context(request: HttpRequest, place: Territory) -> dict[str, Any]:
+    counts = queries.get_loop_stats(place)
     return {
         "place": place,
         "loop": counts,
-        "lede": words.summarise_loop(counts),
-        "figure": words.draw_loop(counts) if counts.lessons or counts.voices else None,
-        "stops": words.list_stops(counts),
-        "health": words.list_health_signs(counts),
-        **find_example(place),
-        "may_keep": request.user.is_authenticated and rules.can_keep(place.pk, request.user),
+        "lede": summary.format_loop_summary(counts),
+        "figure": summary.build_loop_chart(counts) if counts.lessons or counts.witnesses else None,
+        "stops": summary.list_bottlenecks(counts),
+        "health": summary.list_health_indicators(counts),
+        **_build_example_context(place),
+        "may_keep": request.user.is_authenticated and rules.can_manage(place.pk, request.user),
     }
 
 
-def find_example(place: Territory) -> dict[str, Any]:
-    """The last lesson that went all the way round, step after step, as everybody reads it."""
-    lesson = finding.list_public_lessons(place).filter(stage=Stage.VERIFIED).select_related("review__territory").first()
-    return {"example": lesson, **views.gather_lesson(lesson, AnonymousUser())} if lesson is not None else {}
+def _build_example_context(place: Territory) -> dict[str, Any]:
+    """Return the public context of the latest verified lesson, as a worked example."""
+    lesson = lookups.list_public_lessons(place).filter(stage=Stage.VERIFIED).select_related("review__territory").first()
+    return {"example": lesson, **views.build_lesson_context(lesson, AnonymousUser())} if lesson is not None else {}
 
 
 @require_safe
-def show_errors(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """What went wrong, what was understood, what changed; and what went well."""
-    place = standing.enter_territory(request, slug)
+def error_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's published errors, and what went well."""
+    place = layout.enter_territory(request, slug)
     context = {
         "place": place,
-        "errors": Paginator(finding.list_published_errors(place), ON_A_PAGE).get_page(request.GET.get("page")),
-        "good": Paginator(finding.list_good_surprises(place), ON_A_PAGE).get_page(request.GET.get("good")),
+        "errors": Paginator(lookups.list_published_errors(place), PAGE_SIZE).get_page(request.GET.get("page")),
+        "good": Paginator(lookups.list_positive_lessons(place), PAGE_SIZE).get_page(request.GET.get("good")),
     }
-    return ready.shared(request, frames.render_lessons_page(request, "errors", context), place)
+    return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "errors", context), place)

@@ -1,6 +1,6 @@
-"""Tables of the lessons."""
+"""Models of the lessons app."""
 
-from boucle.after.lessons.models.deciding import Change, Check, Decision, Recommendation
+from boucle.after.lessons.models.follow_up import Change, Check, Decision, Recommendation
 from boucle.after.lessons.models.lesson import Lesson, Move
 from boucle.after.lessons.models.review import Review
 from boucle.after.lessons.models.testimony import Testimony

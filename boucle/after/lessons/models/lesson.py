@@ -1,4 +1,4 @@
-"""What is understood, and each step of its way round."""
+"""Lessons and the history of their stages."""
 
 from django.conf import settings
 from django.db import models
@@ -11,32 +11,34 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 
 USER = settings.AUTH_USER_MODEL
-OPEN_DEGREES = [0, *Degree.values]
+OPTIONAL_DEGREES = [0, *Degree.values]
 
 
 class Lesson(models.Model):
-    """Title and validated text are those of its contribution. The days of the way round are kept for the picture of
-    the loop: each is the first time that the lesson came there, since it was taken up again if it was; its moves hold
-    the whole story."""
+    """Title and approved text live in its contribution.
+
+    The `*_on` dates feed the loop chart: each is the first time the lesson reached that stage since it was last
+    reopened. Moves hold the full history.
+    """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="lesson")
     event = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="lessons")
     review = models.ForeignKey(Review, models.PROTECT, null=True, blank=True, related_name="lessons")  # that raised it
     stage = models.CharField(max_length=9, choices=Stage.choices, default=Stage.OBSERVED)
-    raw = models.TextField(max_length=8000, blank=True)  # as it was said or noted; for the staff, beside the text
+    raw = models.TextField(max_length=8000, blank=True)  # original notes; staff only
     expected = models.TextField(max_length=4000, blank=True)
     happened = models.TextField(max_length=4000, blank=True)
     why = models.TextField(max_length=4000, blank=True)
     next = models.TextField(max_length=4000, blank=True)
-    novelty = models.PositiveSmallIntegerField(choices=Degree.choices, default=0)  # 0: not said yet
+    novelty = models.PositiveSmallIntegerField(choices=Degree.choices, default=0)  # 0: not rated yet
     severity = models.PositiveSmallIntegerField(choices=Degree.choices, default=0)
     loop = models.CharField(max_length=8, choices=Loop.choices, blank=True)
-    is_positive = models.BooleanField(default=False)  # it went well, and others may do the same
-    is_error = models.BooleanField(default=False)  # its service publishes it in the register of errors
-    error_words = models.TextField(max_length=4000, blank=True)  # what the register says, without blame
+    is_positive = models.BooleanField(default=False)  # it went well and is worth repeating
+    is_error = models.BooleanField(default=False)  # published in the register of errors
+    error_words = models.TextField(max_length=4000, blank=True)  # blameless text for the register
     observed_on = models.DateField()  # the first testimony, or the day when it was noted
     analysed_on = models.DateField(null=True, blank=True)
-    reopened_on = models.DateField(null=True, blank=True)  # the last time that it was taken up again
+    reopened_on = models.DateField(null=True, blank=True)  # latest reopening
     decided_on = models.DateField(null=True, blank=True)
     acted_on = models.DateField(null=True, blank=True)
     changed_on = models.DateField(null=True, blank=True)
@@ -52,7 +54,7 @@ class Lesson(models.Model):
                 violation_error_message=_("A lesson uses the stages and loops of the list."),
             ),
             models.CheckConstraint(
-                condition=Q(novelty__in=OPEN_DEGREES) & Q(severity__in=OPEN_DEGREES),
+                condition=Q(novelty__in=OPTIONAL_DEGREES) & Q(severity__in=OPTIONAL_DEGREES),
                 name="lesson_degrees_known",
                 violation_error_message=_("Novelty and severity go from 1 to 3."),
             ),
@@ -78,10 +80,10 @@ class Lesson(models.Model):
 
 
 class Move(models.Model):
-    """One step of a lesson on its way round, never changed nor deleted."""
+    """An append-only record of a lesson's change of stage."""
 
     lesson = models.ForeignKey(Lesson, models.PROTECT, related_name="moves")
-    number = models.PositiveSmallIntegerField()  # 1 is its beginning
+    number = models.PositiveSmallIntegerField()  # starts at 1
     source = models.CharField(max_length=9, choices=Stage.choices, blank=True)
     target = models.CharField(max_length=9, choices=Stage.choices)
     at = models.DateTimeField()

@@ -1,4 +1,4 @@
-"""A meeting that looks back, after the event or while it lasts."""
+"""After-action and intra-action reviews."""
 
 from django.conf import settings
 from django.db import models
@@ -12,17 +12,17 @@ from boucle.foundation.territories.models import Territory
 
 
 class Review(models.Model):
-    """`answers`: the questions of engine.validity that hold for it. No names: how many people, and of which roles."""
+    """`answers` lists the engine.validity questions answered yes. Participants are counted, not named."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="reviews")
     event = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="reviews")
     format = models.CharField(max_length=10, choices=ReviewFormat.choices)
     held_on = models.DateField()
     people = models.PositiveSmallIntegerField(default=0)
-    kept = models.TextField(max_length=4000, blank=True)  # what goes well, and must be kept
-    changed = models.TextField(max_length=4000)  # what changes from now on, or is to be learnt
+    kept = models.TextField(max_length=4000, blank=True)  # what works and should continue
+    changed = models.TextField(max_length=4000)  # what should change or be learnt
     answers = models.JSONField(default=list)
-    form_key = models.UUIDField(null=True, blank=True, unique=True)  # a form sent twice makes one review
+    form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
     written_at = models.DateTimeField()
     written_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+")
 
@@ -43,7 +43,7 @@ class Review(models.Model):
 
     @property
     def lines(self) -> list[str]:
-        """What changes, one thing a line."""
+        """The non-empty lines of `changed`, without bullets."""
         return [line.strip(" -•") for line in self.changed.splitlines() if line.strip(" -•")]
 
     def __str__(self) -> str:

@@ -1,1 +1,1 @@
-"""Reads of testimonies and lessons."""
+"""Queries on testimonies and lessons."""

@@ -1,4 +1,4 @@
-"""The event in figures, as every room counts it: once for all the pages of its lessons, and for all who read them."""
+"""Cached statistics of an event, gathered from all apps."""
 
 from collections.abc import Sequence
 from functools import lru_cache
@@ -10,19 +10,18 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations.models import Situation
 
-KEPT = 256  # events
-MINUTE = 60  # seconds: no longer than a page that everybody reads
+CACHE_SIZE = 256  # events
+CACHE_SECONDS = 60  # no longer than public pages are cached
 
 
-def read_event_facts(event: Situation | None) -> Sequence[Fact]:
-    """Counted again when something is published where the event was, and each minute for what waits. Empty for what was
-    seen at no event."""
+def get_event_facts(event: Situation | None) -> Sequence[Fact]:
+    """Return an event's statistics, cached for a minute or until its territory's revision changes."""
     if event is None:
         return ()
-    minute = int(clock.now().timestamp()) // MINUTE
-    return keep_event_facts(event, event.territory.revision, minute, get_language())
+    minute = int(clock.now().timestamp()) // CACHE_SECONDS
+    return get_cached_event_facts(event, event.territory.revision, minute, get_language())
 
 
-@lru_cache(maxsize=KEPT)
-def keep_event_facts(event: Situation, revision: int, minute: int, language: str | None) -> Sequence[Fact]:
-    return tuple(registry.facts(event))
+@lru_cache(maxsize=CACHE_SIZE)
+def get_cached_event_facts(event: Situation, revision: int, minute: int, language: str | None) -> Sequence[Fact]:
+    return tuple(registry.list_facts(event))

@@ -1,4 +1,4 @@
-"""What a testimony and a lesson add to the content of their contribution, as JSON values: public words only."""
+"""Lifecycle hooks: the public JSON content that testimonies and lessons add to their contribution."""
 
 from typing import Any
 
@@ -14,8 +14,8 @@ LESSON_FIELDS = (
 )  # fmt: skip
 
 
-def testimony_content(contribution: Contribution) -> dict[str, Any]:
-    """Without the words as they came, nor the embargo: nobody reads them in a revision."""
+def get_testimony_content(contribution: Contribution) -> dict[str, Any]:
+    """Excludes the original text and the embargo, which must never enter a revision."""
     testimony = Testimony.objects.select_related("event").filter(pk=contribution.pk).first()
     if testimony is None:
         return {}
@@ -24,21 +24,20 @@ def testimony_content(contribution: Contribution) -> dict[str, Any]:
     return {name: getattr(testimony, name) for name in TESTIMONY_FIELDS} | {"seen_on": seen_on, "event": event}
 
 
-def lesson_content(contribution: Contribution) -> dict[str, Any]:
+def get_lesson_content(contribution: Contribution) -> dict[str, Any]:
     lesson = Lesson.objects.filter(pk=contribution.pk).first()
     if lesson is None:
         return {}
     return {name: getattr(lesson, name) for name in LESSON_FIELDS} | {"event": lesson.event_id or 0}
 
 
-def lesson_searched(contribution: Contribution) -> str:
-    """Its four answers: people look for them."""
+def get_lesson_search_text(contribution: Contribution) -> str:
     lesson = Lesson.objects.filter(pk=contribution.pk).first()
     return " ".join((lesson.expected, lesson.happened, lesson.why, lesson.next, lesson.error_words)) if lesson else ""
 
 
-def say_lesson_field(name: str, value: Any) -> str | None:
-    """Fields of both, in words."""
+def format_field(name: str, value: Any) -> str | None:
+    """Format a testimony or lesson field for display; None if it needs no special formatting."""
     if name == "speaker" and value in Speaker.values:
         return str(Speaker(value).label)
     if name == "loop" and value in Loop.values:
@@ -50,7 +49,7 @@ def say_lesson_field(name: str, value: Any) -> str | None:
     return None
 
 
-def panel(contribution: Contribution) -> Panel | None:
-    """What a referent reads beside a testimony: the words as they came, and whether they may be shown."""
+def build_testimony_panel(contribution: Contribution) -> Panel | None:
+    """Build the moderation panel: the original text and whether it may be shown."""
     testimony = Testimony.objects.select_related("event").filter(pk=contribution.pk).first()
     return Panel("lessons/testimony_panel.html", {"testimony": testimony}) if testimony is not None else None

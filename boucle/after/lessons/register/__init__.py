@@ -1,1 +1,1 @@
-"""The public register of lessons, and the page of each."""
+"""The public register of lessons, and their detail pages."""

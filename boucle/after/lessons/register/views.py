@@ -1,4 +1,4 @@
-"""The public register; a lesson with each step of its way round; a testimony."""
+"""Public views: the register of lessons, a lesson and a testimony."""
 
 from typing import Any
 
@@ -10,19 +10,19 @@ from django.views.decorators.http import require_safe
 from boucle.after.lessons import rules
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
-from boucle.after.lessons.queries import facts, finding
-from boucle.after.lessons.register import alike, pages
+from boucle.after.lessons.queries import facts, lookups
+from boucle.after.lessons.register import similarity, timeline
 from boucle.after.lessons.testimonies import rules as testimonies_rules
-from boucle.after.lessons.views import frames
-from boucle.commons.opendata import exports as opendata
-from boucle.commons.search.lists import reading
-from boucle.foundation.accounts import queries as accounts
-from boucle.foundation.core import clock, ready
-from boucle.foundation.lifecycle import registry as lifecycle
-from boucle.foundation.situations.views import standing
+from boucle.after.lessons.views import base
+from boucle.commons.opendata import exports as opendata_exports
+from boucle.commons.search.lists import parser
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.core import clock, page_cache
+from boucle.foundation.lifecycle import registry as lifecycle_registry
+from boucle.foundation.situations.views import layout
 
-ON_A_PAGE = 50
-STAGES = {
+PAGE_SIZE = 50
+STAGE_FILTERS = {
     "open": (Stage.OBSERVED, Stage.ANALYSED, Stage.DECIDED, Stage.UNDER_WAY, Stage.DONE),
     "closed": (Stage.VERIFIED,),
     "refused": (Stage.REFUSED,),
@@ -30,65 +30,65 @@ STAGES = {
 
 
 @require_safe
-def show_register(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """The register: open, closed with a proof, refused with its reason; `?show=` narrows it, `?format=` gives it whole
-    as CSV, JSON or Atom."""
-    place = standing.enter_territory(request, slug)
-    form = opendata.wanted(request)
-    if form:
-        search_filter, _sentences = reading.read_filter(request.GET, place, "lesson")
-        return opendata.respond(request, search_filter, form)
-    stages = finding.count_stages(place)
+def lesson_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's lessons. `?show=` filters on open, closed or refused; `?format=` exports CSV, JSON or Atom."""
+    place = layout.enter_territory(request, slug)
+    export_format = opendata_exports.parse_format(request)
+    if export_format:
+        search_filter, _sentences = parser.parse_filter(request.GET, place, "lesson")
+        return opendata_exports.export_response(request, search_filter, export_format)
+    stages = lookups.count_by_stage(place)
     show = request.GET.get("show", "")
-    lessons = finding.list_public_lessons(place)
-    shown = lessons.filter(stage__in=STAGES[show]) if show in STAGES else lessons
+    lessons = lookups.list_public_lessons(place)
+    shown = lessons.filter(stage__in=STAGE_FILTERS[show]) if show in STAGE_FILTERS else lessons
     context = {
         "place": place,
-        "show": show if show in STAGES else "",
-        "counts": {name: sum(stages.get(stage, 0) for stage in group) for name, group in STAGES.items()},
+        "show": show if show in STAGE_FILTERS else "",
+        "counts": {name: sum(stages.get(stage, 0) for stage in group) for name, group in STAGE_FILTERS.items()},
         "total": sum(stages.values()),
-        "lessons": Paginator(shown, ON_A_PAGE).get_page(request.GET.get("page")),
-        "may_keep": request.user.is_authenticated and rules.can_keep(place.pk, request.user),
+        "lessons": Paginator(shown, PAGE_SIZE).get_page(request.GET.get("page")),
+        "may_keep": request.user.is_authenticated and rules.can_manage(place.pk, request.user),
     }
-    return ready.shared(request, frames.render_lessons_page(request, "list", context), place)
+    return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "list", context), place)
 
 
 @require_safe
-def show_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """One lesson: what was seen, understood, decided, done, changed, checked; and what comes next."""
-    lesson = frames.find_readable_lesson(request, reference)
+def lesson_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Show a lesson with its full timeline, and the next step for its managers."""
+    lesson = base.get_readable_lesson(request, reference)
     place = lesson.contribution.territory
-    may_keep = request.user.is_authenticated and rules.can_keep(place.pk, request.user)
-    context = gather_lesson(lesson, request.user)
-    context |= {"may_keep": may_keep, "next": find_next_step(lesson) if may_keep else ""}
-    context["rehearsals"] = lifecycle.rehearsals([lesson.pk], request.user)
-    context["may_open"] = may_keep and rules.can_open_facts(lesson, request.user)
-    return ready.shared(request, frames.render_lessons_page(request, "lesson", context), place)
+    can_manage = request.user.is_authenticated and rules.can_manage(place.pk, request.user)
+    context = build_lesson_context(lesson, request.user)
+    context |= {"may_keep": can_manage, "next": _get_next_step_route(lesson) if can_manage else ""}
+    context["rehearsals"] = lifecycle_registry.list_rehearsals([lesson.pk], request.user)
+    context["may_open"] = can_manage and rules.can_open_facts(lesson, request.user)
+    return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "lesson", context), place)
 
 
-def gather_lesson(lesson: Lesson, user: accounts.Somebody) -> dict[str, Any]:
-    way = pages.list_steps(lesson, user)
+def build_lesson_context(lesson: Lesson, user: accounts_queries.AnyUser) -> dict[str, Any]:
+    lesson_timeline = timeline.build_timeline(lesson, user)
     return {
         "lesson": lesson,
         "row": lesson.contribution,
-        "way": way,
-        "level": pages.find_debrief_level(lesson),
-        "facts": facts.read_event_facts(lesson.event),
-        "proofs": [(check, pages.draw_proof(check)) for check in way.checks],
+        "way": lesson_timeline,
+        "level": timeline.get_debrief_level(lesson),
+        "facts": facts.get_event_facts(lesson.event),
+        "proofs": [(check, timeline.build_check_chart(check)) for check in lesson_timeline.checks],
         "days_open": (clock.today() - lesson.observed_on).days,
-        "alike": alike.list_alike(lesson),
+        "alike": similarity.list_similar_lessons(lesson),
         "quoted": (
             quoted := [
-                testimony for testimony in way.testimonies if testimony.may_quote and testimony.contribution.is_public
+                testimony
+                for testimony in lesson_timeline.testimonies
+                if testimony.may_quote and testimony.contribution.is_public
             ]
         ),
-        "silent": len(way.testimonies) - len(quoted),
-        "others": len(way.testimonies) - 1,
+        "silent": len(lesson_timeline.testimonies) - len(quoted),
+        "others": len(lesson_timeline.testimonies) - 1,
     }
 
 
-def find_next_step(lesson: Lesson) -> str:
-    """The route of what whoever keeps it does next."""
+def _get_next_step_route(lesson: Lesson) -> str:
     return {
         Stage.OBSERVED: "analyse",
         Stage.ANALYSED: "decide",
@@ -99,19 +99,23 @@ def find_next_step(lesson: Lesson) -> str:
 
 
 @require_safe
-def show_testimony(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """What somebody saw, once a referent published it; whoever keeps the lessons reads it before."""
-    testimony = finding.find_testimony(reference)
-    may_keep = testimony is not None and request.user.is_authenticated and rules.can_read_words(testimony, request.user)
-    if testimony is None or not (testimony.contribution.is_public or may_keep):
+def testimony_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Show a published testimony. Lesson managers can also read unpublished ones."""
+    testimony = lookups.find_testimony(reference)
+    can_manage = (
+        testimony is not None and request.user.is_authenticated and rules.can_read_original(testimony, request.user)
+    )
+    if testimony is None or not (testimony.contribution.is_public or can_manage):
         raise Http404
-    place = standing.dress(request, testimony.contribution.territory)
+    place = layout.set_nearest_page_context(request, testimony.contribution.territory)
     context = {
         "testimony": testimony,
         "row": testimony.contribution,
-        "may_keep": may_keep,
+        "may_keep": can_manage,
         "is_embargoed": testimonies_rules.is_embargoed(testimony),
-        "lessons": [lesson for lesson in finding.list_taught_lessons(testimony) if rules.can_see(lesson, request.user)],
+        "lessons": [
+            lesson for lesson in lookups.list_lessons_from_testimony(testimony) if rules.can_see(lesson, request.user)
+        ],
         "what": _("What somebody saw"),
     }
-    return ready.shared(request, frames.render_lessons_page(request, "testimony", context), place)
+    return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "testimony", context), place)

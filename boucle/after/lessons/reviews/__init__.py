@@ -1,1 +1,1 @@
-"""Reviews of an event, and formats of a debrief to print."""
+"""Reviews of an event, and printable debrief formats."""

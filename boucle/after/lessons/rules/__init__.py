@@ -1,11 +1,11 @@
-"""Who reads, writes and moves a lesson, and what a testimony may show. Callers say `rules.check_keep(…)`."""
+"""Permissions on lessons and testimonies."""
 
-from boucle.after.lessons.rules.who import can_keep, can_open_facts, can_read_words, can_see, check_keep
+from boucle.after.lessons.rules.permissions import can_manage, can_open_facts, can_read_original, can_see, check_manage
 
 __all__ = [
-    "can_keep",
+    "can_manage",
     "can_open_facts",
-    "can_read_words",
+    "can_read_original",
     "can_see",
-    "check_keep",
+    "check_manage",
 ]

@@ -1,1 +1,1 @@
-"""The steps of a lesson: understood, decided, done, changed, checked."""
+"""The lesson workflow: analyse, decide, act, record changes and verify."""

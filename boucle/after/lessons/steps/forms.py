@@ -1,4 +1,4 @@
-"""What is asked about a lesson: what was understood, what is decided and why, who does it by when."""
+"""Forms to create, analyse, decide and act on a lesson."""
 
 from collections.abc import Sequence
 from datetime import datetime, time
@@ -10,14 +10,14 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.enums import Degree, Loop, Verdict
-from boucle.after.lessons.forms.fields import AboutEvent, area, day_field, event_field
+from boucle.after.lessons.forms.fields import EventChoiceForm, date_field, event_field, textarea
 from boucle.after.lessons.models import Review
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import LineField, TextField
 from boucle.foundation.situations.models import Theme
 
 
-class BeginForm(AboutEvent):
+class NewLessonForm(EventChoiceForm):
     title = LineField(
         label=gettext_lazy("In one sentence"),
         help_text=gettext_lazy("What surprised: “The tank holds three hours”: it held one."),
@@ -28,7 +28,7 @@ class BeginForm(AboutEvent):
         label=gettext_lazy("As it was said or noted"),
         help_text=gettext_lazy("Raw words, for the staff. What everybody reads is written at the next step."),
         max_length=8000,
-        widget=area(6),
+        widget=textarea(6),
         error_messages={"required": gettext_lazy("Say in a few words what was seen.")},
     )
     event = event_field(gettext_lazy("From which event"))
@@ -43,13 +43,13 @@ class AnalyseForm(forms.Form):
         help_text=gettext_lazy("Two sentences: what was learnt, what it changed or may change."),
         max_length=2000,
         required=False,
-        widget=area(3),
+        widget=textarea(3),
     )
-    expected = TextField(label=gettext_lazy("What was expected"), max_length=4000, required=False, widget=area(3))
+    expected = TextField(label=gettext_lazy("What was expected"), max_length=4000, required=False, widget=textarea(3))
     happened = TextField(
         label=gettext_lazy("What happened"),
         max_length=4000,
-        widget=area(3),
+        widget=textarea(3),
         error_messages={"required": gettext_lazy("Say what happened: the rest comes from there.")},
     )
     why = TextField(
@@ -57,9 +57,9 @@ class AnalyseForm(forms.Form):
         help_text=gettext_lazy("A cause that can be changed, not a culprit."),
         max_length=4000,
         required=False,
-        widget=area(3),
+        widget=textarea(3),
     )
-    next = TextField(label=gettext_lazy("From now on"), max_length=4000, required=False, widget=area(3))
+    next = TextField(label=gettext_lazy("From now on"), max_length=4000, required=False, widget=textarea(3))
     novelty = forms.TypedChoiceField(
         label=gettext_lazy("New"),
         choices=[(0, gettext_lazy("not said")), *Degree.choices],
@@ -101,14 +101,14 @@ class AnalyseForm(forms.Form):
             del self.fields["reason"]
 
     def content(self) -> dict[str, Any]:
-        """As the lifecycle writes it: the theme by its slug."""
+        """Return the revision content, with the theme as a slug."""
         theme = self.cleaned_data["theme"]
         own = {name: value for name, value in self.cleaned_data.items() if name != "reason"}
         return {**own, "theme": theme.slug if theme else ""}
 
 
-class LearnForm(forms.Form):
-    """A testimony or an earlier lesson by its reference, the review that raised it, or both."""
+class LinkSourceForm(forms.Form):
+    """A source testimony or lesson by reference, a review, or both."""
 
     reference = LineField(
         label=gettext_lazy("Reference of the testimony or of the earlier lesson"),
@@ -127,33 +127,33 @@ class LearnForm(forms.Form):
         super().__init__(*args, **options)
         field = self.fields["review"]
         assert isinstance(field, forms.ModelChoiceField)
-        rows = Review.objects.filter(pk__in=[one.pk for one in reviews]).select_related("territory")
+        rows = Review.objects.filter(pk__in=[review.pk for review in reviews]).select_related("territory")
         field.queryset = rows.order_by("-held_on", "-id")
         if not reviews:
             del self.fields["review"]
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        if not typed.get("reference") and not typed.get("review") and not self.errors:
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        if not data.get("reference") and not data.get("review") and not self.errors:
             self.add_error("reference", _("Give a reference, or choose a review."))
-        return typed
+        return data
 
 
-class WhyForm(forms.Form):
+class ReopenForm(forms.Form):
     why = TextField(
         label=gettext_lazy("Why it is taken up again"),
         max_length=1000,
-        widget=area(3),
+        widget=textarea(3),
         error_messages={"required": gettext_lazy("Say why it is taken up again.")},
     )
 
 
-class ErrorForm(forms.Form):
+class PublishErrorForm(forms.Form):
     error_words = TextField(
         label=gettext_lazy("What the register says"),
         help_text=gettext_lazy("What happened, what you understood, what you changed. No culprit, no excuse."),
         max_length=4000,
-        widget=area(7),
+        widget=textarea(7),
         error_messages={
             "required": gettext_lazy("An error that is published says what happened and what was understood.")
         },
@@ -167,7 +167,7 @@ class RecommendForm(forms.Form):
     text = TextField(
         label=gettext_lazy("What should be done"),
         max_length=2000,
-        widget=area(4),
+        widget=textarea(4),
         error_messages={"required": gettext_lazy("Say what is recommended.")},
     )
 
@@ -185,24 +185,24 @@ class DecideForm(forms.Form):
         max_length=120,
         error_messages={"required": gettext_lazy("Say who decides: a council, a service, a function.")},
     )
-    on = day_field(gettext_lazy("Decided on"), required=False)
+    on = date_field(gettext_lazy("Decided on"), required=False)
     words = TextField(
         label=gettext_lazy("What is decided"),
         help_text=gettext_lazy("Where it is not what was recommended."),
         max_length=2000,
         required=False,
-        widget=area(3),
+        widget=textarea(3),
     )
     reason = TextField(
         label=gettext_lazy("Why"),
         help_text=gettext_lazy("Everybody reads it: cost, delay, another way, a risk that is accepted."),
         max_length=2000,
-        widget=area(3),
+        widget=textarea(3),
         error_messages={"required": gettext_lazy("Say why: a decision without its reason is not published.")},
     )
 
 
-class ActForm(forms.Form):
+class TaskForm(forms.Form):
     title = LineField(
         label=gettext_lazy("What is to be done"),
         max_length=160,
@@ -220,7 +220,7 @@ class ActForm(forms.Form):
         ),
         required=False,
     )
-    due = day_field(
+    due = date_field(
         gettext_lazy("By when"),
         error_messages={"required": gettext_lazy("Say by when: an action without a date waits for ever.")},
     )
@@ -239,10 +239,10 @@ class ActForm(forms.Form):
         field.queryset = people
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        if not typed.get("role") and typed.get("owner") is None:
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        if not data.get("role") and data.get("owner") is None:
             self.add_error("role", _("Say who does it: a service or a role, and if you can a person."))
-        return typed
+        return data
 
     def due_at(self) -> datetime:
         return timezone.make_aware(datetime.combine(self.cleaned_data["due"], END_OF_DAY))

@@ -1,1 +1,1 @@
-"""What templates of the lessons ask for."""
+"""Template filters of the lessons app."""

@@ -1,4 +1,4 @@
-"""How a lesson stands, in a shape of the style sheets."""
+"""Map a lesson's stage to a CSS status class."""
 
 from django import template
 

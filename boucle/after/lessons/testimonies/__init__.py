@@ -1,1 +1,1 @@
-"""Testimonies: what somebody saw, shown only as far as they agree."""
+"""Eyewitness testimonies, shown only as far as their authors consent."""

@@ -1,4 +1,4 @@
-"""A testimony is brought by anybody and corrected by its author; its words are shown only by consent."""
+"""Submit, correct and embargo testimonies. Their text is public only with consent."""
 
 from datetime import date
 from typing import Any
@@ -14,14 +14,14 @@ from boucle.after.lessons.enums import Channel, Speaker
 from boucle.after.lessons.models import Testimony
 from boucle.after.lessons.testimonies import rules as testimonies_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text as texts
-from boucle.foundation.documents import engine as documents
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.core import text
+from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Origin
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.messages import actions as messages
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
@@ -29,7 +29,7 @@ TITLE_LENGTH = 100
 
 
 @transaction.atomic
-def bring_testimony(
+def submit_testimony(
     *,
     territory: Territory,
     words: str,
@@ -39,27 +39,27 @@ def bring_testimony(
     channel: Channel = Channel.FORM,
     pseudonym: str = "",
     seen_on: date | None = None,
-    contact: lifecycle.ContactDetails | None = None,
-    by: lifecycle_rules.By = lifecycle_rules.STRANGER,
+    contact: lifecycle_actions.ContactDetails | None = None,
+    by: lifecycle_rules.Principal = lifecycle_rules.ANONYMOUS,
     form_key: UUID | None = None,
-) -> lifecycle.Proposed:
-    """What somebody saw. Not to be quoted, its words are kept for whoever draws lessons and stand in no public row.
+) -> lifecycle_actions.ProposalResult:
+    """Submit a testimony. Without `may_quote`, its text is stored for lesson managers and enters no public row.
 
-    By telephone or on paper, somebody of the staff types it (`by` is theirs). The same form sent twice makes one.
+    For phone and paper, `by` is the staff member who enters it. Idempotent on `form_key`.
     """
-    cleaned = texts.clean(words)
+    cleaned = text.clean(words)
     if not cleaned:
-        raise NotPossible(_("Say in a few words what you saw, where and when."))
+        raise NotAllowedError(_("Say in a few words what you saw, where and when."))
     if channel != Channel.FORM and by.user is not None:
-        rules.check_keep(territory.pk, by.user)
-    made = lifecycle.propose(
+        rules.check_manage(territory.pk, by.user)
+    proposal = lifecycle_actions.propose(
         kind="testimony",
         territory=territory,
         content={
-            **choose_public_words(cleaned, may_quote),
-            **describe_origin(event, channel, seen_on),
+            **_build_public_content(cleaned, may_quote),
+            **_build_origin_content(event, channel, seen_on),
             "speaker": Speaker(speaker),
-            "pseudonym": texts.clean_line(pseudonym)[:60],
+            "pseudonym": text.clean_line(pseudonym)[:60],
             "may_quote": may_quote,
         },
         by=by,
@@ -67,26 +67,28 @@ def bring_testimony(
         contact=contact,
         form_key=form_key,
     )
-    return keep_words(made, cleaned) if made.is_new else made
+    return _save_original(proposal, cleaned) if proposal.is_new else proposal
 
 
-def keep_words(made: lifecycle.Proposed, said: str) -> lifecycle.Proposed:
-    """The words as they came, beside the public text; its receipt leaves by mail where an address was given."""
-    Testimony.objects.filter(pk=made.contribution.pk).update(words=said)
-    messages.send_receipt(contribution=made.contribution, path=reverse("lessons:follow", args=[made.secret]))
-    return made
+def _save_original(proposal: lifecycle_actions.ProposalResult, original: str) -> lifecycle_actions.ProposalResult:
+    """Store the original text, and email a receipt if an address was given."""
+    Testimony.objects.filter(pk=proposal.contribution.pk).update(words=original)
+    messages_actions.send_receipt(
+        contribution=proposal.contribution, path=reverse("lessons:follow", args=[proposal.secret])
+    )
+    return proposal
 
 
-def describe_origin(event: Situation | None, channel: Channel, seen_on: date | None) -> dict[str, Any]:
+def _build_origin_content(event: Situation | None, channel: Channel, seen_on: date | None) -> dict[str, Any]:
     day = seen_on.isoformat() if seen_on else ""
-    known = {"event": event.pk if event else 0, "channel": Channel(channel), "seen_on": day}
-    return {**known, "language": get_language() or "fr"}
+    content = {"event": event.pk if event else 0, "channel": Channel(channel), "seen_on": day}
+    return {**content, "language": get_language() or "fr"}
 
 
-def choose_public_words(said: str, may_quote: bool) -> dict[str, Any]:
-    """What everybody may read: the words, or that there are words, of nobody in particular."""
+def _build_public_content(original: str, may_quote: bool) -> dict[str, Any]:
+    """Return the title and text to publish: the original if quotable, otherwise a placeholder."""
     if may_quote:
-        return {"title": documents.summary(said, TITLE_LENGTH), "text": said}
+        return {"title": documents_engine.summarize(original, TITLE_LENGTH), "text": original}
     return {
         "title": _("Testimony not to be quoted"),
         "text": _("Its author prefers not to be quoted. Whoever draws lessons has read it."),
@@ -95,15 +97,14 @@ def choose_public_words(said: str, may_quote: bool) -> dict[str, Any]:
 
 @transaction.atomic
 def set_embargo(*, testimony: Testimony, user: User, is_inquired: bool, until: date | None = None) -> Testimony:
-    """While an inquiry runs, or until a day, nothing is shown; lifted, referents decide. Public already, it is taken
-    out of sight at once."""
-    rules.check_keep(testimony.contribution.territory_id, user)
+    """Set or lift an embargo. A public testimony is archived at once; after lifting, referents decide."""
+    rules.check_manage(testimony.contribution.territory_id, user)
     locked = Testimony.objects.select_for_update(of=("self",)).select_related("contribution").get(pk=testimony.pk)
     locked.is_inquired, locked.embargo_until = is_inquired, until
     locked.save(update_fields=["is_inquired", "embargo_until"])
     if testimonies_rules.is_embargoed(locked) and locked.contribution.is_public:
-        by = lifecycle_rules.By(user=user)
-        lifecycle.archive(contribution=locked.contribution, by=by, note=_("An inquiry runs."))
+        by = lifecycle_rules.Principal(user=user)
+        lifecycle_actions.archive(contribution=locked.contribution, by=by, note=_("An inquiry runs."))
     return locked
 
 
@@ -111,7 +112,7 @@ def set_embargo(*, testimony: Testimony, user: User, is_inquired: bool, until: d
 def correct_testimony(
     *,
     testimony: Testimony,
-    by: lifecycle_rules.By,
+    by: lifecycle_rules.Principal,
     words: str,
     speaker: Speaker,
     may_quote: bool,
@@ -120,26 +121,31 @@ def correct_testimony(
     note: str = "",
     seen: int | None = None,
 ) -> Testimony:
-    """Raises NotPossible without a word, under embargo, where the lifecycle forbids it, and for a consent taken back
-    while the words are public: a correction would wait, taking the testimony back does not."""
-    cleaned = texts.clean(words)
+    """Revise a testimony. Raises if the text is empty, under embargo, or if the lifecycle forbids it.
+
+    Also raises if consent is withdrawn while the text is public: a revision would await moderation, whereas withdrawal
+    is immediate.
+    """
+    cleaned = text.clean(words)
     if not cleaned:
-        raise NotPossible(_("Say in a few words what you saw, where and when."))
+        raise NotAllowedError(_("Say in a few words what you saw, where and when."))
     locked = Testimony.objects.select_for_update(of=("self",)).select_related("contribution").get(pk=testimony.pk)
     if locked.may_quote and not may_quote and locked.contribution.is_public:
-        raise NotPossible(_("Your words are public. To hide them at once, take your testimony back."))
-    public = choose_public_words(cleaned, may_quote)
-    own = {"speaker": Speaker(speaker), "pseudonym": texts.clean_line(pseudonym)[:60], "may_quote": may_quote}
+        raise NotAllowedError(_("Your words are public. To hide them at once, take your testimony back."))
+    public = _build_public_content(cleaned, may_quote)
+    own = {"speaker": Speaker(speaker), "pseudonym": text.clean_line(pseudonym)[:60], "may_quote": may_quote}
     content = {**public, **own, "seen_on": seen_on.isoformat() if seen_on else ""}
-    held = lifecycle.revise(contribution=locked.contribution, content=content, by=by, note=texts.clean(note), seen=seen)
+    contribution = lifecycle_actions.revise(
+        contribution=locked.contribution, content=content, by=by, note=text.clean(note), seen=seen
+    )
     Testimony.objects.filter(pk=locked.pk).update(words=cleaned)
     if not may_quote:
-        forget_earlier_words(held, public)
+        _redact_revisions(contribution, public)
     return Testimony.objects.select_related("contribution__territory", "event").get(pk=locked.pk)
 
 
-def forget_earlier_words(contribution: Contribution, public: dict[str, str]) -> None:
-    """Earlier versions, read by nobody yet or public once, held words that may not be quoted any more."""
+def _redact_revisions(contribution: Contribution, public: dict[str, str]) -> None:
+    """Overwrite the text of earlier revisions, which may no longer be quoted."""
     for version in contribution.revisions.filter(content__may_quote=True):
         version.content = {**version.content, **public}
         version.save(update_fields=["content"])

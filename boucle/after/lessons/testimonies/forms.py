@@ -1,4 +1,4 @@
-"""What somebody saw: by themselves, or typed by an agent from a call or from paper."""
+"""Forms to submit, correct, enter and embargo a testimony."""
 
 from collections.abc import Collection, Sequence
 from typing import Any
@@ -9,11 +9,11 @@ from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.engine import names
 from boucle.after.lessons.enums import Channel, Speaker
-from boucle.after.lessons.forms.fields import AboutEvent, area, day_field, event_field, not_to_come
+from boucle.after.lessons.forms.fields import EventChoiceForm, date_field, event_field, textarea, validate_not_future
 from boucle.after.lessons.models import Testimony
-from boucle.foundation.core.fields import LineField, MailField, TextField
+from boucle.foundation.core.fields import EmailField, LineField, TextField
 from boucle.foundation.guard.forms import GuardedForm
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries
 from boucle.foundation.lifecycle.forms import RevisionForm
 from boucle.foundation.situations.models import Situation
@@ -21,14 +21,14 @@ from boucle.foundation.situations.models import Situation
 MASK, KEEP = "mask", "keep"
 
 
-class TestimonyForm(AboutEvent):
-    """Names of other people are pointed out once: masked on request, or kept by choice."""
+class TestimonyForm(EventChoiceForm):
+    """Flags probable personal names, which the author must choose to mask or keep."""
 
     words = TextField(
         label=gettext_lazy("What you saw"),
         help_text=gettext_lazy("Where, when, what worked, what was missing. Nobody’s name: say “my neighbour”."),
         max_length=8000,
-        widget=area(8),
+        widget=textarea(8),
         error_messages={"required": gettext_lazy("Say in a few words what you saw, where and when.")},
     )
     names = forms.ChoiceField(
@@ -41,7 +41,7 @@ class TestimonyForm(AboutEvent):
         required=False,
     )
     event = event_field(gettext_lazy("About which event"))
-    seen_on = day_field(gettext_lazy("Which day"), required=False, validators=[not_to_come])
+    seen_on = date_field(gettext_lazy("Which day"), required=False, validators=[validate_not_future])
     speaker = forms.ChoiceField(
         label=gettext_lazy("You speak as"), choices=Speaker.choices, initial=Speaker.RESIDENT, widget=forms.RadioSelect
     )
@@ -65,20 +65,20 @@ class TestimonyForm(AboutEvent):
         self.found: list[str] = []
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        words = typed.get("words") or ""
-        self.found = [found_name.text for found_name in names.find(words, self.places)]
-        if self.found and typed.get("names") == MASK:
-            typed["words"] = names.mask(words, self.places)
-        elif self.found and typed.get("names") != KEEP:
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        words = data.get("words") or ""
+        self.found = [span.text for span in names.find_personal_data(words, self.places)]
+        if self.found and data.get("names") == MASK:
+            data["words"] = names.mask_personal_data(words, self.places)
+        elif self.found and data.get("names") != KEEP:
             self.add_error(
                 "names",
                 _("We think that we read names or numbers of people: %(names)s. Say what becomes of them.")
                 % {"names": ", ".join(f"“{name}”" for name in dict.fromkeys(self.found))},
             )
-        return typed
+        return data
 
-    def fields_of_testimony(self) -> dict[str, Any]:
+    def get_testimony_fields(self) -> dict[str, Any]:
         data = self.cleaned_data
         return {
             "words": data["words"],
@@ -90,8 +90,8 @@ class TestimonyForm(AboutEvent):
         }
 
 
-class BringForm(TestimonyForm, GuardedForm):
-    email = MailField(
+class SubmitTestimonyForm(TestimonyForm, GuardedForm):
+    email = EmailField(
         label=gettext_lazy("E-mail, kept private"),
         help_text=gettext_lazy("To keep your private link, and to be told what comes of it. Never shown."),
         required=False,
@@ -102,35 +102,37 @@ class BringForm(TestimonyForm, GuardedForm):
         error_messages={"required": gettext_lazy("Tick this box: without your agreement nothing is sent.")},
     )
 
-    def contact(self) -> lifecycle.ContactDetails:
-        return lifecycle.ContactDetails(email=self.cleaned_data["email"])
+    def contact(self) -> lifecycle_actions.ContactDetails:
+        return lifecycle_actions.ContactDetails(email=self.cleaned_data["email"])
 
 
-class CorrectForm(RevisionForm, TestimonyForm):
-    """By its author, from their last correction. `is_shown`: its words are public, and stay so until it is taken
-    back."""
+class CorrectTestimonyForm(RevisionForm, TestimonyForm):
+    """The author's correction, starting from their last one.
+
+    `is_shown` means that the text is public, so consent can only be revoked by withdrawing the testimony.
+    """
 
     def __init__(self, *args: Any, testimony: Testimony, seen: int, **options: Any) -> None:
         names = ("seen_on", "speaker", "pseudonym", "may_quote")
-        last = queries.corrected(testimony.contribution)
+        last = queries.get_latest_content(testimony.contribution)
         initial = {**{name: last[name] for name in names}, "words": testimony.words, "seen": seen}
         super().__init__(*args, events=(), initial=initial, **options)
         self.is_shown = testimony.may_quote and testimony.contribution.is_public
         if self.is_shown:
             del self.fields["may_quote"]
 
-    def fields_of_correction(self) -> dict[str, Any]:
+    def get_correction_fields(self) -> dict[str, Any]:
         data = self.cleaned_data
-        kept = {name: data[name] for name in ("words", "pseudonym", "seen_on", "note", "seen")}
-        return {**kept, "speaker": Speaker(data["speaker"]), "may_quote": self.is_shown or data["may_quote"]}
+        values = {name: data[name] for name in ("words", "pseudonym", "seen_on", "note", "seen")}
+        return {**values, "speaker": Speaker(data["speaker"]), "may_quote": self.is_shown or data["may_quote"]}
 
 
-class EntryForm(TestimonyForm):
-    """Typed by somebody of the staff."""
+class StaffTestimonyForm(TestimonyForm):
+    """A testimony entered by staff, from a phone call or paper."""
 
     channel = forms.ChoiceField(
         label=gettext_lazy("How it came"),
-        choices=[(one.value, one.label) for one in (Channel.PHONE, Channel.PAPER)],
+        choices=[(channel.value, channel.label) for channel in (Channel.PHONE, Channel.PAPER)],
         initial=Channel.PHONE,
         widget=forms.RadioSelect,
     )
@@ -141,4 +143,4 @@ class EmbargoForm(forms.Form):
     is_inquired = forms.BooleanField(
         label=gettext_lazy("A judicial inquiry runs: show nothing until this is taken out."), required=False
     )
-    embargo_until = day_field(gettext_lazy("Or show nothing before"), required=False)
+    embargo_until = date_field(gettext_lazy("Or show nothing before"), required=False)

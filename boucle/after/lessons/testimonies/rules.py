@@ -1,4 +1,4 @@
-"""What a testimony may show, and when."""
+"""Embargo rules for testimonies."""
 
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
@@ -7,27 +7,29 @@ from boucle.after.lessons.models import Testimony
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
 def is_embargoed(testimony: Testimony) -> bool:
-    """An inquiry runs, or the day has not come."""
+    """True during an inquiry or before the embargo date."""
     return testimony.is_inquired or (testimony.embargo_until is not None and testimony.embargo_until > clock.today())
 
 
-def check_verb(contribution: Contribution, verb: str) -> None:
-    """Registered with the kind: whichever door publishes or corrects it, an embargo holds."""
+def check_embargo(contribution: Contribution, verb: str) -> None:
+    """Lifecycle hook: block publishing, restoring and revising under embargo, from any entry point."""
     if verb not in (Verb.PUBLISH, Verb.RESTORE, Verb.REVISE):
         return
     testimony = Testimony.objects.filter(pk=contribution.pk).first()
     if testimony is None or not is_embargoed(testimony):
         return
     if verb == Verb.REVISE:
-        raise NotPossible(_("This testimony is under embargo: its words stay as they were given until it is lifted."))
+        raise NotAllowedError(
+            _("This testimony is under embargo: its words stay as they were given until it is lifted.")
+        )
     if testimony.is_inquired or testimony.embargo_until is None:
-        raise NotPossible(
+        raise NotAllowedError(
             _("An inquiry runs: this testimony is kept, and shown to nobody until the embargo is lifted.")
         )
-    raise NotPossible(
+    raise NotAllowedError(
         _("This testimony is under embargo until %(day)s.") % {"day": date_format(testimony.embargo_until, "j F Y")}
     )

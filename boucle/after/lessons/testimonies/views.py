@@ -1,4 +1,4 @@
-"""A testimony: brought by anybody, without an account, then followed by its private link."""
+"""Public views to submit a testimony without an account and follow it by private link."""
 
 from typing import Any
 
@@ -10,23 +10,22 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.after.lessons.models import Testimony
-from boucle.after.lessons.queries import finding
-from boucle.after.lessons.testimonies import actions as testimonies_actions
-from boucle.after.lessons.testimonies import witnesses
-from boucle.after.lessons.testimonies.forms import BringForm, CorrectForm
-from boucle.after.lessons.views import frames
-from boucle.foundation.accounts.views import who
-from boucle.foundation.core import ready
-from boucle.foundation.guard import rules as guard
+from boucle.after.lessons.queries import lookups
+from boucle.after.lessons.testimonies import actions, emails
+from boucle.after.lessons.testimonies.forms import CorrectTestimonyForm, SubmitTestimonyForm
+from boucle.after.lessons.views import base
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import page_cache
+from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries
-from boucle.foundation.lifecycle import rules as lifecycle
-from boucle.foundation.lifecycle.actions import Proposed
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
-from boucle.foundation.situations.views import standing
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 
@@ -45,80 +44,82 @@ class TestimonyPages(ContributionPages):
     )
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)
     has_title = False
-    gone = 404
+    invalid_link_status = 404
 
     def find(self, request: HttpRequest, secret: str) -> Testimony | None:
-        testimony = finding.read_testimony(queries.by_secret(secret))
+        testimony = lookups.find_contribution_testimony(queries.find_by_secret(secret))
         if testimony is not None:
-            standing.dress(request, testimony.contribution.territory)
+            layout.set_nearest_page_context(request, testimony.contribution.territory)
         return testimony
 
-    def describe(self, own: Testimony) -> dict[str, Any]:
-        return gather_followed(own)
+    def get_extra_context(self, own: Testimony) -> dict[str, Any]:
+        return _build_follow_context(own)
 
-    def list_history(self, contribution: Contribution) -> list[queries.HistoryLine]:
-        """None: the staff notes there why an embargo is set."""
+    def list_history(self, contribution: Contribution) -> list[queries.HistoryEntry]:
+        """Hide the history, where staff record the reasons for an embargo."""
         return []
 
-    def make_form(self, request: HttpRequest, own: Testimony) -> CorrectForm:
+    def build_form(self, request: HttpRequest, own: Testimony) -> CorrectTestimonyForm:
         contribution = own.contribution
-        last, places = queries.last_number(contribution), list_place_names(contribution.territory)
-        return CorrectForm(attempts.typed(request), testimony=own, seen=last, places=places)
+        last, places = queries.get_version(contribution), list_place_names(contribution.territory)
+        return CorrectTestimonyForm(form_actions.get_post_data(request), testimony=own, seen=last, places=places)
 
-    def save_form(self, own: Testimony, form: CorrectForm, by: lifecycle.By) -> None:
-        testimonies_actions.correct_testimony(testimony=own, by=by, **form.fields_of_correction())
+    def save_form(self, own: Testimony, form: CorrectTestimonyForm, by: lifecycle_rules.Principal) -> None:
+        actions.correct_testimony(testimony=own, by=by, **form.get_correction_fields())
 
-    def say_corrected(self, contribution: Contribution) -> str:
-        """Words that are not shown may have changed alone."""
+    def get_revised_message(self, contribution: Contribution) -> str:
+        """Always confirm: the private text may be all that changed."""
         return _("Your correction has arrived.")
 
 
 PAGES = TestimonyPages()
 
 
-def gather_followed(testimony: Testimony) -> dict[str, Any]:
-    taught = [lesson for lesson in finding.list_taught_lessons(testimony) if lesson.contribution.is_public]
-    return {"testimony": testimony, "lessons": taught, "refusals": finding.list_refusals(testimony)}
+def _build_follow_context(testimony: Testimony) -> dict[str, Any]:
+    public_lessons = [
+        lesson for lesson in lookups.list_lessons_from_testimony(testimony) if lesson.contribution.is_public
+    ]
+    return {"testimony": testimony, "lessons": public_lessons, "refusals": lookups.list_unpublished_refusals(testimony)}
 
 
 @require_safe
 @never_cache
-def show_outcome(request: HttpRequest, token: str) -> HttpResponseBase:
-    """A testimony and what was learnt from it, to be read only: the address that a letter carries."""
-    testimony = witnesses.find_by_token(token)
+def testimony_outcome(request: HttpRequest, token: str) -> HttpResponseBase:
+    """Show a testimony and the lessons drawn from it, read-only, from the signed link in an email."""
+    testimony = emails.find_by_token(token)
     if testimony is None:
-        return PAGES.say_stale(request)
-    standing.dress(request, testimony.contribution.territory)
-    context = {**gather_followed(testimony), "row": testimony.contribution}
-    return ready.private(frames.render_lessons_page(request, "contribution/became", context))
+        return PAGES.render_invalid_link(request)
+    layout.set_nearest_page_context(request, testimony.contribution.territory)
+    context = {**_build_follow_context(testimony), "row": testimony.contribution}
+    return page_cache.mark_private(base.render_lessons_page(request, "contribution/became", context))
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def bring_page(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Says what somebody saw; `?event=` chooses the event already."""
-    place, visitor = standing.enter_territory(request, slug), guard.visitor(request)
-    events = finding.list_events(place)
+def create_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Submit a testimony. `?event=` preselects the event."""
+    place, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)
+    events = lookups.list_events(place)
     initial = {
         "event": next((situation.pk for situation in events if situation.slug == request.GET.get("event")), None)
     }
     options: dict[str, Any] = {"events": events, "places": list_place_names(place), "initial": initial}
-    form = BringForm(attempts.typed(request), visitor=visitor, **options)
+    form = SubmitTestimonyForm(form_actions.get_post_data(request), visitor=visitor, **options)
 
-    def write() -> Proposed:
-        return testimonies_actions.bring_testimony(
+    def submit() -> ProposalResult:
+        return actions.submit_testimony(
             territory=place,
             contact=form.contact(),
-            by=lifecycle.By(user=who.reader(request)),
+            by=lifecycle_rules.Principal(user=current_user.get_member_or_none(request)),
             form_key=form.cleaned_data["key"],
-            **form.fields_of_testimony(),
+            **form.get_testimony_fields(),
         )
 
     context = {"title": _("Say what you saw"), "back": reverse("lessons:list", args=[place.slug])}
-    return PAGES.receive_proposal(request, form, write, {**context, "back_label": _("What we learn")})
+    return PAGES.handle_proposal(request, form, submit, {**context, "back_label": _("What we learn")})
 
 
 def list_place_names(place: Territory) -> frozenset[str]:
-    """Words of place names nearby: they are nobody's name."""
-    known = territories.members(place).values_list("name", flat=True)
-    return frozenset(word for name in (place.name, *known) for word in (name, *name.replace("-", " ").split()))
+    """Return nearby place names and their words, which must not be flagged as personal names."""
+    member_names = territories_queries.list_communes(place).values_list("name", flat=True)
+    return frozenset(word for name in (place.name, *member_names) for word in (name, *name.replace("-", " ").split()))

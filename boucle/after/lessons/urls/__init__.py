@@ -1,7 +1,7 @@
-"""Routes."""
+"""URL configuration of the lessons app."""
 
-from boucle.after.lessons.urls import bringing, reading, working
+from boucle.after.lessons.urls import public, staff, testimonies
 
 app_name = "lessons"
 
-urlpatterns = [*bringing.patterns, *working.patterns, *reading.patterns]
+urlpatterns = [*testimonies.patterns, *staff.patterns, *public.patterns]

@@ -1,1 +1,1 @@
-"""HTTP: one query or one action, then an answer."""
+"""Shared view code of the lessons app."""

@@ -1,1 +1,1 @@
-"""Writes of the library."""
+"""Write operations of the library."""

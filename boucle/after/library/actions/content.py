@@ -1,4 +1,4 @@
-"""Writes a content on the row of a sheet."""
+"""Copy a revision's content to the Article row."""
 
 import re
 from datetime import date
@@ -10,9 +10,9 @@ from boucle.foundation.core import text
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Theme
 
-LINES = ("keywords", "part", "link", "archived_link")
-TEXTS = ("redo", "sources")
-VALUES = (
+SINGLE_LINE_FIELDS = ("keywords", "part", "link", "archived_link")
+TEXT_FIELDS = ("redo", "sources")
+PLAIN_FIELDS = (
     "authors",
     "themes",
     "variety",
@@ -25,52 +25,58 @@ VALUES = (
     "speakers",
     "position",
 )
-SHEETS = ("session", "reuse_of")
+ARTICLE_RELATIONS = ("session", "reuse_of")
 
 
-def apply(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Writes the fields that `content` holds; the row is made when it is missing."""
-    sheet = fields.load_sheet(contribution) or Sheet(contribution=contribution)
-    for name in (*LINES, *TEXTS):
+def apply_article(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Save the fields present in `content`, creating the row if needed."""
+    article = fields.get_article(contribution) or Sheet(contribution=contribution)
+    for name in (*SINGLE_LINE_FIELDS, *TEXT_FIELDS):
         if name in content:
-            setattr(sheet, name, text.clean_line(content[name]) if name in LINES else text.clean(content[name]))
+            setattr(
+                article,
+                name,
+                text.clean_line(content[name]) if name in SINGLE_LINE_FIELDS else text.clean(content[name]),
+            )
     if "byline" in content and "authors" not in content:
-        content = {**content, "authors": signed(content["byline"])}
-    for name in VALUES:
+        content = {**content, "authors": _parse_byline(content["byline"])}
+    for name in PLAIN_FIELDS:
         if name in content:
-            setattr(sheet, name, content[name])
+            setattr(article, name, content[name])
     if "held_on" in content:
-        sheet.held_on = date.fromisoformat(content["held_on"]) if content["held_on"] else None
-    for name in SHEETS:
+        article.held_on = date.fromisoformat(content["held_on"]) if content["held_on"] else None
+    for name in ARTICLE_RELATIONS:
         if name in content:
-            setattr(sheet, name, named(content[name]))
-    sheet.save(force_insert=sheet._state.adding)
+            setattr(article, name, _find_by_reference(content[name]))
+    article.save(force_insert=article._state.adding)
     if "themes" in content:
-        write_subjects(sheet)
-    share_licence(contribution, sheet)
+        _sync_subjects(article)
+    _sync_licence(contribution, article)
 
 
-def signed(byline: str) -> list[dict[str, str]]:
-    """The authors of a revision that was written when they were one line."""
+def _parse_byline(byline: str) -> list[dict[str, str]]:
+    """Split the single-line byline of an old revision into CSL names."""
     return [{"literal": name.strip()} for name in re.split(r"[,;]|\bet\b", byline) if name.strip()]
 
 
-def named(reference: str) -> Sheet | None:
-    """A sheet that another one belongs to or reuses; one that is gone leaves it standing alone."""
+def _find_by_reference(reference: str) -> Sheet | None:
+    """Return None if the reference is empty or the article is gone."""
     return Sheet.objects.filter(contribution__reference=reference).first() if reference else None
 
 
-def write_subjects(sheet: Sheet) -> None:
-    """Its themes, for whoever searches by one; a slug that names no theme here is left out."""
-    wanted = set(Theme.objects.filter(slug__in=sheet.themes).values_list("pk", flat=True)) if sheet.themes else set()
-    themes = set(sheet.subjects.values_list("theme", flat=True))
+def _sync_subjects(article: Sheet) -> None:
+    """Sync the Subject rows used to filter by theme; unknown slugs are ignored."""
+    wanted = (
+        set(Theme.objects.filter(slug__in=article.themes).values_list("pk", flat=True)) if article.themes else set()
+    )
+    themes = set(article.subjects.values_list("theme", flat=True))
     if themes - wanted:
-        sheet.subjects.filter(theme__in=themes - wanted).delete()
-    Subject.objects.bulk_create(Subject(sheet=sheet, theme_id=pk) for pk in sorted(wanted - themes))
+        article.subjects.filter(theme__in=themes - wanted).delete()
+    Subject.objects.bulk_create(Subject(sheet=article, theme_id=pk) for pk in sorted(wanted - themes))
 
 
-def share_licence(contribution: Contribution, sheet: Sheet) -> None:
-    """Lists and exports read the licence on the shared row."""
-    if contribution.licence != sheet.licence:
-        contribution.licence = sheet.licence
+def _sync_licence(contribution: Contribution, article: Sheet) -> None:
+    """Copy the licence to the contribution, where lists and exports read it."""
+    if contribution.licence != article.licence:
+        contribution.licence = article.licence
         contribution.save(update_fields=["licence"])

@@ -1,1 +1,1 @@
-"""Pure computation on plain values: reports, references, citations, documents."""
+"""Pure computation for the library: report parsing, references, citations and publications."""

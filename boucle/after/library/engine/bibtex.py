@@ -1,4 +1,4 @@
-"""BibTeX in and out (O. Patashnik, 1988, with the fields of BibLaTeX that people use), by bibtexparser."""
+"""Parse and serialise BibTeX (O. Patashnik, 1988, plus common BibLaTeX fields) with bibtexparser."""
 
 import logging
 from typing import Any
@@ -7,171 +7,174 @@ from bibtexparser import middlewares, model
 from bibtexparser.entrypoint import parse_string, write_string
 from bibtexparser.library import Library
 
-from boucle.after.library.engine import bibtex_words as known
-from boucle.after.library.engine import items, latex
-from boucle.after.library.engine.items import Item, Reading
-from boucle.after.library.engine.latex import plain
-from boucle.foundation.core import text as folding
-from boucle.foundation.files.cells import days
+from boucle.after.library.engine import bibtex_mappings, items, latex
+from boucle.after.library.engine.items import Item, ParseResult
+from boucle.after.library.engine.latex import strip_braces
+from boucle.foundation.core import text as core_text
+from boucle.foundation.files.cells import dates
 
-OTHERS = "others"  # of LaTeX: more people than are named
+OTHERS = "others"  # BibTeX's "et al."
 
-# It says on the log, in its own words, what this module says to the person who imports.
+# Silence the parser's log: this module reports the same errors to the user.
 logging.getLogger("bibtexparser").setLevel(logging.CRITICAL)
 
 
-def read(text: str) -> Reading:
-    """The references of a BibTeX file; entries that cannot be read are set aside, each with its line, the rest is
-    taken."""
-    reading = Reading()
-    library = parse_string(text, append_middleware=decoding())
+def parse(text: str) -> ParseResult:
+    """Parse a BibTeX file; unreadable entries are rejected individually, with their line number."""
+    result = ParseResult()
+    library = parse_string(text, append_middleware=_build_middlewares())
     lines = text.splitlines()
     for block in library.blocks:
-        take(reading, block, lines)
-    return reading
+        _parse_block(result, block, lines)
+    return result
 
 
-def decoding() -> list[Any]:
-    """LaTeX is read first, then people are told apart."""
+def _build_middlewares() -> list[Any]:
+    """Decode LaTeX first, then split names."""
     return [
-        middlewares.NormalizeFieldKeys(),  # HAL writes AUTHOR, which nobody would be found in
-        latex.Decoding(),
-        middlewares.SeparateCoAuthors(name_fields=known.NAMES),
-        middlewares.SplitNameParts(name_fields=known.NAMES),
+        middlewares.NormalizeFieldKeys(),  # HAL exports upper-case keys such as AUTHOR
+        latex.LatexDecoder(),
+        middlewares.SeparateCoAuthors(name_fields=bibtex_mappings.NAME_FIELDS),
+        middlewares.SplitNameParts(name_fields=bibtex_mappings.NAME_FIELDS),
     ]
 
 
-def take(reading: Reading, block: model.Block, lines: list[str]) -> None:
+def _parse_block(result: ParseResult, block: model.Block, lines: list[str]) -> None:
     line = (block.start_line or 0) + 1
     raw = str(block.raw or "")
     if isinstance(block, model.Entry):
-        reading.take(line, item(block), raw)
+        result.add(line, _entry_to_item(block), raw)
     elif isinstance(block, model.DuplicateBlockKeyBlock):
-        # The same key for another work is an oversight of whoever typed it: the work is not lost.
-        again = block.ignore_error_block
-        if isinstance(again, model.Entry):
-            reading.take(line, item(decoded(again)), raw)
+        # A duplicate key is a typing mistake: import the entry anyway.
+        duplicate = block.ignore_error_block
+        if isinstance(duplicate, model.Entry):
+            result.add(line, _entry_to_item(_decode_entry(duplicate)), raw)
     elif isinstance(block, model.MiddlewareErrorBlock):
-        reading.refuse(line, whole(lines, line), "name")
+        result.reject(line, _get_raw_entry(lines, line), "name")
     elif isinstance(block, model.ParsingFailedBlock) or (isinstance(block, model.ImplicitComment) and "@" in raw):
-        reading.refuse(line, whole(lines, line), "syntax")
+        result.reject(line, _get_raw_entry(lines, line), "syntax")
 
 
-def whole(lines: list[str], line: int) -> str:
-    """A broken entry as it stands in the file, to the next one: the reader stops where it no longer understands."""
+def _get_raw_entry(lines: list[str], line: int) -> str:
+    """Return a broken entry's source up to the next entry, since the parser stops at the error."""
     rest = lines[line:]
-    end = next((place for place, each in enumerate(rest) if each.lstrip().startswith("@")), len(rest))
+    end = next((index for index, each in enumerate(rest) if each.lstrip().startswith("@")), len(rest))
     return "\n".join([lines[line - 1], *rest[:end]])
 
 
-def decoded(entry: model.Entry) -> model.Entry:
-    """An entry that the reader set aside for its key, read like the others."""
+def _decode_entry(entry: model.Entry) -> model.Entry:
+    """Apply the middlewares to an entry that the parser skipped for its duplicate key."""
     library = Library([entry])
-    for middleware in [middlewares.RemoveEnclosingMiddleware(), *decoding()]:
+    for middleware in [middlewares.RemoveEnclosingMiddleware(), *_build_middlewares()]:
         library = middleware.transform(library)
     return library.entries[0] if library.entries else entry
 
 
-def item(entry: model.Entry) -> Item:
+def _entry_to_item(entry: model.Entry) -> Item:
     values = {name.lower(): field.value for name, field in entry.fields_dict.items()}
-    made: Item = {"id": entry.key, "type": csl_type(entry.entry_type.lower(), values)}
-    for name, csl in known.FIELDS.items():
+    csl_item: Item = {"id": entry.key, "type": _get_csl_type(entry.entry_type.lower(), values)}
+    for name, csl in bibtex_mappings.CSL_FIELDS.items():
         if values.get(name):
-            made.setdefault(csl, plain(values[name]))
-    for name in values.keys() & {known.OWN + each for each in items.LINES}:
-        made[name.removeprefix(known.OWN)] = plain(values[name])
-    for role in known.NAMES:
+            csl_item.setdefault(csl, strip_braces(values[name]))
+    for name in values.keys() & {bibtex_mappings.CUSTOM_FIELD_PREFIX + each for each in items.TEXT_FIELDS}:
+        csl_item[name.removeprefix(bibtex_mappings.CUSTOM_FIELD_PREFIX)] = strip_braces(values[name])
+    for role in bibtex_mappings.NAME_FIELDS:
         if values.get(role):
-            people = [person(each) for each in listed(values[role])]
-            made[role] = [each for each in people if each.get("literal", "").lower() != OTHERS]
-    made["issued"] = issued(values)
+            people = [_parse_person(each) for each in _as_list(values[role])]
+            csl_item[role] = [each for each in people if each.get("literal", "").lower() != OTHERS]
+    csl_item["issued"] = _parse_issued_date(values)
     for csl, name in (("accessed", "urldate"), ("event-date", "eventdate")):
         if values.get(name):
-            made[csl] = plain(values[name])
-    if "language" in made:
-        made["language"] = known.LANGUAGES.get(made["language"].lower(), made["language"])
-    return made
+            csl_item[csl] = strip_braces(values[name])
+    if "language" in csl_item:
+        csl_item["language"] = bibtex_mappings.LANGUAGES.get(csl_item["language"].lower(), csl_item["language"])
+    return csl_item
 
 
-def csl_type(name: str, values: dict[str, Any]) -> str:
-    own = plain(values.get(known.OWN + "type", ""))
+def _get_csl_type(name: str, values: dict[str, Any]) -> str:
+    own = strip_braces(values.get(bibtex_mappings.CUSTOM_FIELD_PREFIX + "type", ""))
     if own in items.TYPES:
         return own
     if name == "misc" and values.get("url"):
         return "webpage"
-    return known.CSL_TYPES.get(name, "document")
+    return bibtex_mappings.CSL_TYPES.get(name, "document")
 
 
-def listed(value: Any) -> list[Any]:
+def _as_list(value: Any) -> list[Any]:
     return value if isinstance(value, list) else [value]
 
 
-def person(name: Any) -> Item:
+def _parse_person(name: Any) -> Item:
     if not isinstance(name, middlewares.NameParts):
-        return items.person(plain(name))
-    given, family = plain(" ".join(name.first)), plain(" ".join([*name.von, *name.last]))
+        return items.parse_name(strip_braces(name))
+    given, family = strip_braces(" ".join(name.first)), strip_braces(" ".join([*name.von, *name.last]))
     if not given:
         return {"literal": family}
-    suffix = plain(" ".join(name.jr))
+    suffix = strip_braces(" ".join(name.jr))
     return {"family": family, "given": given} | ({"suffix": suffix} if suffix else {})
 
 
-def issued(values: dict[str, Any]) -> Any:
+def _parse_issued_date(values: dict[str, Any]) -> Any:
     if values.get("date"):
-        return plain(values["date"])
-    month = folding.fold(plain(values.get("month", ""))).strip(" .")
-    number = days.MONTH_NUMBERS.get(month) or (int(month) if month.isdecimal() and len(month) < 3 else 0)
-    year = plain(values.get("year", ""))
+        return strip_braces(values["date"])
+    month = core_text.fold(strip_braces(values.get("month", ""))).strip(" .")
+    number = dates.MONTH_NUMBERS.get(month) or (int(month) if month.isdecimal() and len(month) < 3 else 0)
+    year = strip_braces(values.get("year", ""))
     return f"{year}-{number:02}" if number and len(year) == 4 else year
 
 
-def write(given: list[Item]) -> str:
-    """A BibTeX file of these references, in their order."""
-    library = Library([entry(each) for each in items.with_keys(given)])
+def serialize(given: list[Item]) -> str:
+    library = Library([_item_to_entry(each) for each in items.assign_unique_keys(given)])
     return str(write_string(library))
 
 
-def entry(item: Item) -> model.Entry:
-    kind = known.BIBTEX_TYPES.get(item["type"], "misc")
-    fields = {known.OUT[name]: str(item[name]) for name in known.OUT if item.get(name)}
+def _item_to_entry(item: Item) -> model.Entry:
+    kind = bibtex_mappings.BIBTEX_TYPES.get(item["type"], "misc")
+    fields = {
+        bibtex_mappings.BIBTEX_FIELDS[name]: str(item[name]) for name in bibtex_mappings.BIBTEX_FIELDS if item.get(name)
+    }
     if item.get("container-title"):
-        fields["booktitle" if item["type"] in known.IN_BOOK else "journal"] = item["container-title"]
+        fields["booktitle" if item["type"] in bibtex_mappings.IN_BOOK_TYPES else "journal"] = item["container-title"]
     if item.get("page"):
         fields["pages"] = item["page"]
-    rest = items.LINES - known.OUT.keys() - {"container-title", "page"}
-    fields |= {known.OWN + name: str(item[name]) for name in sorted(rest) if item.get(name)}
-    if csl_type(kind, fields) != item["type"]:
-        fields[known.OWN + "type"] = item["type"]
-    written = {name: value if name in known.VERBATIM else latex.encoded(value) for name, value in fields.items()}
-    written |= {role: " and ".join(map(told, item[role])) for role in known.NAMES if item.get(role)} | dates(item)
-    return model.Entry(kind, item["id"], [model.Field(name, value) for name, value in written.items()])
+    rest = items.TEXT_FIELDS - bibtex_mappings.BIBTEX_FIELDS.keys() - {"container-title", "page"}
+    fields |= {bibtex_mappings.CUSTOM_FIELD_PREFIX + name: str(item[name]) for name in sorted(rest) if item.get(name)}
+    if _get_csl_type(kind, fields) != item["type"]:
+        fields[bibtex_mappings.CUSTOM_FIELD_PREFIX + "type"] = item["type"]
+    encoded_fields = {
+        name: value if name in bibtex_mappings.VERBATIM_FIELDS else latex.escape(value)
+        for name, value in fields.items()
+    }
+    encoded_fields |= {
+        role: " and ".join(map(_format_name, item[role])) for role in bibtex_mappings.NAME_FIELDS if item.get(role)
+    } | _build_date_fields(item)
+    return model.Entry(kind, item["id"], [model.Field(name, value) for name, value in encoded_fields.items()])
 
 
-def dates(item: Item) -> dict[str, str]:
-    """Year and month as BibTeX has them; the whole day, which it has not, as BibLaTeX does."""
-    parts = items.parts_of(item, "issued")
+def _build_date_fields(item: Item) -> dict[str, str]:
+    """Return BibTeX year and month fields, and full dates as BibLaTeX fields."""
+    parts = items.get_date_parts(item, "issued")
     date_fields = {"year": f"{parts[0]:04}"} if parts else {}
     if len(parts) > 1:
         date_fields["month"] = str(parts[1])
     if len(parts) > 2:
-        date_fields["date"] = items.iso(parts)
+        date_fields["date"] = items.format_iso_date(parts)
     for csl, name in (("accessed", "urldate"), ("event-date", "eventdate")):
         if item.get(csl):
-            date_fields[name] = items.iso(items.parts_of(item, csl))
+            date_fields[name] = items.format_iso_date(items.get_date_parts(item, csl))
     return date_fields
 
 
-def told(name: Item) -> str:
-    """`von Family, Jr, Given`; an organisation, and a family whose words LaTeX would take apart, keep together by
-    braces."""
+def _format_name(name: Item) -> str:
+    """Format as `von Family, Jr, Given`, bracing organisations and family names that BibTeX would split."""
     if name.get("literal"):
-        return f"{{{latex.encoded(name['literal'])}}}"
+        return f"{{{latex.escape(name['literal'])}}}"
     particle, family = name.get("non-dropping-particle", ""), name["family"]
     whole = f"{particle} {family}".strip()
-    parts = [whole if is_plain(particle.title()) and is_plain(family) else f"{{{latex.encoded(whole)}}}"]
-    return ", ".join([*parts, *(f"{{{latex.encoded(name[each])}}}" for each in ("suffix", "given") if name.get(each))])
+    parts = [whole if _is_plain_name(particle.title()) and _is_plain_name(family) else f"{{{latex.escape(whole)}}}"]
+    return ", ".join([*parts, *(f"{{{latex.escape(name[each])}}}" for each in ("suffix", "given") if name.get(each))])
 
 
-def is_plain(family: str) -> bool:
-    """Words with a capital, without a sign of LaTeX, a comma or an `and`."""
+def _is_plain_name(family: str) -> bool:
+    """True for capitalised words with no LaTeX special character, comma or `and`."""
     return "--" not in family and all(word[0].isupper() and word.replace("-", "").isalpha() for word in family.split())

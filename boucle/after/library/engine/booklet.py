@@ -1,36 +1,38 @@
-"""A publication as plain data: a title, chapters, each a text of Markdown. Every form of it is made from this."""
+"""A publication as plain data, with Markdown chapters: the source of every output format."""
 
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from boucle.foundation.documents import engine as documents
+from boucle.foundation.documents import engine as documents_engine
 
-PICTURE = re.compile(r"!\[([^\]]*)\]\(image:(\d+)\)")
-NOTE = re.compile(r"\[\^([^\]\s]+)\]")
-A_PAGE = 2500  # signs
+IMAGE_PATTERN = re.compile(r"!\[([^\]]*)\]\(image:(\d+)\)")
+FOOTNOTE_PATTERN = re.compile(r"\[\^([^\]\s]+)\]")
+CHARACTERS_PER_PAGE = 2500
 
 
 @dataclass(frozen=True)
 class Chapter:
     title: str
-    text: str  # Markdown; its headings begin at the third level
+    text: str  # Markdown; headings start at level 3
 
     @property
     def is_long(self) -> bool:
-        """About a page: it begins one."""
-        return len(self.text) > A_PAGE
+        """True if longer than about a page, in which case it starts on a new page."""
+        return len(self.text) > CHARACTERS_PER_PAGE
 
 
 @dataclass(frozen=True)
 class Figure:
-    """A picture that the chapters show, by the name that they give it: `image:7Q4K2ZB-1`. Its bytes, half a megabyte
-    each, are read by the formats that carry them."""
+    """An image that chapters refer to by name, such as `image:7Q4K2ZB-1`.
 
-    kept: int  # under which its bytes are kept
+    Its bytes, about 500 kB, are loaded only by formats that embed them.
+    """
+
+    image_id: int  # key of the stored bytes
     name: str
     description: str
-    address: str  # of the picture, on the site
+    address: str  # on the site
     width: int  # pixels
     height: int
 
@@ -43,58 +45,58 @@ class Figure:
 class Booklet:
     title: str
     subtitle: str
-    address: str  # of the page that is kept up to date
+    address: str  # of the live page
     licence: str
     language: str
     chapters: Sequence[Chapter]
     figures: Sequence[Figure] = ()
 
     @property
-    def by_name(self) -> dict[str, Figure]:
+    def figures_by_name(self) -> dict[str, Figure]:
         return {figure.name: figure for figure in self.figures}
 
 
-def placed(text: str, figures: Sequence[Figure]) -> str:
-    """The text of one sheet in a publication of several: its pictures take the names that they have there, and their
-    description where the text gives none; any other becomes words."""
+def rewrite_image_refs(text: str, figures: Sequence[Figure]) -> str:
+    """Give an article's images their publication-wide names and default alt text; unknown ones become plain text."""
 
-    def name(match: re.Match[str]) -> str:
+    def replace(match: re.Match[str]) -> str:
         number = int(match[2]) - 1
         if not 0 <= number < len(figures):
             return match[1]
         figure = figures[number]
-        return f"![{match[1] or plain(figure.description)}]({figure.name})"
+        return f"![{match[1] or escape(figure.description)}]({figure.name})"
 
-    return PICTURE.sub(name, text)
-
-
-def apart(text: str, name: str) -> str:
-    """The footnotes of one text, named so that they do not mix with those of another: `[^1]` is `[^7Q4K2ZB-1]`."""
-    return NOTE.sub(lambda match: f"[^{name}-{match[1]}]", text)
+    return IMAGE_PATTERN.sub(replace, text)
 
 
-def lone(texts: Sequence[str], figures: Sequence[Figure]) -> list[str]:
-    """The pictures that no text shows, each as a paragraph."""
-    said = {int(match[2]) - 1 for text in texts for match in PICTURE.finditer(text)}
+def namespace_footnotes(text: str, replace: str) -> str:
+    """Prefix footnote labels so that articles do not collide: `[^1]` becomes `[^7Q4K2ZB-1]`."""
+    return FOOTNOTE_PATTERN.sub(lambda match: f"[^{replace}-{match[1]}]", text)
+
+
+def list_unreferenced_images(texts: Sequence[str], figures: Sequence[Figure]) -> list[str]:
+    """Return a Markdown paragraph for each image that no text refers to."""
+    referenced = {int(match[2]) - 1 for text in texts for match in IMAGE_PATTERN.finditer(text)}
     return [
-        f"![{plain(figure.description)}]({figure.name})" for number, figure in enumerate(figures) if number not in said
+        f"![{escape(figure.description)}]({figure.name})"
+        for number, figure in enumerate(figures)
+        if number not in referenced
     ]
 
 
-def plain(words: str) -> str:
-    """Words as they are, in a text of Markdown."""
-    return documents.escaped(words)
+def escape(text: str) -> str:
+    return documents_engine.escape_markdown(text)
 
 
-def bullet(text: str) -> str:
-    """A text of Markdown as one item of a list, its paragraphs and lists inside it."""
+def as_list_item(text: str) -> str:
+    """Indent Markdown as a single list item."""
     first, *rest = text.strip().split("\n")
     return "\n".join([f"- {first}", *(f"  {line}" if line else "" for line in rest)])
 
 
-def heading(words: str, level: int = 3) -> str:
-    return f"{'#' * level} {plain(words)}"
+def format_heading(text: str, level: int = 3) -> str:
+    return f"{'#' * level} {escape(text)}"
 
 
-def joined(blocks: Sequence[str]) -> str:
+def join_blocks(blocks: Sequence[str]) -> str:
     return "\n\n".join(block for block in blocks if block.strip())

@@ -1,26 +1,26 @@
-"""CSL-JSON in and out."""
+"""Parse and serialise CSL-JSON."""
 
 import json
 
-from boucle.after.library.engine.items import Item, Reading
+from boucle.after.library.engine.items import Item, ParseResult
 
 
-def read(text: str) -> Reading:
-    """The references of a CSL-JSON file: one object, or a list of them. What is none is set aside."""
-    reading = Reading()
+def parse(text: str) -> ParseResult:
+    """Parse one object or a list of objects; other values are rejected."""
+    result = ParseResult()
     try:
         given = json.loads(text)
     except (ValueError, RecursionError) as error:
-        reading.refuse(getattr(error, "lineno", 1), text, "syntax")
-        return reading
+        result.reject(getattr(error, "lineno", 1), text, "syntax")
+        return result
     for number, each in enumerate(given if isinstance(given, list) else [given], 1):
-        words = json.dumps(each, ensure_ascii=False)
+        raw = json.dumps(each, ensure_ascii=False)
         if isinstance(each, dict):
-            reading.take(number, each, words)
+            result.add(number, each, raw)
         else:
-            reading.refuse(number, words, "syntax")
-    return reading
+            result.reject(number, raw, "syntax")
+    return result
 
 
-def write(given: list[Item]) -> str:
+def serialize(given: list[Item]) -> str:
     return json.dumps(given, ensure_ascii=False, indent=1) + "\n"

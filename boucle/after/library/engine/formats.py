@@ -1,52 +1,58 @@
-"""The formats of references, by name; and which one a text is in."""
+"""Registry of bibliography formats, with format detection."""
 
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
 
 from boucle.after.library.engine import bibtex, csl, ris
-from boucle.after.library.engine.items import Item, Reading
+from boucle.after.library.engine.items import Item, ParseResult
 
 
 @dataclass(frozen=True)
-class Format:
+class BibliographyFormat:
     name: str
     label: str
-    type: str  # of media
-    ending: str  # of a file's name
-    read: Callable[[str], Reading]
-    write: Callable[[list[Item]], str]
+    content_type: str
+    extension: str
+    parse: Callable[[str], ParseResult]
+    serialize: Callable[[list[Item]], str]
 
 
 FORMATS = {
     file_format.name: file_format
     for file_format in (
-        Format("bibtex", "BibTeX", "application/x-bibtex; charset=utf-8", "bib", bibtex.read, bibtex.write),
-        Format("ris", "RIS", "application/x-research-info-systems; charset=utf-8", "ris", ris.read, ris.write),
-        Format("csl", "CSL-JSON", "application/vnd.citationstyles.csl+json", "json", csl.read, csl.write),
+        BibliographyFormat(
+            "bibtex", "BibTeX", "application/x-bibtex; charset=utf-8", "bib", bibtex.parse, bibtex.serialize
+        ),
+        BibliographyFormat(
+            "ris", "RIS", "application/x-research-info-systems; charset=utf-8", "ris", ris.parse, ris.serialize
+        ),
+        BibliographyFormat(
+            "csl", "CSL-JSON", "application/vnd.citationstyles.csl+json", "json", csl.parse, csl.serialize
+        ),
     )
 }
 
 
-# Copied from a page, or typed in a word processor, RIS has other spaces and dashes.
-TAG = re.compile(r"^([A-Z][A-Z0-9]) {1,2}[-–—](?: |$)", re.MULTILINE)
+# RIS pasted from a web page or word processor has irregular spaces and dashes.
+RIS_TAG_PATTERN = re.compile(r"^([A-Z][A-Z0-9]) {1,2}[-–—](?: |$)", re.MULTILINE)
 
 
-def guess(text: str) -> Format:
-    """By its first signs: an array or an object is JSON, `TY  -` is RIS, the rest is read as BibTeX."""
+def detect_format(text: str) -> BibliographyFormat:
+    """An array or object is CSL-JSON, `TY  -` is RIS, and anything else is BibTeX."""
     start = text.lstrip("\ufeff \n\r\t")
     if start.startswith(("[", "{")):
         return FORMATS["csl"]
-    if ris.START.search(text):
+    if ris.START_PATTERN.search(text):
         return FORMATS["ris"]
     return FORMATS["bibtex"]
 
 
-def read(text: str) -> tuple[Format, Reading]:
-    """The references of a text, whatever its format; a text without any is refused whole, with its first words."""
-    text = TAG.sub(r"\1  - ", text.lstrip("\ufeff").replace("\u00a0", " "))
-    form = guess(text)
-    reading = form.read(text)
-    if not reading.entries and not reading.refusals:
-        reading.refuse(1, text, "empty")
-    return form, reading
+def parse_references(text: str) -> tuple[BibliographyFormat, ParseResult]:
+    """Detect the format and parse; a text without any reference is rejected as empty."""
+    text = RIS_TAG_PATTERN.sub(r"\1  - ", text.lstrip("\ufeff").replace("\u00a0", " "))
+    file_format = detect_format(text)
+    result = file_format.parse(text)
+    if not result.entries and not result.rejected:
+        result.reject(1, text, "empty")
+    return file_format, result

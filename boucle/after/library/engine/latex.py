@@ -1,22 +1,22 @@
-"""LaTeX in the fields of BibTeX: read into plain words, written so that no sign of a title is taken for a command."""
+"""Decode LaTeX in BibTeX fields to plain text, and escape plain text for them."""
 
 import re
 from typing import Any
 
 from bibtexparser import middlewares, model
 
-from boucle.after.library.engine.bibtex_words import VERBATIM
+from boucle.after.library.engine.bibtex_mappings import VERBATIM_FIELDS
 
-# Signs of the text that reading LaTeX would take away, or give another shape, while it is read.
-OPEN, CLOSE, HAT = "\ue000", "\ue001", "\ue002"
-ASIDE = (
-    (re.compile(r"\{?\\textbraceleft(?:\{\})?\}?|\\\{"), OPEN),
-    (re.compile(r"\{?\\textbraceright(?:\{\})?\}?|\\\}"), CLOSE),
-    (re.compile(r"\{?\\textasciicircum(?:\{\})?\}?|\\\^\{\}"), HAT),
-    # Inside an entry a percent sign is one, though LaTeX would drop the rest of the line.
+# Placeholders for literal characters that decoding would drop or alter.
+OPEN_BRACE, CLOSE_BRACE, CARET = "\ue000", "\ue001", "\ue002"
+PROTECTIONS = (
+    (re.compile(r"\{?\\textbraceleft(?:\{\})?\}?|\\\{"), OPEN_BRACE),
+    (re.compile(r"\{?\\textbraceright(?:\{\})?\}?|\\\}"), CLOSE_BRACE),
+    (re.compile(r"\{?\\textasciicircum(?:\{\})?\}?|\\\^\{\}"), CARET),
+    # In an entry a percent sign is literal, whereas LaTeX would drop the rest of the line.
     (re.compile(r"(?<!\\)%"), r"\%"),
 )
-SIGNS = {
+ESCAPES = {
     "\\": r"{\textbackslash}",
     "{": r"{\textbraceleft}",
     "}": r"{\textbraceright}",
@@ -27,41 +27,41 @@ SIGNS = {
     "_": r"\_",
     "~": r"{\textasciitilde}",
     "^": r"{\textasciicircum}",
-    "`": "{`}",  # two of them are a quotation mark, as two apostrophes are, and hyphens a dash
+    "`": "{`}",  # doubled, these make quotation marks, and hyphens a dash
     "'": "{'}",
     "-": "{-}",
 }
-BACK = str.maketrans({OPEN: "{", CLOSE: "}", HAT: "^"})
-SPECIAL = re.compile(r"[\\{}%&$#_~^]|(?<=`)`|(?<=')'|(?<=-)-|(?<=[?!])`")
-ESCAPED = re.compile(r"\\([%&$#_~^{}])(?:\{\})?")
+RESTORE_PLACEHOLDERS = str.maketrans({OPEN_BRACE: "{", CLOSE_BRACE: "}", CARET: "^"})
+SPECIAL_PATTERN = re.compile(r"[\\{}%&$#_~^]|(?<=`)`|(?<=')'|(?<=-)-|(?<=[?!])`")
+ESCAPED_PATTERN = re.compile(r"\\([%&$#_~^{}])(?:\{\})?")
 
 
-class Decoding(middlewares.LatexDecodingMiddleware):
-    """Its braces stay, for they keep the words of an organisation together; addresses are left as they stand."""
+class LatexDecoder(middlewares.LatexDecodingMiddleware):
+    """Preserves braces, which group an organisation's name, and leaves URLs and DOIs undecoded."""
 
     def __init__(self) -> None:
         super().__init__(keep_braced_groups=True)
 
     def transform_entry(self, entry: model.Entry, library: Any) -> Any:
-        kept = {field.key: field.value for field in entry.fields if field.key.lower() in VERBATIM}
-        read = super().transform_entry(entry, library)
-        for field in read.fields if isinstance(read, model.Entry) else ():
-            if field.key in kept:
-                field.value = ESCAPED.sub(r"\1", str(kept[field.key]))
-        return read
+        verbatim = {field.key: field.value for field in entry.fields if field.key.lower() in VERBATIM_FIELDS}
+        decoded = super().transform_entry(entry, library)
+        for field in decoded.fields if isinstance(decoded, model.Entry) else ():
+            if field.key in verbatim:
+                field.value = ESCAPED_PATTERN.sub(r"\1", str(verbatim[field.key]))
+        return decoded
 
     def _transform_python_value_string(self, python_string: str) -> tuple[str, str]:
-        for sign, instead in ASIDE:
-            python_string = sign.sub(instead, python_string)
-        read, error = super()._transform_python_value_string(python_string)
-        return str(read), str(error)
+        for pattern, replacement in PROTECTIONS:
+            python_string = pattern.sub(replacement, python_string)
+        decoded, error = super()._transform_python_value_string(python_string)
+        return str(decoded), str(error)
 
 
-def plain(value: Any) -> str:
-    """Braces keep the capitals of a title in LaTeX; here they say nothing, but for those that are signs of the text."""
-    return re.sub(r"[{}]", "", str(value)).translate(BACK).strip()
+def strip_braces(value: Any) -> str:
+    """Remove grouping braces and restore literal ones."""
+    return re.sub(r"[{}]", "", str(value)).translate(RESTORE_PLACEHOLDERS).strip()
 
 
-def encoded(value: str) -> str:
-    """Words as LaTeX reads them; letters with accents stay, every program reads UTF-8."""
-    return SPECIAL.sub(lambda match: SIGNS[match[0]], value)
+def escape(value: str) -> str:
+    """Escape LaTeX special characters. Accented letters stay, since all programs read UTF-8."""
+    return SPECIAL_PATTERN.sub(lambda match: ESCAPES[match[0]], value)

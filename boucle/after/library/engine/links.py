@@ -1,61 +1,59 @@
-"""Addresses in a text: between angle brackets, bare, or without their scheme."""
+"""Find URLs in text: in angle brackets, bare, or without a scheme."""
 
 import re
 from dataclasses import dataclass
 
-ENDINGS = "fr|org|com|net|eu|be|ch|ca|io|info|xyz|co|gouv|edu|int"
-LINK = re.compile(
+TLDS = "fr|org|com|net|eu|be|ch|ca|io|info|xyz|co|gouv|edu|int"
+URL_PATTERN = re.compile(
     r"<(?P<marked>https?://[^\s<>]+)>"
     r"|(?P<bare>https?://[^\s<>]+)"
-    rf"|(?<![\w@/.:-])(?P<short>(?:www\.)?(?:[a-z0-9-]+\.)+(?:{ENDINGS})\b(?:/[^\s<>]*)?)(?![\w@])",
+    rf"|(?<![\w@/.:-])(?P<short>(?:www\.)?(?:[a-z0-9-]+\.)+(?:{TLDS})\b(?:/[^\s<>]*)?)(?![\w@])",
     re.IGNORECASE,
 )
-AFTER = ".,;:!?»”\"'"
-MAIL = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
+TRAILING_PUNCTUATION = ".,;:!?»”\"'"
+EMAIL_PATTERN = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
 
 
 @dataclass(frozen=True)
 class Link:
-    address: str  # with its scheme
+    url: str  # with its scheme
     had_scheme: bool
 
 
-def found(text: str) -> list[Link]:
-    """Every address of a text, in its order, as often as it stands there."""
-    return [link(match) for match in LINK.finditer(text)]
+def find_links(text: str) -> list[Link]:
+    """Return every URL in order, including repeats."""
+    return [parse_link(match) for match in URL_PATTERN.finditer(text)]
 
 
-def link(match: re.Match[str]) -> Link:
+def parse_link(match: re.Match[str]) -> Link:
     if match["marked"]:
         return Link(match["marked"], True)
     if match["bare"]:
-        return Link(trimmed(match["bare"]), True)
-    return Link(f"https://{trimmed(match['short'])}", False)
+        return Link(_strip_trailing_punctuation(match["bare"]), True)
+    return Link(f"https://{_strip_trailing_punctuation(match['short'])}", False)
 
 
-def trimmed(address: str) -> str:
-    """Without the signs of the sentence that follow it; a closing bracket stays when it was opened in it."""
-    while address and (address[-1] in AFTER or (address[-1] == ")" and address.count("(") < address.count(")"))):
-        address = address[:-1]
-    return address
+def _strip_trailing_punctuation(url: str) -> str:
+    """A closing parenthesis stays if it was opened inside the URL."""
+    while url and (url[-1] in TRAILING_PUNCTUATION or (url[-1] == ")" and url.count("(") < url.count(")"))):
+        url = url[:-1]
+    return url
 
 
-def marked(text: str) -> str:
-    """The same text as Markdown that shows each address as a link."""
+def linkify(text: str) -> str:
+    """Wrap each URL as a Markdown autolink."""
 
     def mark(match: re.Match[str]) -> str:
-        made = link(match).address
-        rest = "" if match["marked"] else match[0][len(trimmed(match[0])) :]
-        return f"<{made}>{rest}"
+        url = parse_link(match).url
+        rest = "" if match["marked"] else match[0][len(_strip_trailing_punctuation(match[0])) :]
+        return f"<{url}>{rest}"
 
-    return LINK.sub(mark, text)
-
-
-def without(text: str) -> str:
-    """The same text without its addresses."""
-    return LINK.sub("", text)
+    return URL_PATTERN.sub(mark, text)
 
 
-def without_mails(text: str, instead: str) -> str:
-    """E-mail addresses are somebody's: they stay where they were read."""
-    return MAIL.sub(instead, text)
+def strip_links(text: str) -> str:
+    return URL_PATTERN.sub("", text)
+
+
+def redact_emails(text: str, replacement: str) -> str:
+    return EMAIL_PATTERN.sub(replacement, text)

@@ -1,45 +1,47 @@
-"""Names of people and organisations as CSL-JSON has them, in one shape whatever wrote them."""
+"""Normalise and format CSL-JSON names of people and organisations."""
 
 from typing import Any
 
 from boucle.foundation.core import text
 
-LONGEST = 200
+MAX_NAME_LENGTH = 200
 PARTS = ("family", "given", "literal", "suffix", "non-dropping-particle", "dropping-particle")
 
 
-def tidy(person: Any) -> dict[str, Any]:
-    """Cleaned; empty when nothing names anybody.
+def normalize_name(person: Any) -> dict[str, Any]:
+    """Return a cleaned CSL name, or {} if it is empty.
 
-    A particle is what stands in small letters before a capital (`van der Berg`), whoever wrote it apart or not; one
-    that falls when the family comes first (`Gaulle, Charles de`) follows the given name.
+    Leading lowercase words are the particle (`van der Berg`), however they were entered. A dropping particle (`Gaulle,
+    Charles de`) joins the given name.
     """
     if isinstance(person, str):
         person = {"literal": person}
     if not isinstance(person, dict):
         return {}
-    parts = {name: text.clean_line(str(person[name]))[:LONGEST] for name in PARTS if person.get(name)}
+    parts = {name: text.clean_line(str(person[name]))[:MAX_NAME_LENGTH] for name in PARTS if person.get(name)}
     if parts.get("literal"):
         return {"literal": parts["literal"]}
-    particle, family = split(" ".join(filter(None, (parts.get("non-dropping-particle"), parts.get("family")))))
+    particle, family = _split_particle(
+        " ".join(filter(None, (parts.get("non-dropping-particle"), parts.get("family"))))
+    )
     given = " ".join(filter(None, (parts.get("given"), parts.get("dropping-particle"))))
     if not given:
         return {"literal": f"{particle} {family}".strip()} if family else {}
     if not family:
         return {"literal": given}
-    made = {"family": family, "given": given, "suffix": parts.get("suffix"), "non-dropping-particle": particle}
-    return {name: value for name, value in made.items() if value}
+    normalized = {"family": family, "given": given, "suffix": parts.get("suffix"), "non-dropping-particle": particle}
+    return {name: value for name, value in normalized.items() if value}
 
 
-def split(family: str) -> tuple[str, str]:
-    """The particle and the rest; all of it is the rest when no word has a capital."""
+def _split_particle(family: str) -> tuple[str, str]:
+    """Return (particle, rest); there is no particle if no word is capitalised."""
     words = family.split()
-    first = next((place for place, word in enumerate(words) if not word[0].islower()), 0)
+    first = next((index for index, word in enumerate(words) if not word[0].islower()), 0)
     return " ".join(words[:first]), " ".join(words[first:])
 
 
-def written(name: dict[str, Any]) -> str:
-    """`Family, Given, Suffix`, or what it is called."""
+def format_name(name: dict[str, Any]) -> str:
+    """Format as `Family, Given, Suffix`, or return the literal name."""
     if name.get("literal"):
         return str(name["literal"])
     family = " ".join(filter(None, (name.get("non-dropping-particle"), name.get("family"))))

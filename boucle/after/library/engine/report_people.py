@@ -1,9 +1,9 @@
-"""People of a report: those that a line introduces by a word and a colon, and their names taken out of a text."""
+"""Find the speakers that a report line introduces, and mask people's names in text."""
 
 import re
 from collections.abc import Iterable
 
-INTRODUCED = re.compile(
+INTRODUCTION_PATTERN = re.compile(
     r"^(?:[-*•→]\s+)?[*_]*(?P<label>"
     r"(?:intervenant|participant|orat(?:eur|rice)|t[ée]moin|invit[ée]|discutant|speaker"
     r"|(?:anima|mod[ée]ra|facilita)t(?:eur|rice))[\w.·()/-]*|(?:anim|mod[ée]r|facilit)[ée]e?s? par|avec)"
@@ -12,38 +12,41 @@ INTRODUCED = re.compile(
 )
 WORD = r"[A-ZÀ-ÖØ-Þ][\w'’.-]*"
 NAME = rf"{WORD}(?:\s+(?:(?:de|du|des|d'|la|le|van|von|der|den)\s+)*{WORD})+"
-ALONE = re.compile(rf"(?:{NAME}|{WORD}(?=\s*(?:[,(;–—:.]|$)))")
-ANOTHER = re.compile(
+NAME_PATTERN = re.compile(rf"(?:{NAME}|{WORD}(?=\s*(?:[,(;–—:.]|$)))")
+SEPARATOR_PATTERN = re.compile(
     rf"\s*;\s*|(?<=\))\s*(?:,|et|&)\s*|,?\s+(?:et|&|and)\s+(?={WORD})|,\s*(?={NAME}\s*(?:[,(;.]|et\s|&|$))"
 )
-TITLES = r"(?:MM?\.|Mr|Mmes?|Mlle|Monsieur|Madame|Dr\.?|Docteure?|[A-ZÀ-ÖØ-Þ]\.)"
-SHORTEST_SURNAME = 3
+HONORIFICS = r"(?:MM?\.|Mr|Mmes?|Mlle|Monsieur|Madame|Dr\.?|Docteure?|[A-ZÀ-ÖØ-Þ]\.)"
+MIN_SURNAME_LENGTH = 3
 
 
-def introduced(line: str) -> tuple[str, list[str]]:
-    """“Intervenante : Awa Diallo, infirmière, et Luc Prévôt” gives the word before the colon and each person with what
-    they do; nobody where what follows begins with no name."""
-    match = INTRODUCED.match(line.strip())
-    if match is None or not ALONE.match(match["who"]):
+def parse_introduction(line: str) -> tuple[str, list[str]]:
+    """Split “Intervenante : Awa Diallo, infirmière, et Luc Prévôt” into its label and people with their roles.
+
+    Returns no people if what follows the colon does not start with a name.
+    """
+    match = INTRODUCTION_PATTERN.match(line.strip())
+    if match is None or not NAME_PATTERN.match(match["who"]):
         return "", []
-    return match["label"], [part.strip(" ,.") for part in ANOTHER.split(match["who"]) if part.strip(" ,.")]
+    return match["label"], [part.strip(" ,.") for part in SEPARATOR_PATTERN.split(match["who"]) if part.strip(" ,.")]
 
 
-def masked(words: str, names: Iterable[str], instead: str) -> str:
-    """A text in which the names of those who did not agree are replaced, a longer name before a shorter one: whole in
-    any letters, and the surname by itself, with or without a title."""
+def mask_names(text: str, names: Iterable[str], replacement: str) -> str:
+    """Replace full names, longest first and ignoring case, then surnames with or without an honorific."""
     longest_first = sorted(filter(None, names), key=len, reverse=True)
     if not longest_first:
-        return words
-    words = re.sub(rf"(?<!\w)(?:{'|'.join(map(re.escape, longest_first))})(?!\w)", instead, words, flags=re.IGNORECASE)
-    for surname in surnames(longest_first):
-        told = rf"(?:{re.escape(surname)}|{re.escape(surname.upper())})(?!\w)"
-        words = re.sub(rf"(?<!\w){TITLES}\s+{told}", instead, words)
-        if not re.search(rf"(?<!\w){re.escape(surname.lower())}(?!\w)", words):  # else a word like any other
-            words = re.sub(rf"(?<![\w-]){told}", instead, words)
-    return words
+        return text
+    text = re.sub(
+        rf"(?<!\w)(?:{'|'.join(map(re.escape, longest_first))})(?!\w)", replacement, text, flags=re.IGNORECASE
+    )
+    for surname in _list_surnames(longest_first):
+        pattern = rf"(?:{re.escape(surname)}|{re.escape(surname.upper())})(?!\w)"
+        text = re.sub(rf"(?<!\w){HONORIFICS}\s+{pattern}", replacement, text)
+        if not re.search(rf"(?<!\w){re.escape(surname.lower())}(?!\w)", text):  # otherwise it is a common word
+            text = re.sub(rf"(?<![\w-]){pattern}", replacement, text)
+    return text
 
 
-def surnames(names: Iterable[str]) -> list[str]:
+def _list_surnames(names: Iterable[str]) -> list[str]:
     last = [name.split()[-1] for name in names if len(name.split()) > 1]
-    return [name.capitalize() if name.isupper() else name for name in last if len(name) >= SHORTEST_SURNAME]
+    return [name.capitalize() if name.isupper() else name for name in last if len(name) >= MIN_SURNAME_LENGTH]

@@ -1,4 +1,4 @@
-"""The pieces of a part of a session: leads under their sub-theme, fieldwork, references."""
+"""Parse a part of a session into pieces: leads by sub-theme, fieldwork and references."""
 
 import re
 from collections.abc import Sequence
@@ -7,23 +7,23 @@ from typing import Any
 
 from boucle.after.library.engine import items, links
 from boucle.after.library.engine.items import Item
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text
 
-VARIETIES = ("lead", "fieldwork", "reference")
+PIECE_TYPES = ("lead", "fieldwork", "reference")
 ARROW, BULLET = re.compile(r"^\s*(?:→|->|⇒|➔)\s*"), re.compile(r"^\s*[-•*–]\s+")
-SHORTEST_TITLE, LONGEST_TITLE, LONGEST_HEADING = 40, 120, 140
+MIN_TITLE_LENGTH, MAX_TITLE_LENGTH, MAX_HEADING_LENGTH = 40, 120, 140
 ENDS_SENTENCE = re.compile(r"(?<!\.\.)[.?!;:]$")
 QUOTED, ITALIC = re.compile(r"«\s*((?:[^«»]|«[^«»]*»)+?)\s*»(?!\s*»)"), re.compile(r"(?<!\*)\*([^*]+)\*(?!\*)")
-NAMES = re.compile(r"^[^\W\d_][^\s,]*(?:[ ,&]+(?:et |de |du |la |le |d')?[^\W\d_][^\s,]*){1,9}$")
-NO_NAME = frozenset(
+AUTHOR_LIST_PATTERN = re.compile(r"^[^\W\d_][^\s,]*(?:[ ,&]+(?:et |de |du |la |le |d')?[^\W\d_][^\s,]*){1,9}$")
+NON_NAME_WORDS = frozenset(
     "sur voir travaux rapport article projet revue enquete interview entretien exemple travail ressources these guide"
     " le la les un une des du de sociologie notion concept plateforme".split()
 )
 
 
-# What a line says after its title: its year, its issue, its pages.
-SIGNS = {
-    "issued": items.YEAR,
+# Year, issue and pages, which follow the title.
+METADATA_PATTERNS = {
+    "issued": items.YEAR_PATTERN,
     "issue": re.compile(r"\bn°\s*(\d+)"),
     "page": re.compile(r"\bpp?\.\s*(\d+(?:\s*[-–]\s*\d+)?)"),
 }
@@ -31,7 +31,7 @@ SIGNS = {
 
 @dataclass
 class Piece:
-    """One sheet to be: `text` is Markdown, `item` the reference that it is."""
+    """A future article: `text` is Markdown, and `item` its CSL reference."""
 
     variety: str
     part: str
@@ -41,50 +41,50 @@ class Piece:
     links: list[str] = field(default_factory=list)
     completed: list[str] = field(default_factory=list)  # links to which a scheme was added
     item: Item = field(default_factory=dict)
-    kept: bool = True  # somebody who checks may set it aside
+    kept: bool = True  # False if the reviewer excludes it
 
 
 @dataclass
-class Open:
-    """A piece being read."""
+class PendingPiece:
+    """A piece whose lines are still being collected."""
 
     line: int
     lines: list[str]
     is_arrow: bool
 
     def takes_bullets(self) -> bool:
-        """An arrow that ends with a colon announces the list below it."""
+        """An arrow line that ends with a colon introduces the list below it."""
         return self.is_arrow and self.lines[0].rstrip().endswith(":")
 
 
-def read(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
-    """Every line of the body goes to a piece or to the sub-theme of those that follow."""
-    pieces: list[tuple[str, Open]] = []
-    part = ["", ""]  # a heading in capitals, and the one under it
-    following = next_lines(body)
-    for place, (number, line) in enumerate(body):
+def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
+    """Every line becomes part of a piece, or the sub-theme of the following ones."""
+    pieces: list[tuple[str, PendingPiece]] = []
+    part = ["", ""]  # an upper-case heading, and its subheading
+    following = _list_next_lines(body)
+    for index, (number, line) in enumerate(body):
         if not line.strip():
             continue
         arrow, bullet = ARROW.match(line), BULLET.match(line)
         last = pieces[-1][1] if pieces else None
         if arrow:
-            pieces.append((joined(part), Open(number, [line[arrow.end() :].strip()], True)))
+            pieces.append((_format_sub_theme(part), PendingPiece(number, [line[arrow.end() :].strip()], True)))
         elif bullet and last is not None and last.takes_bullets():
             last.lines.append(f"- {line[bullet.end() :].strip()}")
         elif bullet:
-            pieces.append((joined(part), Open(number, [line[bullet.end() :].strip()], False)))
-        elif is_heading(line, following[place]):
-            part = heading(part, line.strip("#* "))
-            close(last)
+            pieces.append((_format_sub_theme(part), PendingPiece(number, [line[bullet.end() :].strip()], False)))
+        elif _is_heading(line, following[index]):
+            part = _push_heading(part, line.strip("#* "))
+            _close_list(last)
         elif last is not None:
             last.lines.append(line.strip())
         else:
-            pieces.append((joined(part), Open(number, [line.strip()], False)))
-    return [piece(variety, name, open_piece) for name, open_piece in pieces]
+            pieces.append((_format_sub_theme(part), PendingPiece(number, [line.strip()], False)))
+    return [_build_piece(variety, name, open_piece) for name, open_piece in pieces]
 
 
-def next_lines(body: Sequence[tuple[int, str]]) -> list[str]:
-    """For each line, the next one that holds something."""
+def _list_next_lines(body: Sequence[tuple[int, str]]) -> list[str]:
+    """For each line, return the next non-blank one."""
     found, after = [], ""
     for _number, line in reversed(body):
         found.append(after)
@@ -92,10 +92,10 @@ def next_lines(body: Sequence[tuple[int, str]]) -> list[str]:
     return found[::-1]
 
 
-def is_heading(line: str, following: str) -> bool:
-    """A short line that ends no sentence, above a piece or above another heading."""
+def _is_heading(line: str, following: str) -> bool:
+    """True for a short line that ends no sentence, and is in capitals or precedes a piece."""
     bare = line.strip()
-    if len(bare) > LONGEST_HEADING or links.found(bare) or bare.startswith(("+", "//")):
+    if len(bare) > MAX_HEADING_LENGTH or links.find_links(bare) or bare.startswith(("+", "//")):
         return False
     if ENDS_SENTENCE.search(bare) and not bare.startswith("#"):
         return False
@@ -103,36 +103,36 @@ def is_heading(line: str, following: str) -> bool:
     return begins or bare.isupper()
 
 
-def heading(part: list[str], name: str) -> list[str]:
+def _push_heading(part: list[str], name: str) -> list[str]:
     if name.isupper():
         return [name.capitalize(), ""]
     return [part[0], name]
 
 
-def joined(part: list[str]) -> str:
+def _format_sub_theme(part: list[str]) -> str:
     return " : ".join(each for each in part if each)[:160]
 
 
-def close(last: Open | None) -> None:
-    """A heading ends the list that an arrow had announced."""
+def _close_list(last: PendingPiece | None) -> None:
+    """A heading ends the list that an arrow introduced."""
     if last is not None:
         last.is_arrow = False
 
 
-def piece(variety: str, part: str, read: Open) -> Piece:
-    whole = "\n".join(read.lines) if len(read.lines) == 1 else "\n\n".join(paragraphs(read.lines))
-    standing = links.found(whole)
-    addresses = list(dict.fromkeys(link.address for link in standing))
-    made = Piece(variety, part, title_of(whole), links.marked(whole), read.line, addresses)
-    made.completed = [link.address for link in standing if not link.had_scheme]
+def _build_piece(variety: str, part: str, pending: PendingPiece) -> Piece:
+    full_text = "\n".join(pending.lines) if len(pending.lines) == 1 else "\n\n".join(_group_paragraphs(pending.lines))
+    found_links = links.find_links(full_text)
+    urls = list(dict.fromkeys(link.url for link in found_links))
+    result = Piece(variety, part, _extract_title(full_text), links.linkify(full_text), pending.line, urls)
+    result.completed = [link.url for link in found_links if not link.had_scheme]
     if variety == "reference":
-        made.item = reference(whole, addresses)
-        made.title = shortened(str(made.item["title"]))
-    return made
+        result.item = _parse_reference(full_text, urls)
+        result.title = _truncate_title(str(result.item["title"]))
+    return result
 
 
-def paragraphs(lines: list[str]) -> list[str]:
-    """Lines of a list stay together; others are paragraphs."""
+def _group_paragraphs(lines: list[str]) -> list[str]:
+    """Group consecutive list items; every other line is a paragraph."""
     blocks: list[str] = []
     for line in lines:
         if blocks and line.startswith("- ") and blocks[-1].rpartition("\n")[2].startswith("- "):
@@ -142,55 +142,57 @@ def paragraphs(lines: list[str]) -> list[str]:
     return blocks
 
 
-def bare(words: str) -> str:
-    """Without addresses, marks and the signs that introduced them."""
-    return re.sub(r"\s+", " ", re.sub(r"[*_#]", "", links.without(words))).strip(" :,;.-–→/").strip()
+def _strip_markup(text: str) -> str:
+    """Remove URLs, Markdown marks and surrounding punctuation."""
+    return re.sub(r"\s+", " ", re.sub(r"[*_#]", "", links.strip_links(text))).strip(" :,;.-–→/").strip()
 
 
-def title_of(words: str) -> str:
-    """Its first sentence."""
-    first = re.split(r"(?<=[.?!])\s+(?=[A-ZÀ-Ý])", bare(words.split("\n")[0]), maxsplit=1)[0]
-    if len(first) < SHORTEST_TITLE:  # the name of a place, which says nothing alone
-        first = bare(words.split("\n")[0])
-    return shortened(first or bare(words) or next((link.address for link in links.found(words)), words))
+def _extract_title(text: str) -> str:
+    """Use the first sentence as the title."""
+    first = re.split(r"(?<=[.?!])\s+(?=[A-ZÀ-Ý])", _strip_markup(text.split("\n")[0]), maxsplit=1)[0]
+    if len(first) < MIN_TITLE_LENGTH:  # too short, such as a place name
+        first = _strip_markup(text.split("\n")[0])
+    return _truncate_title(first or _strip_markup(text) or next((link.url for link in links.find_links(text)), text))
 
 
-def shortened(words: str) -> str:
-    if len(words) <= LONGEST_TITLE:
-        return words
-    return words[: LONGEST_TITLE - 1].rsplit(" ", 1)[0].rstrip(" ,;:(") + "…"
+def _truncate_title(text: str) -> str:
+    if len(text) <= MAX_TITLE_LENGTH:
+        return text
+    return text[: MAX_TITLE_LENGTH - 1].rsplit(" ", 1)[0].rstrip(" ,;:(") + "…"
 
 
-def reference(words: str, addresses: Sequence[str]) -> Item:
-    """CSL-JSON of a line: a title between guillemets or in italics, its author before, its review after, its year."""
-    line = links.without(words)
+def _parse_reference(text: str, urls: Sequence[str]) -> Item:
+    """Guess CSL-JSON from a line: a title in guillemets or italics, authors before it, journal after, and year."""
+    line = links.strip_links(text)
     quoted, italics = QUOTED.search(line), ITALIC.search(line)
     chosen = quoted or italics
-    made: dict[str, Any] = {"title": bare(chosen[1]) if chosen else bare(words.split("\n")[0]) or bare(words)}
-    made["title"] = made["title"] or next(iter(addresses), words[:LONGEST_TITLE])
+    result: dict[str, Any] = {
+        "title": _strip_markup(chosen[1]) if chosen else _strip_markup(text.split("\n")[0]) or _strip_markup(text)
+    }
+    result["title"] = result["title"] or next(iter(urls), text[:MAX_TITLE_LENGTH])
     if chosen:
-        made["author"] = authors(bare(line[: chosen.start()]))
+        result["author"] = _parse_authors(_strip_markup(line[: chosen.start()]))
     if quoted and italics and italics.start() > quoted.end():
-        made["container-title"] = bare(italics[1])
-    made |= {name: match[1] for name, sign in SIGNS.items() if (match := sign.search(line))}
-    made["URL"] = next(iter(addresses), "")
-    made["note"] = " ".join(addresses[1:])
-    made["type"] = kind(quoted, italics, made)
-    return items.tidy(made)
+        result["container-title"] = _strip_markup(italics[1])
+    result |= {name: match[1] for name, pattern in METADATA_PATTERNS.items() if (match := pattern.search(line))}
+    result["URL"] = next(iter(urls), "")
+    result["note"] = " ".join(urls[1:])
+    result["type"] = _guess_csl_type(quoted, italics, result)
+    return items.normalize_item(result)
 
 
-def kind(quoted: Any, italics: Any, made: dict[str, Any]) -> str:
-    if made.get("container-title"):
+def _guess_csl_type(quoted: Any, italics: Any, result: dict[str, Any]) -> str:
+    if result.get("container-title"):
         return "article-journal"
     if italics and not quoted:
         return "book"
-    return "webpage" if made["URL"] else "document"
+    return "webpage" if result["URL"] else "document"
 
 
-def authors(before: str) -> list[Item]:
-    """Names, when that is what stands before the title: `Prénom Nom, Prénom Nom et Prénom Nom`."""
-    before = items.YEAR.sub("", before).strip(" ,")
-    first = texts.fold(before).split(" ")[0] if before else ""
-    if not NAMES.match(before) or first in NO_NAME or len(before) > 120:
+def _parse_authors(before: str) -> list[Item]:
+    """Parse `Prénom Nom, Prénom Nom et Prénom Nom`; return [] if the text does not look like names."""
+    before = items.YEAR_PATTERN.sub("", before).strip(" ,")
+    first = text.fold(before).split(" ")[0] if before else ""
+    if not AUTHOR_LIST_PATTERN.match(before) or first in NON_NAME_WORDS or len(before) > 120:
         return []
     return [{"literal": name.strip()} for name in re.split(r",| et | & ", before) if name.strip()]

@@ -1,4 +1,4 @@
-"""RIS in and out (the tagged format of Research Information Systems), by rispy."""
+"""Parse and serialise RIS (the Research Information Systems tagged format) with rispy."""
 
 import re
 from typing import Any
@@ -6,7 +6,7 @@ from typing import Any
 import rispy
 
 from boucle.after.library.engine import items, names
-from boucle.after.library.engine.items import Item, Reading
+from boucle.after.library.engine.items import Item, ParseResult
 
 CSL_TYPES = {
     "ART": "article",
@@ -34,9 +34,9 @@ CSL_TYPES = {
     "WEB": "webpage",
 }
 RIS_TYPES = {csl: ris for ris, csl in reversed(CSL_TYPES.items())} | {"article-journal": "JOUR", "report": "RPRT"}
-END = re.compile(r"^ER  ?-.*$", re.MULTILINE)
-START = re.compile(r"^TY  ?-", re.MULTILINE)
-READ = {
+END_PATTERN = re.compile(r"^ER  ?-.*$", re.MULTILINE)
+START_PATTERN = re.compile(r"^TY  ?-", re.MULTILINE)
+TEXT_TAGS = {
     "title": ("title", "primary_title"),
     "container-title": ("journal_name", "secondary_title", "alternate_title3"),
     "publisher": ("publisher",),
@@ -50,144 +50,151 @@ READ = {
     "archive": ("name_of_database",),
     "abstract": ("abstract", "notes_abstract"),
 }
-PEOPLE = {"author": "authors", "editor": "secondary_authors", "translator": "subsidiary_authors"}
-DATES = {"issued": "date", "accessed": "access_date"}
-OWN = "csl-"  # begins a note that holds what RIS has no tag for: `csl-genre: working paper`
-NOTE = re.compile(rf"^{OWN}([a-zA-Z-]+): (.+)$")
-ISBN_DIGITS = 10  # at least; an ISSN has eight
+NAME_TAGS = {"author": "authors", "editor": "secondary_authors", "translator": "subsidiary_authors"}
+DATE_TAGS = {"issued": "date", "accessed": "access_date"}
+CUSTOM_NOTE_PREFIX = "csl-"  # notes for fields without a RIS tag: `csl-genre: working paper`
+CUSTOM_NOTE_PATTERN = re.compile(rf"^{CUSTOM_NOTE_PREFIX}([a-zA-Z-]+): (.+)$")
+MIN_ISBN_DIGITS = 10  # an ISSN has eight
 
 
 class Writer(rispy.RisWriter):  # type: ignore[misc]  # rispy carries no types
-    """Without the number that rispy writes above each record."""
+    """Omits the counter that rispy writes above each record."""
 
     def set_header(self, count: int) -> str:
         return ""
 
 
-def read(text: str) -> Reading:
-    """The references of a RIS file, one by one: a record that cannot be read is set aside, the rest is taken."""
-    reading = Reading()
-    begins = 0
-    for end in [*(match.end() for match in END.finditer(text)), len(text)]:
-        record, line = text[begins:end], text.count("\n", 0, begins) + 1
+def parse(text: str) -> ParseResult:
+    """Parse a RIS file record by record; unreadable records are rejected individually."""
+    result = ParseResult()
+    offset = 0
+    for end in [*(match.end() for match in END_PATTERN.finditer(text)), len(text)]:
+        record, line = text[offset:end], text.count("\n", 0, offset) + 1
         if record.strip():
-            take(reading, record, line + len(record) - len(record.lstrip("\n")))
-        begins = end
-    return reading
+            _parse_record(result, record, line + len(record) - len(record.lstrip("\n")))
+        offset = end
+    return result
 
 
-def take(reading: Reading, record: str, line: int) -> None:
-    start = START.search(record)
+def _parse_record(result: ParseResult, record: str, line: int) -> None:
+    start = START_PATTERN.search(record)
     body = record[start.start() :] if start else ""
-    if not body or not END.search(body):
-        reading.refuse(line, record, "syntax")
+    if not body or not END_PATTERN.search(body):
+        result.reject(line, record, "syntax")
         return
     try:
         read_fields = rispy.loads(body, skip_unknown_tags=True)
     except (OSError, ValueError, KeyError, IndexError):
-        reading.refuse(line, record, "syntax")
+        result.reject(line, record, "syntax")
         return
     for values in read_fields:
-        reading.take(line, item(values), body)
+        result.add(line, _record_to_item(values), body)
 
 
-def item(values: dict[str, Any]) -> Item:
-    made: Item = {"id": values.get("id") or "", "type": CSL_TYPES.get(values.get("type_of_reference", ""), "document")}
-    for csl, tags in READ.items():
-        said = next((values[name] for name in tags if values.get(name)), "")
-        if said:
-            made[csl] = said
-    for role, name in PEOPLE.items():
-        made[role] = [items.person(each) for each in values.get(name) or []]
-    made["author"] = made["author"] or [items.person(each) for each in values.get("first_authors") or []]
-    made["page"] = "-".join(filter(None, (values.get("start_page"), values.get("end_page"))))
-    made["issued"] = (values.get("date") or values.get("year") or values.get("publication_year") or "").rstrip("/")
-    made["accessed"] = values.get("access_date", "")
-    made["URL"] = next(iter(values.get("urls") or []), "")
-    made["keyword"] = ", ".join(values.get("keywords") or [])
+def _record_to_item(values: dict[str, Any]) -> Item:
+    data: Item = {"id": values.get("id") or "", "type": CSL_TYPES.get(values.get("type_of_reference", ""), "document")}
+    for csl, tags in TEXT_TAGS.items():
+        value = next((values[name] for name in tags if values.get(name)), "")
+        if value:
+            data[csl] = value
+    for role, name in NAME_TAGS.items():
+        data[role] = [items.parse_name(each) for each in values.get(name) or []]
+    data["author"] = data["author"] or [items.parse_name(each) for each in values.get("first_authors") or []]
+    data["page"] = "-".join(filter(None, (values.get("start_page"), values.get("end_page"))))
+    data["issued"] = (values.get("date") or values.get("year") or values.get("publication_year") or "").rstrip("/")
+    data["accessed"] = values.get("access_date", "")
+    data["URL"] = next(iter(values.get("urls") or []), "")
+    data["keyword"] = ", ".join(values.get("keywords") or [])
     number = values.get("issn") or ""
-    made[number_name(number)] = number
-    read_notes(made, values.get("notes") or [])
-    made["id"] = made["id"] or key(made)
-    return made
+    data[_detect_number_type(number)] = number
+    _parse_notes(data, values.get("notes") or [])
+    data["id"] = data["id"] or _build_key(data)
+    return data
 
 
-def read_notes(made: Item, notes: list[str]) -> None:
-    """Those that hold what RIS has no tag for, then the others as one."""
+def _parse_notes(data: Item, notes: list[str]) -> None:
+    """Restore CSL fields from prefixed notes, and join the others as `note`."""
     plain = []
     for note in notes:
-        own = NOTE.match(note)
+        own = CUSTOM_NOTE_PATTERN.match(note)
         name = own[1] if own else ""
-        if own and name in items.NAMES:
-            made[name] = [*(made.get(name) or []), items.person(own[2])]
-        elif own and (name in items.LINES | items.DATES or name == "type"):
-            made[name] = own[2]
+        if own and name in items.NAME_FIELDS:
+            data[name] = [*(data.get(name) or []), items.parse_name(own[2])]
+        elif own and (name in items.TEXT_FIELDS | items.DATE_FIELDS or name == "type"):
+            data[name] = own[2]
         else:
             plain.append(note)
-    made["note"] = made.get("note") or " ".join(plain)
+    data["note"] = data.get("note") or " ".join(plain)
 
 
-def number_name(number: str) -> str:
-    """One tag holds both: an ISBN is longer."""
-    return "ISBN" if sum(sign.isdigit() for sign in number) >= ISBN_DIGITS else "ISSN"
+def _detect_number_type(number: str) -> str:
+    """RIS has one tag for ISBN and ISSN; an ISBN is longer."""
+    return "ISBN" if sum(char.isdigit() for char in number) >= MIN_ISBN_DIGITS else "ISSN"
 
 
-def key(made: Item) -> str:
-    """Records often have no key: the first author and the year make one."""
-    people: list[Item] = made.get("author") or [{}]
+def _build_key(data: Item) -> str:
+    """Build a key from the first author and the year, for records that have none."""
+    people: list[Item] = data.get("author") or [{}]
     first = people[0]
-    return f"{first.get('family') or first.get('literal') or 'ref'}{str(made['issued'])[:4]}".replace(" ", "")
+    return f"{first.get('family') or first.get('literal') or 'ref'}{str(data['issued'])[:4]}".replace(" ", "")
 
 
-def write(given: list[Item]) -> str:
-    """A RIS file of these references, in their order."""
-    return str(rispy.dumps([fields(each) for each in items.with_keys(given)], implementation=Writer)).lstrip()
+def serialize(given: list[Item]) -> str:
+    return str(
+        rispy.dumps([_item_to_record(each) for each in items.assign_unique_keys(given)], implementation=Writer)
+    ).lstrip()
 
 
-def fields(item: Item) -> dict[str, Any]:
+def _item_to_record(item: Item) -> dict[str, Any]:
     first, _dash, last = str(item.get("page", "")).partition("-")
-    parts = items.parts_of(item, "issued")
-    made = {
+    parts = items.get_date_parts(item, "issued")
+    data = {
         "type_of_reference": RIS_TYPES.get(item["type"], "GEN"),
         "id": item["id"],
         "title": item.get("title"),
         "year": f"{parts[0]:04}" if parts else "",
-        "date": items.iso(parts, "/") if len(parts) > 1 else "",
-        "access_date": items.iso(items.parts_of(item, "accessed"), "/"),
+        "date": items.format_iso_date(parts, "/") if len(parts) > 1 else "",
+        "access_date": items.format_iso_date(items.get_date_parts(item, "accessed"), "/"),
         "start_page": first,
         "end_page": last,
         "urls": [item["URL"]] if item.get("URL") else [],
         "keywords": [word.strip() for word in str(item.get("keyword", "")).split(",") if word.strip()],
-        "issn": next((item[name] for name in ("ISSN", "ISBN") if has_number(item, name)), ""),
+        "issn": next((item[name] for name in ("ISSN", "ISBN") if _has_number(item, name)), ""),
     }
-    made |= {name: people(item, role) for role, name in PEOPLE.items()}
-    made |= {tags[0]: item.get(csl) for csl, tags in READ.items() if csl not in {"title", "container-title"}}
-    made["journal_name" if item["type"].startswith("article") else "secondary_title"] = item.get("container-title")
-    made["notes"] = notes(item)
-    return {name: value for name, value in made.items() if value}
+    data |= {name: _format_people(item, role) for role, name in NAME_TAGS.items()}
+    data |= {tags[0]: item.get(csl) for csl, tags in TEXT_TAGS.items() if csl not in {"title", "container-title"}}
+    data["journal_name" if item["type"].startswith("article") else "secondary_title"] = item.get("container-title")
+    data["notes"] = _build_notes(item)
+    return {name: value for name, value in data.items() if value}
 
 
-def people(item: Item, role: str) -> list[str]:
-    """An organisation whose name holds a comma ends with one: the rest would be taken for its first name."""
+def _format_people(item: Item, role: str) -> list[str]:
+    """Append a comma to organisations that contain one, or the rest would be parsed as a given name."""
     return [
-        f"{each['literal']}," if "," in each.get("literal", "") else names.written(each) for each in item.get(role, [])
+        f"{each['literal']}," if "," in each.get("literal", "") else names.format_name(each)
+        for each in item.get(role, [])
     ]
 
 
-def has_number(item: Item, name: str) -> bool:
-    return bool(item.get(name)) and number_name(item[name]) == name
+def _has_number(item: Item, name: str) -> bool:
+    return bool(item.get(name)) and _detect_number_type(item[name]) == name
 
 
-def notes(item: Item) -> list[str]:
-    """What has no tag, each in a note of its own."""
-    written = {*READ, *PEOPLE, *DATES, "page", "URL", "keyword", "note"}
-    number = next((name for name in ("ISSN", "ISBN") if has_number(item, name)), "")
-    lines = sorted((items.LINES - written - {number}) & item.keys())
-    texts = [f"{OWN}{name}: {item[name]}" for name in lines]
-    texts += [f"{OWN}{role}: {name}" for role in sorted(items.NAMES - written) for name in people(item, role)]
+def _build_notes(item: Item) -> list[str]:
+    """Encode each field that has no RIS tag as a prefixed note."""
+    mapped = {*TEXT_TAGS, *NAME_TAGS, *DATE_TAGS, "page", "URL", "keyword", "note"}
+    number = next((name for name in ("ISSN", "ISBN") if _has_number(item, name)), "")
+    lines = sorted((items.TEXT_FIELDS - mapped - {number}) & item.keys())
+    texts = [f"{CUSTOM_NOTE_PREFIX}{name}: {item[name]}" for name in lines]
     texts += [
-        f"{OWN}{name}: {items.iso(items.parts_of(item, name))}" for name in sorted(items.DATES - written & item.keys())
+        f"{CUSTOM_NOTE_PREFIX}{role}: {name}"
+        for role in sorted(items.NAME_FIELDS - mapped)
+        for name in _format_people(item, role)
+    ]
+    texts += [
+        f"{CUSTOM_NOTE_PREFIX}{name}: {items.format_iso_date(items.get_date_parts(item, name))}"
+        for name in sorted(items.DATE_FIELDS - mapped & item.keys())
     ]
     if CSL_TYPES.get(RIS_TYPES.get(item["type"], "GEN"), "document") != item["type"]:
-        texts.append(f"{OWN}type: {item['type']}")
+        texts.append(f"{CUSTOM_NOTE_PREFIX}type: {item['type']}")
     return [*texts, *([item["note"]] if item.get("note") else [])]

@@ -1,4 +1,4 @@
-"""What leaves the library: columns of lists, references, documents."""
+"""Open data exports of the library."""
 
 from boucle.after.library.exports.columns import COLUMNS, LABELS
 

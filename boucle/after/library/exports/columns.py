@@ -1,4 +1,4 @@
-"""The published columns of sheets, after the shared ones."""
+"""Open data columns of articles, appended to the shared ones."""
 
 from collections.abc import Callable
 from operator import attrgetter
@@ -10,39 +10,41 @@ from boucle.after.library.engine import names
 from boucle.foundation.lifecycle.registry import Column
 
 
-def own(name: str) -> Callable[[Any], Any]:
-    """Reads a field of the sheet that comes with a record."""
+def _article_field(name: str) -> Callable[[Any], Any]:
+    """Build a getter for a field of a record's article."""
     return attrgetter(f"sheet.{name}")
 
 
-def themes(record: Any) -> list[str]:
-    """The theme of its contribution first."""
+def _get_themes(record: Any) -> list[str]:
+    """The contribution's theme comes first."""
     return [slug for slug in (record.theme, *record.sheet.themes) if slug]
 
 
-def authors(record: Any) -> list[str]:
-    return [names.written(author) for author in record.sheet.authors]
+def _get_authors(record: Any) -> list[str]:
+    return [names.format_name(author) for author in record.sheet.authors]
 
 
 COLUMNS = (
     Column(
-        "variety", _("lead, fieldwork, reference, portrait, article, method, dataset, kit or session"), own("variety")
+        "variety",
+        _("lead, fieldwork, reference, portrait, article, method, dataset, kit or session"),
+        _article_field("variety"),
     ),
-    Column("phase", _("before, during or after; empty: all three"), own("phase")),
-    Column("hazard", _("what it speaks of; empty: every hazard"), own("hazard")),
-    Column("keywords", _("keywords, separated by commas"), own("keywords")),
-    Column("themes", _("every theme that it is about, see /api/v1/themes"), themes),
-    Column("authors", _("its authors, with their agreement: Surname, First name, or an organisation"), authors),
-    Column("redo", _("how to do it again, Markdown"), own("redo")),
-    Column("sources", _("what it rests on, Markdown"), own("sources")),
-    Column("link", _("where the thing itself is"), own("link")),
-    Column("archived_link", _("a copy of that page"), own("archived_link")),
-    Column("held_on", _("day of a session, or of fieldwork"), own("held_on")),
-    Column("part", _("sub-theme of its session"), own("part")),
-    Column("session", _("reference of its session"), own("session_reference")),
-    Column("reuse_of", _("reference of the sheet that it reuses"), own("reused_reference")),
-    Column("reuses", _("how many others did it too, as everybody may read it"), own("reuses_count")),
-    Column("item", _("of a reference: CSL-JSON"), own("item")),
+    Column("phase", _("before, during or after; empty: all three"), _article_field("phase")),
+    Column("hazard", _("what it speaks of; empty: every hazard"), _article_field("hazard")),
+    Column("keywords", _("keywords, separated by commas"), _article_field("keywords")),
+    Column("themes", _("every theme that it is about, see /api/v1/themes"), _get_themes),
+    Column("authors", _("its authors, with their agreement: Surname, First name, or an organisation"), _get_authors),
+    Column("redo", _("how to do it again, Markdown"), _article_field("redo")),
+    Column("sources", _("what it rests on, Markdown"), _article_field("sources")),
+    Column("link", _("where the thing itself is"), _article_field("link")),
+    Column("archived_link", _("a copy of that page"), _article_field("archived_link")),
+    Column("held_on", _("day of a session, or of fieldwork"), _article_field("held_on")),
+    Column("part", _("sub-theme of its session"), _article_field("part")),
+    Column("session", _("reference of its session"), _article_field("session_reference")),
+    Column("reuse_of", _("reference of the sheet that it reuses"), _article_field("reused_reference")),
+    Column("reuses", _("how many others did it too, as everybody may read it"), _article_field("reuses_count")),
+    Column("item", _("of a reference: CSL-JSON"), _article_field("item")),
 )
 LOOKUPS = {
     "session_reference": "SELECT s.reference FROM lifecycle_contribution s WHERE s.id = k.session_id",

@@ -1,1 +1,1 @@
-"""Shapes of what people type into the library."""
+"""Shared forms of the library."""

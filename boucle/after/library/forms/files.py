@@ -1,4 +1,4 @@
-"""A text that comes as a file (plain, docx, odt), or pasted."""
+"""Base form for text that is uploaded (plain, docx, odt) or pasted."""
 
 import uuid
 from typing import Any, ClassVar
@@ -6,36 +6,33 @@ from typing import Any, ClassVar
 from django import forms
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import sentences
+from boucle.foundation.core import errors
 from boucle.foundation.files.engine import documents
 
 
 class TextFileForm(forms.Form):
-    """A form of this kind has the fields `file` and `text`; what was sent stands in `text`, wherever it came from.
+    """Subclasses define the `file` and `text` fields; the content ends up in `text` either way."""
 
-    `heaviest` in bytes; `too_heavy` and `empty`: what is said of a file above it, and of nothing at all.
-    """
-
-    heaviest: ClassVar[int]
-    too_heavy: ClassVar[Any]  # lazy
-    empty: ClassVar[Any]  # lazy
+    max_bytes: ClassVar[int]
+    too_large_message: ClassVar[Any]  # lazy
+    empty_message: ClassVar[Any]  # lazy
 
     key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4, required=False)
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        file = typed.get("file")
-        typed["key"] = typed.get("key") or uuid.uuid4()
-        if file and file.size > self.heaviest:
-            self.add_error("file", self.too_heavy)
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        file = data.get("file")
+        data["key"] = data.get("key") or uuid.uuid4()
+        if file and file.size > self.max_bytes:
+            self.add_error("file", self.too_large_message)
         elif file:
-            self.read(file)
-        if not self.errors and not typed.get("text", "").strip():
-            self.add_error("text", self.empty)
-        return typed
+            self.extract_text(file)
+        if not self.errors and not data.get("text", "").strip():
+            self.add_error("text", self.empty_message)
+        return data
 
-    def read(self, file: Any) -> None:
+    def extract_text(self, file: Any) -> None:
         try:
             self.cleaned_data["text"] = documents.read_text(file.file)
-        except sentences.Refusal as refusal:
-            self.add_error("file", _(refusal.sentence) % refusal.values)
+        except errors.TranslatableError as error:
+            self.add_error("file", _(error.message) % error.values)

@@ -116,7 +116,7 @@ class Migration(migrations.Migration):
             name='Draft',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('key', models.CharField(default=boucle.foundation.core.ids.reference, editable=False, max_length=8, unique=True)),
+                ('key', models.CharField(default=boucle.foundation.core.ids.generate_reference, editable=False, max_length=8, unique=True)),
                 ('title', models.CharField(max_length=200)),
                 ('text', models.TextField()),
                 ('found', models.JSONField()),

@@ -1,9 +1,9 @@
-"""Tables of the library."""
+"""Models of the library app."""
 
+from boucle.after.library.models.article import Picture, Sheet, Subject
 from boucle.after.library.models.check import Check
 from boucle.after.library.models.draft import Draft
 from boucle.after.library.models.notebook import Entry, Notebook
-from boucle.after.library.models.sheet import Picture, Sheet, Subject
 
 __all__ = [
     "Check",

@@ -1,4 +1,4 @@
-"""What the last visit of a link said."""
+"""The latest result of checking a link."""
 
 from django.db import models
 from django.db.models import Q
@@ -8,12 +8,12 @@ from boucle.after.library.enums import LinkState
 
 
 class Check(models.Model):
-    """One per address, however many sheets lead there."""
+    """One row per URL, however many articles link to it."""
 
     address = models.CharField(max_length=1000, unique=True)
     state = models.CharField(max_length=7, choices=LinkState.choices)
-    answer = models.CharField(max_length=120, blank=True)  # "404", or what the network said
-    failures = models.PositiveSmallIntegerField(default=0)  # in a row
+    answer = models.CharField(max_length=120, blank=True)  # "404", or the network error
+    failures = models.PositiveSmallIntegerField(default=0)  # consecutive
     at = models.DateTimeField()
 
     class Meta:

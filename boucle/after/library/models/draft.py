@@ -1,4 +1,4 @@
-"""A report that was read, and waits for somebody to check what was found in it."""
+"""A parsed report awaiting review."""
 
 from django.conf import settings
 from django.db import models
@@ -12,25 +12,25 @@ from boucle.foundation.territories.models import Territory
 
 
 class Draft(models.Model):
-    """Only those who coordinate its territory see it: it holds the names of people. Deleted after `keep_until`."""
+    """Visible to the territory's coordinators only, since it holds personal names. Deleted after `keep_until`."""
 
-    key = models.CharField(max_length=8, unique=True, default=ids.reference, editable=False)
+    key = models.CharField(max_length=8, unique=True, default=ids.generate_reference, editable=False)
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")
     title = models.CharField(max_length=200)
-    text = models.TextField()  # as it came
-    found = models.JSONField()  # see engine.report: what was read in it, with what was corrected since
-    total = models.PositiveIntegerField(default=0)  # sheets that what was found makes
+    text = models.TextField()  # original
+    found = models.JSONField()  # parsed report (see engine.report_parser), with corrections
+    total = models.PositiveIntegerField(default=0)  # number of articles it yields
     form_key = models.UUIDField(unique=True)
     created_at = models.DateTimeField()
     stage = models.CharField(max_length=8, choices=DraftStage.choices, default=DraftStage.CHECKING)
-    problem = models.CharField(max_length=500, blank=True)  # why the worker gave it back
+    problem = models.CharField(max_length=500, blank=True)  # why publication stopped
     asked_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
     asked_at = models.DateTimeField(null=True, blank=True)
     report = models.ForeignKey(Contribution, models.SET_NULL, null=True, blank=True, related_name="+")
     sessions_done = models.PositiveSmallIntegerField(default=0)
-    written = models.PositiveIntegerField(default=0)  # sheets looked at, those that were there already among them
-    known = models.PositiveIntegerField(default=0)  # those that the same text had given before
+    written = models.PositiveIntegerField(default=0)  # articles processed, including duplicates
+    known = models.PositiveIntegerField(default=0)  # duplicates from an earlier import
     published_at = models.DateTimeField(null=True, blank=True)
     keep_until = models.DateField()
 

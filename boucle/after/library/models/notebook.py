@@ -1,4 +1,4 @@
-"""A watch notebook: contributions of every room, gathered in chapters by somebody who says why."""
+"""Watch notebooks: curated contributions of any kind, arranged in chapters."""
 
 from django.conf import settings
 from django.db import models
@@ -14,7 +14,7 @@ class Notebook(models.Model):
     slug = models.SlugField(max_length=80, unique=True)
     title = models.CharField(max_length=120)
     introduction = models.TextField(max_length=8000, blank=True)  # Markdown
-    is_open = models.BooleanField(default=False)  # everybody reads it
+    is_open = models.BooleanField(default=False)  # public
     created_at = models.DateTimeField()
     changed_at = models.DateTimeField()
     created_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -34,14 +34,14 @@ class Notebook(models.Model):
 
 
 class Entry(models.Model):
-    """One contribution in a notebook; its words stay where they are, and follow their own corrections."""
+    """A contribution in a notebook, by reference, so it follows later revisions."""
 
     notebook = models.ForeignKey(Notebook, models.CASCADE, related_name="entries")
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="notebook_entries")
     chapter = models.CharField(max_length=120, blank=True)
-    why = models.CharField(max_length=500, blank=True)  # the editor's words
+    why = models.CharField(max_length=500, blank=True)  # the editor's comment
     position = models.PositiveIntegerField()
-    is_kept = models.BooleanField(default=True)  # False: a reader proposed it, its editors have not said yet
+    is_kept = models.BooleanField(default=True)  # False: suggested by a reader, awaiting the editors
 
     class Meta:
         ordering = ["notebook", "position", "id"]

@@ -1,1 +1,1 @@
-"""Watch notebooks: what an editor gathers, chapter by chapter."""
+"""Watch notebooks: contributions curated by editors, in chapters."""

@@ -1,4 +1,4 @@
-"""Writes of a watch notebook, for those who coordinate its territory."""
+"""Create and edit notebooks; restricted to the territory's coordinators."""
 
 from django.db import transaction
 from django.db.models import Max
@@ -6,28 +6,28 @@ from django.utils.text import slugify
 from django.utils.translation import gettext as _
 
 from boucle.after.library.models import Entry, Notebook
-from boucle.foundation.accounts import rules as accounts
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
-from boucle.foundation.lifecycle import queries as lifecycle
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import PUBLIC_NATURES
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
 
 @transaction.atomic
 def create_notebook(*, territory: Territory, user: User, title: str, introduction: str = "") -> Notebook:
-    """An empty notebook that its editors alone read. Raises PermissionDenied for whoever does not coordinate."""
-    accounts.check_coordinate(user, territory.pk)
+    """Create an empty, private notebook. Raises PermissionDenied unless the user coordinates the territory."""
+    accounts_rules.check_coordinate(user, territory.pk)
     title = text.clean_line(title)
     if not title:
-        raise NotPossible(_("Give the notebook a title."))
+        raise NotAllowedError(_("Give the notebook a title."))
     now = clock.now()
     return Notebook.objects.create(
         territory=territory,
-        slug=find_free_slug(title),
+        slug=_build_unique_slug(title),
         title=title,
         introduction=text.clean(introduction),
         created_at=now,
@@ -36,31 +36,31 @@ def create_notebook(*, territory: Territory, user: User, title: str, introductio
     )
 
 
-def find_free_slug(title: str) -> str:
+def _build_unique_slug(title: str) -> str:
     slug = slugify(title)[:70] or "cahier"
-    return slug if not Notebook.objects.filter(slug=slug).exists() else f"{slug}-{ids.reference().lower()}"
+    return slug if not Notebook.objects.filter(slug=slug).exists() else f"{slug}-{ids.generate_reference().lower()}"
 
 
 @transaction.atomic
-def write_notebook(*, notebook: Notebook, user: User, title: str, introduction: str, is_open: bool) -> Notebook:
-    locked = lock_notebook(notebook, user)
+def update_notebook(*, notebook: Notebook, user: User, title: str, introduction: str, is_open: bool) -> Notebook:
+    locked = _lock_notebook(notebook, user)
     locked.title = text.clean_line(title) or locked.title
     locked.introduction, locked.is_open = text.clean(introduction), is_open
-    return renew_notebook_page(locked)
+    return _save_and_invalidate(locked)
 
 
 @transaction.atomic
 def add_entry(*, notebook: Notebook, user: User, reference: str, chapter: str = "", why: str = "") -> Entry:
-    """Puts a public contribution at the end; there already, its chapter and its words are written anew.
+    """Append a public contribution, or update its chapter and comment if it is already there.
 
-    Raises NotPossible for a reference that leads to nothing public.
+    Raises if the reference is not public or belongs to an exercise.
     """
-    locked = lock_notebook(notebook, user)
-    contribution = lifecycle.by_reference(reference.strip())
+    locked = _lock_notebook(notebook, user)
+    contribution = lifecycle_queries.find_by_reference(reference.strip())
     if contribution is None or not contribution.is_public:
-        raise NotPossible(_("No public fiche has this reference: copy it from its page."))
+        raise NotAllowedError(_("No public fiche has this reference: copy it from its page."))
     if contribution.nature not in PUBLIC_NATURES:
-        raise NotPossible(_("What is of an exercise stays in it: it does not enter a notebook."))
+        raise NotAllowedError(_("What is of an exercise stays in it: it does not enter a notebook."))
     last = locked.entries.aggregate(last=Max("position"))["last"] or 0
     fields = {"chapter": text.clean_line(chapter)[:120], "why": text.clean_line(why)[:500]}
     entry, is_new = Entry.objects.get_or_create(
@@ -69,12 +69,12 @@ def add_entry(*, notebook: Notebook, user: User, reference: str, chapter: str = 
     if not is_new:
         entry.chapter, entry.why, entry.is_kept = fields["chapter"], fields["why"], True
         entry.save()
-    renew_notebook_page(locked)
+    _save_and_invalidate(locked)
     return entry
 
 
-def offer_entry(*, notebook: Notebook, contribution: Contribution) -> None:
-    """By a reader who proposed a sheet for it: its editors put it in, or leave it out, once it is public."""
+def suggest_entry(*, notebook: Notebook, contribution: Contribution) -> None:
+    """Record a reader's suggestion, for editors to accept or discard once the article is public."""
     last = notebook.entries.aggregate(last=Max("position"))["last"] or 0
     Entry.objects.get_or_create(
         notebook=notebook, contribution=contribution, defaults={"position": last + 1, "is_kept": False}
@@ -83,32 +83,31 @@ def offer_entry(*, notebook: Notebook, contribution: Contribution) -> None:
 
 @transaction.atomic
 def remove_entry(*, entry: Entry, user: User) -> None:
-    notebook = lock_notebook(entry.notebook, user)
+    notebook = _lock_notebook(entry.notebook, user)
     Entry.objects.filter(pk=entry.pk).delete()
-    renew_notebook_page(notebook)
+    _save_and_invalidate(notebook)
 
 
 @transaction.atomic
-def raise_entry(*, entry: Entry, user: User) -> None:
-    """Moves an entry one place up; the first one stays where it is."""
-    notebook = lock_notebook(entry.notebook, user)
+def move_entry_up(*, entry: Entry, user: User) -> None:
+    notebook = _lock_notebook(entry.notebook, user)
     before = notebook.entries.filter(position__lt=entry.position, is_kept=True).order_by("-position").first()
     if before is None:
         return
     before.position, entry.position = entry.position, before.position
     before.save()
     entry.save()
-    renew_notebook_page(notebook)
+    _save_and_invalidate(notebook)
 
 
-def lock_notebook(notebook: Notebook, user: User) -> Notebook:
-    accounts.check_coordinate(user, notebook.territory_id)
+def _lock_notebook(notebook: Notebook, user: User) -> Notebook:
+    accounts_rules.check_coordinate(user, notebook.territory_id)
     return Notebook.objects.select_for_update(of=("self",)).select_related("territory").get(pk=notebook.pk)
 
 
-def renew_notebook_page(notebook: Notebook) -> Notebook:
-    """Its public page follows."""
+def _save_and_invalidate(notebook: Notebook) -> Notebook:
+    """Save the notebook, update `changed_at` and invalidate its cached pages."""
     notebook.changed_at = clock.now()
     notebook.save()
-    territories.bump_revision(territory_id=notebook.territory_id)
+    territories_actions.bump_revision(territory_id=notebook.territory_id)
     return notebook

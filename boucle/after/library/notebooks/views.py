@@ -1,4 +1,4 @@
-"""Watch notebooks: read by everybody, taken away as a document, kept by those who coordinate."""
+"""Views to read, download and edit notebooks."""
 
 from django import forms
 from django.contrib import messages
@@ -11,15 +11,14 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.after.library.models import Entry, Notebook
-from boucle.after.library.notebooks import actions as notebooks_actions
-from boucle.after.library.notebooks import notebooks
-from boucle.after.library.publications import documents as publications_documents
-from boucle.foundation.accounts import rules as accounts
-from boucle.foundation.accounts.views import who
+from boucle.after.library.notebooks import actions, queries
+from boucle.after.library.publications import documents
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import downloads
 from boucle.foundation.core.fields import LineField, TextField
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations.views import standing
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 
 
 class NewNotebookForm(forms.Form):
@@ -52,132 +51,132 @@ class EntryForm(forms.Form):
 
 
 @require_safe
-def show_notebooks(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """The notebooks of a territory; its editors see those that are not open yet."""
-    place = standing.enter_territory(request, slug)
-    is_editor = accounts.can_coordinate(request.user, place.pk)
+def notebook_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's notebooks. Editors also see private ones."""
+    place = layout.enter_territory(request, slug)
+    is_editor = accounts_rules.can_coordinate(request.user, place.pk)
     context = {
         "place": place,
-        "notebooks": notebooks.list_notebooks(place, is_editor=is_editor),
+        "notebooks": queries.list_notebooks(place, is_editor=is_editor),
         "is_editor": is_editor,
     }
-    return standing.share_page(request, standing.render_page(request, "library/notebooks/list.html", context))
+    return layout.cache_if_anonymous(request, layout.render_page(request, "library/notebooks/list.html", context))
 
 
-def find_readable_notebook(request: HttpRequest, slug: str) -> Notebook:
-    """Raises Http404 for a notebook that this reader may not read."""
-    notebook = notebooks.find_notebook(slug)
-    if notebook is None or not (notebook.is_open or accounts.can_coordinate(request.user, notebook.territory_id)):
+def _get_readable_notebook(request: HttpRequest, slug: str) -> Notebook:
+    """Return the notebook, or raise Http404 if the user may not read it."""
+    notebook = queries.find_notebook(slug)
+    if notebook is None or not (notebook.is_open or accounts_rules.can_coordinate(request.user, notebook.territory_id)):
         raise Http404
-    standing.dress(request, notebook.territory)
+    layout.set_nearest_page_context(request, notebook.territory)
     return notebook
 
 
 @require_safe
-def show_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """What it gathers, chapter by chapter."""
-    notebook = find_readable_notebook(request, slug)
-    is_editor = accounts.can_coordinate(request.user, notebook.territory_id)
+def notebook_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Show a notebook's entries by chapter."""
+    notebook = _get_readable_notebook(request, slug)
+    is_editor = accounts_rules.can_coordinate(request.user, notebook.territory_id)
     context = {
         "notebook": notebook,
         "place": notebook.territory,
-        "parts": notebooks.list_chapters(notebook),
-        "formats": publications_documents.FORMATS,
+        "parts": queries.list_chapters(notebook),
+        "formats": documents.FORMATS,
         "is_editor": is_editor,
-        "offered": notebooks.list_offers(notebook).count() if is_editor else 0,
+        "offered": queries.list_suggested_entries(notebook).count() if is_editor else 0,
     }
-    return standing.share_page(request, standing.render_page(request, "library/notebooks/notebook.html", context))
+    return layout.cache_if_anonymous(request, layout.render_page(request, "library/notebooks/notebook.html", context))
 
 
 @require_safe
 def download_notebook(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
-    """The whole notebook: HTML to read at once, PDF, ODT and EPUB to take away."""
-    notebook = find_readable_notebook(request, slug)
-    if name not in dict(publications_documents.FORMATS):
+    """Download a notebook as HTML, PDF, ODT or EPUB."""
+    notebook = _get_readable_notebook(request, slug)
+    if name not in dict(documents.FORMATS):
         raise Http404
-    made = publications_documents.write_document(notebooks.make_notebook_booklet(notebook), name)
-    response = HttpResponse(made.body, content_type=made.type)
+    result = documents.render_document(queries.build_notebook_booklet(notebook), name)
+    response = HttpResponse(result.body, content_type=result.content_type)
     if name != "html":
         downloads.as_file(response, f"{notebook.slug}.{name}")
-    return standing.share_page(request, response)
+    return layout.cache_if_anonymous(request, response)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def begin_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Begins a notebook, which its editors alone read until they open it."""
-    place = standing.enter_territory(request, slug)
-    accounts.check_coordinate(request.user, place.pk)
-    form = NewNotebookForm(attempts.typed(request))
-    made: list[Notebook] = []
+def create_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Create a notebook, visible to its editors only until they open it."""
+    place = layout.enter_territory(request, slug)
+    accounts_rules.check_coordinate(request.user, place.pk)
+    form = NewNotebookForm(form_actions.get_post_data(request))
+    result: list[Notebook] = []
 
     def create() -> None:
-        made.append(notebooks_actions.create_notebook(territory=place, user=who.member(request), **form.cleaned_data))
+        result.append(
+            actions.create_notebook(territory=place, user=current_user.get_member(request), **form.cleaned_data)
+        )
 
-    if form.is_bound and attempts.attempt(form, create):
-        return redirect("library:edit_notebook", made[0].slug)
+    if form.is_bound and form_actions.run_form_action(form, create):
+        return redirect("library:edit_notebook", result[0].slug)
     context = {"form": form, "place": place}
-    return standing.render_page(request, "library/notebooks/new.html", context, status=attempts.status_of(form))
+    return layout.render_page(request, "library/notebooks/new.html", context, status=form_actions.get_form_status(form))
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
 def edit_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Its title and its words; then what it gathers."""
-    notebook = find_readable_notebook(request, slug)
-    accounts.check_coordinate(request.user, notebook.territory_id)
+    """Edit a notebook's title, introduction and entries."""
+    notebook = _get_readable_notebook(request, slug)
+    accounts_rules.check_coordinate(request.user, notebook.territory_id)
     initial = {"title": notebook.title, "introduction": notebook.introduction, "is_open": notebook.is_open}
-    form = NotebookForm(attempts.typed(request), initial=initial)
+    form = NotebookForm(form_actions.get_post_data(request), initial=initial)
 
-    def write() -> None:
-        notebooks_actions.write_notebook(notebook=notebook, user=who.member(request), **form.cleaned_data)
+    def save() -> None:
+        actions.update_notebook(notebook=notebook, user=current_user.get_member(request), **form.cleaned_data)
 
-    if form.is_bound and attempts.attempt(form, write):
+    if form.is_bound and form_actions.run_form_action(form, save):
         messages.success(request, _("Kept."))
         return redirect("library:edit_notebook", notebook.slug)
-    return render_notebook_desk(request, notebook, form, EntryForm())
+    return _render_edit_page(request, notebook, form, EntryForm())
 
 
-def render_notebook_desk(
-    request: HttpRequest, notebook: Notebook, form: NotebookForm, entry: EntryForm
-) -> HttpResponse:
+def _render_edit_page(request: HttpRequest, notebook: Notebook, form: NotebookForm, entry: EntryForm) -> HttpResponse:
     context = {
         "notebook": notebook,
         "place": notebook.territory,
-        "parts": notebooks.list_chapters(notebook),
-        "offered": notebooks.sort_offers(notebook),
-        "lost": notebooks.list_lost(notebook),
+        "parts": queries.list_chapters(notebook),
+        "offered": queries.get_suggestions(notebook),
+        "lost": queries.list_unpublished_entries(notebook),
         "form": form,
         "entry": entry,
     }
-    status = max(attempts.status_of(form), attempts.status_of(entry))
-    return standing.render_page(request, "library/notebooks/edit.html", context, status=status)
+    status = max(form_actions.get_form_status(form), form_actions.get_form_status(entry))
+    return layout.render_page(request, "library/notebooks/edit.html", context, status=status)
 
 
 @never_cache
 @require_POST
 @login_required
-def add_entry_page(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Puts a fiche in it, by its reference."""
-    notebook = find_readable_notebook(request, slug)
+def add_entry(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Add a contribution to a notebook by its reference."""
+    notebook = _get_readable_notebook(request, slug)
     form = EntryForm(request.POST)
-    if attempts.attempt(
-        form, lambda: notebooks_actions.add_entry(notebook=notebook, user=who.member(request), **form.cleaned_data)
+    if form_actions.run_form_action(
+        form, lambda: actions.add_entry(notebook=notebook, user=current_user.get_member(request), **form.cleaned_data)
     ):
         return redirect("library:edit_notebook", notebook.slug)
     initial = {"title": notebook.title, "introduction": notebook.introduction, "is_open": notebook.is_open}
-    return render_notebook_desk(request, notebook, NotebookForm(initial=initial), form)
+    return _render_edit_page(request, notebook, NotebookForm(initial=initial), form)
 
 
 @never_cache
 @require_POST
 @login_required
-def arrange_entry(request: HttpRequest, slug: str, entry: int) -> HttpResponseBase:
-    """One entry up, or out."""
-    notebook = find_readable_notebook(request, slug)
+def move_or_remove_entry(request: HttpRequest, slug: str, entry: int) -> HttpResponseBase:
+    """Move a notebook entry up, or remove it."""
+    notebook = _get_readable_notebook(request, slug)
     row = get_object_or_404(Entry.objects.select_related("notebook"), notebook=notebook, pk=entry)
-    act = notebooks_actions.remove_entry if "remove" in request.POST else notebooks_actions.raise_entry
-    act(entry=row, user=who.member(request))
+    act = actions.remove_entry if "remove" in request.POST else actions.move_entry_up
+    act(entry=row, user=current_user.get_member(request))
     return redirect("library:edit_notebook", notebook.slug)

@@ -1,1 +1,1 @@
-"""Sessions and notebooks as one document: HTML, PDF, ODT, EPUB."""
+"""Export sessions and notebooks as HTML, PDF, ODT or EPUB."""

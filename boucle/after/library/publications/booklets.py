@@ -1,4 +1,4 @@
-"""A session, or a report of several, as one publication."""
+"""Assemble a session, or a report of several, as one publication."""
 
 from collections.abc import Iterable, Sequence
 
@@ -6,136 +6,149 @@ from django.utils import timezone
 from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 
-from boucle.after.library.engine import booklet as engine
+from boucle.after.library.articles import detail, images
+from boucle.after.library.engine import booklet
 from boucle.after.library.engine.booklet import Booklet, Chapter, Figure
-from boucle.after.library.enums import Licence, Variety
+from boucle.after.library.enums import ArticleType, Licence
 from boucle.after.library.models import Sheet
-from boucle.after.library.queries import finding
-from boucle.after.library.sheets import pages
-from boucle.after.library.sheets import pictures as sheets_pictures
+from boucle.after.library.queries import lookups
 
-Figures = dict[int, list[Figure]]  # by sheet
+Figures = dict[int, list[Figure]]  # by article id
 Groups = dict[str, dict[str, list[Sheet]]]
-ORDER = (Variety.LEAD, Variety.FIELDWORK, Variety.REFERENCE)
+TYPE_ORDER = (ArticleType.LEAD, ArticleType.FIELDWORK, ArticleType.REFERENCE)
 
 
-def make_session_booklet(sheet: Sheet) -> Booklet:
-    """A session by its parts; a report with one chapter per session. Four queries, whatever its length."""
-    inside = list(finding.select_public_sheets().filter(session=sheet).order_by("position", "pk"))
-    sessions = [each for each in inside if each.variety == Variety.SESSION]
+def build_session_booklet(article: Sheet) -> Booklet:
+    """Build a chapter per piece type for a session, or per session for a report, in at most four queries."""
+    children = list(lookups.select_public_articles().filter(session=article).order_by("position", "pk"))
+    sessions = [each for each in children if each.variety == ArticleType.SESSION]
     if not sessions:
-        shown = sheets_pictures.list_figures([sheet, *inside])
-        return make_booklet(
-            sheet, [write_introduction(sheet, shown), *write_chapters(group_pieces(inside), shown)], shown
+        figures = images.get_figures_by_article([article, *children])
+        return _build_booklet(
+            article,
+            [_build_introduction(article, figures), *_build_chapters(_group_pieces(children), figures)],
+            figures,
         )
-    pieces = list(finding.select_public_sheets().filter(session__in=sessions).order_by("position", "pk"))
+    pieces = list(lookups.select_public_articles().filter(session__in=sessions).order_by("position", "pk"))
     by_session: dict[int, list[Sheet]] = {session.pk: [] for session in sessions}
     for piece in pieces:
         by_session[piece.session_id or 0].append(piece)
-    shown = sheets_pictures.list_figures([sheet, *sessions, *pieces])
-    whole = [
-        Chapter(write_booklet_title(session), session_text(session, by_session[session.pk], shown))
+    figures = images.get_figures_by_article([article, *sessions, *pieces])
+    session_chapters = [
+        Chapter(_format_session_title(session), render_session(session, by_session[session.pk], figures))
         for session in sessions
     ]
-    return make_booklet(sheet, [write_introduction(sheet, shown), *whole], shown)
+    return _build_booklet(article, [_build_introduction(article, figures), *session_chapters], figures)
 
 
-def make_booklet(sheet: Sheet, chapters: Iterable[Chapter], shown: Figures) -> Booklet:
-    contribution = sheet.contribution
+def _build_booklet(article: Sheet, chapters: Iterable[Chapter], figures: Figures) -> Booklet:
+    contribution = article.contribution
     return Booklet(
         title=contribution.title,
-        subtitle=", ".join(filter(None, (contribution.territory.name, say_session_day(sheet)))),
-        address=pages.find_sheet_page(sheet),
-        licence=str(Licence(sheet.licence).alone),
+        subtitle=", ".join(filter(None, (contribution.territory.name, _format_session_date(article)))),
+        address=detail.get_article_url(article),
+        licence=str(Licence(article.licence).alone),
         language=contribution.language,
         chapters=[chapter for chapter in chapters if chapter.text.strip()],
-        figures=[figure for several in shown.values() for figure in several],
+        figures=[figure for group in figures.values() for figure in group],
     )
 
 
-def say_session_day(sheet: Sheet) -> str:
-    return date_format(sheet.held_on, "j F Y") if sheet.held_on else ""
+def _format_session_date(article: Sheet) -> str:
+    return date_format(article.held_on, "j F Y") if article.held_on else ""
 
 
-def write_booklet_title(sheet: Sheet) -> str:
-    return ", ".join(filter(None, (sheet.contribution.title, say_session_day(sheet))))
+def _format_session_title(article: Sheet) -> str:
+    return ", ".join(filter(None, (article.contribution.title, _format_session_date(article))))
 
 
-def write_introduction(sheet: Sheet, shown: Figures) -> Chapter:
-    return Chapter(_("What it was about"), engine.joined([write_sheet_text(sheet, shown), *list_speakers(sheet)]))
+def _build_introduction(article: Sheet, figures: Figures) -> Chapter:
+    return Chapter(
+        _("What it was about"),
+        booklet.join_blocks([_render_article_text(article, figures), *_render_speakers(article)]),
+    )
 
 
-def write_sheet_text(sheet: Sheet, shown: Figures) -> str:
-    """The words of a sheet with its pictures: those that no text shows stand below."""
-    own = shown.get(sheet.pk, [])
-    text = sheet.contribution.text
-    return engine.joined([write_part(sheet, text, "a", own), *engine.lone([text, sheet.redo, sheet.sources], own)])
+def _render_article_text(article: Sheet, figures: Figures) -> str:
+    """Render an article's text, followed by the images that no text refers to."""
+    own = figures.get(article.pk, [])
+    text = article.contribution.text
+    return booklet.join_blocks(
+        [
+            _namespace_text(article, text, "a", own),
+            *booklet.list_unreferenced_images([text, article.redo, article.sources], own),
+        ]
+    )
 
 
-def write_part(sheet: Sheet, words: str, name: str, own: Sequence[Figure]) -> str:
-    """One text of a sheet among others: its pictures and its footnotes keep to themselves."""
-    return engine.apart(engine.placed(words, own), f"{sheet.contribution.reference}{name}")
+def _namespace_text(article: Sheet, markdown: str, name: str, own: Sequence[Figure]) -> str:
+    """Rename the text's images and footnotes so that they do not collide with other texts."""
+    return booklet.namespace_footnotes(
+        booklet.rewrite_image_refs(markdown, own), f"{article.contribution.reference}{name}"
+    )
 
 
-def write_whole_sheet(sheet: Sheet, shown: Figures) -> list[str]:
-    """A sheet that stands by itself in a publication: signed, its words, how to do it again, on what it rests."""
-    own = shown.get(sheet.pk, [])
-    blocks = [engine.plain(sheet.byline), write_sheet_text(sheet, shown)]
-    for key, name, words in (("b", _("How to do it again"), sheet.redo), ("c", _("Sources"), sheet.sources)):
-        blocks += [engine.heading(name, 4), write_part(sheet, words, key, own)] if words else []
+def render_full_article(article: Sheet, figures: Figures) -> list[str]:
+    """Render a standalone article: byline, text, how to reproduce it, and sources."""
+    own = figures.get(article.pk, [])
+    blocks = [booklet.escape(article.byline), _render_article_text(article, figures)]
+    for key, name, markdown in (("b", _("How to do it again"), article.redo), ("c", _("Sources"), article.sources)):
+        blocks += [booklet.format_heading(name, 4), _namespace_text(article, markdown, key, own)] if markdown else []
     return blocks
 
 
-def session_text(session: Sheet, pieces: list[Sheet], shown: Figures, level: int = 3) -> str:
-    """A whole session as one text; `level` of its highest headings."""
-    blocks = [write_sheet_text(session, shown), *list_speakers(session, level)]
-    for chapter in write_chapters(group_pieces(pieces), shown, level + 1):
-        blocks += [engine.heading(chapter.title, level), chapter.text]
-    return engine.joined(blocks)
+def render_session(session: Sheet, pieces: list[Sheet], figures: Figures, level: int = 3) -> str:
+    """Render a whole session; `level` is that of its top headings."""
+    blocks = [_render_article_text(session, figures), *_render_speakers(session, level)]
+    for chapter in _build_chapters(_group_pieces(pieces), figures, level + 1):
+        blocks += [booklet.format_heading(chapter.title, level), chapter.text]
+    return booklet.join_blocks(blocks)
 
 
-def list_speakers(sheet: Sheet, level: int = 3) -> list[str]:
-    if not sheet.speakers:
+def _render_speakers(article: Sheet, level: int = 3) -> list[str]:
+    if not article.speakers:
         return []
     lines = [
-        ", ".join(filter(None, (name_speaker(speaker), engine.plain(speaker["role"])))) for speaker in sheet.speakers
+        ", ".join(filter(None, (_format_speaker_name(speaker), booklet.escape(speaker["role"]))))
+        for speaker in article.speakers
     ]
-    return [engine.heading(_("Who spoke"), level), "\n".join(engine.bullet(line) for line in lines)]
+    return [booklet.format_heading(_("Who spoke"), level), "\n".join(booklet.as_list_item(line) for line in lines)]
 
 
-def name_speaker(speaker: dict[str, str]) -> str:
-    return f"**{engine.plain(speaker['name'])}**" if speaker["name"] else ""
+def _format_speaker_name(speaker: dict[str, str]) -> str:
+    return f"**{booklet.escape(speaker['name'])}**" if speaker["name"] else ""
 
 
-def group_pieces(pieces: Iterable[Sheet]) -> Groups:
-    sheets: Groups = {}
+def _group_pieces(pieces: Iterable[Sheet]) -> Groups:
+    articles: Groups = {}
     for piece in pieces:
-        sheets.setdefault(piece.variety, {}).setdefault(piece.part, []).append(piece)
-    return sheets
+        articles.setdefault(piece.variety, {}).setdefault(piece.part, []).append(piece)
+    return articles
 
 
-def write_chapters(groups: Groups, shown: Figures, level: int = 3) -> list[Chapter]:
-    """Leads, fieldwork, references, each under its sub-themes; `level` of the headings of these."""
+def _build_chapters(groups: Groups, figures: Figures, level: int = 3) -> list[Chapter]:
+    """Build one chapter per piece type; `level` is that of the sub-theme headings."""
     return [
-        Chapter(str(pages.GROUP_LABELS[variety]), write_parts(groups[variety], shown, level))
-        for variety in ORDER
+        Chapter(str(detail.GROUP_LABELS[variety]), _render_sub_themes(groups[variety], figures, level))
+        for variety in TYPE_ORDER
         if variety in groups
     ]
 
 
-def write_parts(parts: dict[str, list[Sheet]], shown: Figures, level: int) -> str:
+def _render_sub_themes(parts: dict[str, list[Sheet]], figures: Figures, level: int) -> str:
     blocks: list[str] = []
-    for name, sheets in parts.items():
-        blocks += [engine.heading(name, level)] if name else []
-        blocks.append("\n".join(engine.bullet(write_piece(sheet, shown)) for sheet in sheets))
-    return engine.joined(blocks)
+    for name, articles in parts.items():
+        blocks += [booklet.format_heading(name, level)] if name else []
+        blocks.append("\n".join(booklet.as_list_item(_render_piece(article, figures)) for article in articles))
+    return booklet.join_blocks(blocks)
 
 
-def write_piece(sheet: Sheet, shown: Figures) -> str:
-    """What hangs on a session, with how to do it again."""
-    redo = write_part(sheet, sheet.redo, "b", shown.get(sheet.pk, []))
-    return engine.joined([write_sheet_text(sheet, shown), *([f"**{_('How to do it again')}**", redo] if redo else [])])
+def _render_piece(article: Sheet, figures: Figures) -> str:
+    redo = _namespace_text(article, article.redo, "b", figures.get(article.pk, []))
+    return booklet.join_blocks(
+        [_render_article_text(article, figures), *([f"**{_('How to do it again')}**", redo] if redo else [])]
+    )
 
 
-def say_today() -> str:
+def format_today() -> str:
     return date_format(timezone.localdate(), "j F Y")

@@ -1,1 +1,1 @@
-"""Reads of the library."""
+"""Queries of the library."""

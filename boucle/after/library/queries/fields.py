@@ -1,4 +1,4 @@
-"""What a sheet adds to the content of its contribution, as JSON values: public words only."""
+"""Lifecycle hooks: the public JSON content that an article adds to its contribution."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -9,7 +9,7 @@ from boucle.after.library.models import Sheet
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Theme
 
-PLAIN = (
+PLAIN_FIELDS = (
     "variety",
     "phase",
     "hazard",
@@ -30,63 +30,64 @@ PLAIN = (
 )
 
 
-def load_sheet(contribution: Contribution) -> Sheet | None:
-    """Its own row, loaded once; None when its author had it erased."""
+def get_article(contribution: Contribution) -> Sheet | None:
+    """Return the contribution's cached article, or None if its author had it erased."""
     try:
         return contribution.sheet
     except Sheet.DoesNotExist:
         return None
 
 
-def read_sheet_content(contribution: Contribution) -> dict[str, Any]:
-    """The public fields of its own row; empty when the row is erased."""
-    sheet = load_sheet(contribution)
-    if sheet is None:
+def get_article_content(contribution: Contribution) -> dict[str, Any]:
+    """Return the article's public fields, or {} if it was erased."""
+    article = get_article(contribution)
+    if article is None:
         return {}
     return {
-        **{name: getattr(sheet, name) for name in PLAIN},
-        "held_on": sheet.held_on.isoformat() if sheet.held_on else None,
-        "session": sheet.session.contribution.reference if sheet.session else "",
-        "reuse_of": sheet.reuse_of.contribution.reference if sheet.reuse_of else "",
+        **{name: getattr(article, name) for name in PLAIN_FIELDS},
+        "held_on": article.held_on.isoformat() if article.held_on else None,
+        "session": article.session.contribution.reference if article.session else "",
+        "reuse_of": article.reuse_of.contribution.reference if article.reuse_of else "",
     }
 
 
-def list_searched_words(contribution: Contribution) -> str:
-    """Words of its own that a search finds it by."""
-    sheet = load_sheet(contribution)
-    if sheet is None:
+def get_search_text(contribution: Contribution) -> str:
+    """Return the extra text to index for search."""
+    article = get_article(contribution)
+    if article is None:
         return ""
-    said = [str(sheet.get_variety_display()), str(sheet.get_hazard_display() if sheet.hazard else "")]
-    roles = [str(speaker.get("role", "")) for speaker in sheet.speakers]
-    about = read_theme_names(sheet.themes)
-    return " ".join([*said, *about, sheet.keywords, sheet.byline, sheet.part, sheet.redo, sheet.sources, *roles])
+    part = [str(article.get_variety_display()), str(article.get_hazard_display() if article.hazard else "")]
+    roles = [str(speaker.get("role", "")) for speaker in article.speakers]
+    theme_names = _list_theme_names(article.themes)
+    return " ".join(
+        [*part, *theme_names, article.keywords, article.byline, article.part, article.redo, article.sources, *roles]
+    )
 
 
-def read_themes(slugs: Sequence[str]) -> list[tuple[str, str]]:
-    """Their slugs and names; one query, and none without a slug; one that is gone is left out."""
-    known = {theme.slug: theme.name for theme in Theme.objects.filter(slug__in=slugs)} if slugs else {}
-    return [(slug, known[slug]) for slug in slugs if slug in known]
+def list_themes(slugs: Sequence[str]) -> list[tuple[str, str]]:
+    """Return (slug, name) pairs in order, skipping unknown slugs. No query for an empty list."""
+    names = {theme.slug: theme.name for theme in Theme.objects.filter(slug__in=slugs)} if slugs else {}
+    return [(slug, names[slug]) for slug in slugs if slug in names]
 
 
-def read_theme_names(slugs: Sequence[str]) -> list[str]:
-    return [name for _slug, name in read_themes(slugs)]
+def _list_theme_names(slugs: Sequence[str]) -> list[str]:
+    return [name for _slug, name in list_themes(slugs)]
 
 
-def read_review_months(contribution: Contribution) -> int:
-    """Months until its next check."""
+def get_review_months(contribution: Contribution) -> int:
     return Sheet.objects.values_list("review_months", flat=True).get(pk=contribution.pk)
 
 
-def say_sheet_field(name: str, value: Any) -> Any:
-    """A field's value in words, for whoever compares; None: as any other field."""
+def format_field(name: str, value: Any) -> Any:
+    """Format a field's value for diffs; None if it needs no special formatting."""
     if name == "speakers" and isinstance(value, list):
         return ", ".join(" ".join(filter(None, (each.get("name"), f"({each.get('role')})"))) for each in value)
     if name == "authors" and isinstance(value, list):
         return Sheet(authors=value).byline
     if name == "themes" and isinstance(value, list):
-        return ", ".join(read_theme_names(value))
+        return ", ".join(_list_theme_names(value))
     if name == "pictures" and isinstance(value, list):
         return ngettext("%(count)d picture", "%(count)d pictures", len(value)) % {"count": len(value)} if value else ""
     if name == "item" and isinstance(value, dict):
-        return ", ".join(f"{key} : {said}" for key, said in sorted(value.items()) if isinstance(said, str))
+        return ", ".join(f"{key} : {part}" for key, part in sorted(value.items()) if isinstance(part, str))
     return None

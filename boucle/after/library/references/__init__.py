@@ -1,1 +1,1 @@
-"""References: brought in from files, cited, their links visited."""
+"""Bibliographic references: import, citation and link checking."""

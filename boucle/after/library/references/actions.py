@@ -1,4 +1,4 @@
-"""Takes references into the library, and says row by row what became of each."""
+"""Import bibliographic references as articles."""
 
 from dataclasses import dataclass
 
@@ -7,93 +7,91 @@ from django.utils.translation import gettext as _
 
 from boucle.after.library.engine import items
 from boucle.after.library.engine.items import Item
-from boucle.after.library.enums import Licence, Variety
-from boucle.foundation.accounts import rules as accounts
+from boucle.after.library.enums import ArticleType, Licence
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Origin, Verb
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 
-LONGEST_TITLE = 120
+MAX_TITLE_LENGTH = 120
 SOURCE = "references"
 
 
 @dataclass(frozen=True)
-class TakenReference:
-    """A reference that is in the library, and whether it was there before."""
-
-    row: Contribution
+class ImportedReference:
+    contribution: Contribution
     is_new: bool
 
 
 @transaction.atomic
-def take_reference(*, territory: Territory, user: User, item: Item) -> TakenReference:
-    """Proposes one reference, and publishes it where this person decides. The same one again creates nothing.
+def import_reference(*, territory: Territory, user: User, item: Item) -> ImportedReference:
+    """Propose a reference, and publish it if the user may. Idempotent.
 
-    Raises PermissionDenied for whoever does not coordinate the territory.
+    Raises PermissionDenied unless the user coordinates the territory.
     """
-    accounts.check_coordinate(user, territory.pk)
-    key = make_source_key(territory, item)
+    accounts_rules.check_coordinate(user, territory.pk)
+    key = _build_source_key(territory, item)
     contribution = Contribution.objects.filter(source=SOURCE, source_key=key).first()
     if contribution is not None:
-        return TakenReference(contribution, False)
-    by = lifecycle_rules.By(user=user)
-    made = lifecycle.propose(
+        return ImportedReference(contribution, False)
+    by = lifecycle_rules.Principal(user=user)
+    proposal = lifecycle_actions.propose(
         kind="sheet",
         territory=territory,
-        content=make_reference_content(territory, item),
+        content=_build_reference_content(territory, item),
         by=by,
         origin=Origin.IMPORT,
         source=SOURCE,
         source_key=key,
     )
-    return TakenReference(publish_if_allowed(made.contribution, by), True)
+    return ImportedReference(publish_if_allowed(proposal.contribution, by), True)
 
 
-def publish_if_allowed(contribution: Contribution, by: lifecycle_rules.By) -> Contribution:
-    """Whoever brings it and may decide on it has read it already; otherwise it waits for a referent."""
+def publish_if_allowed(contribution: Contribution, by: lifecycle_rules.Principal) -> Contribution:
+    """Publish at once if the importer may moderate it; otherwise it awaits a referent."""
     if not lifecycle_rules.can_move(contribution, Verb.PUBLISH, by):
         return contribution
-    return lifecycle.publish(contribution=contribution, by=by)
+    return lifecycle_actions.publish(contribution=contribution, by=by)
 
 
-def make_source_key(territory: Territory, item: Item) -> str:
-    """What makes the same work the same row: its DOI, else its title, year, first author and address."""
-    found = str(item.get("DOI", "")).lower() or "|".join(items.print_of(item))
+def _build_source_key(territory: Territory, item: Item) -> str:
+    """Build the deduplication key from the DOI, or else title, year, first author and URL."""
+    found = str(item.get("DOI", "")).lower() or "|".join(items.get_fingerprint(item))
     return f"{territory.code}:{found}"[:200]
 
 
-def make_reference_content(territory: Territory, item: Item) -> dict[str, object]:
-    """What everybody reads of it. Its note does not: there, reference managers write what their owner thinks of it."""
+def _build_reference_content(territory: Territory, item: Item) -> dict[str, object]:
+    """Build the public content, without `note`, where reference managers store private comments."""
     title = str(item["title"])
-    short = title if len(title) <= LONGEST_TITLE else title[: LONGEST_TITLE - 1].rsplit(" ", 1)[0] + "…"
+    short = title if len(title) <= MAX_TITLE_LENGTH else title[: MAX_TITLE_LENGTH - 1].rsplit(" ", 1)[0] + "…"
     return {
         "title": short,
-        "text": describe_reference(item),
+        "text": _build_reference_text(item),
         "theme": "",
         "territory": territory.code,
         "language": item.get("language", "fr")[:5],
-        "variety": Variety.REFERENCE.value,
+        "variety": ArticleType.REFERENCE.value,
         "licence": Licence.NOT_GIVEN.value,
         "authors": item.get("author", []),
         "keywords": str(item.get("keyword", ""))[:300],
-        "link": find_link(item),
+        "link": _get_reference_url(item),
         "item": {name: value for name, value in item.items() if name != "note"},
     }
 
 
-def describe_reference(item: Item) -> str:
-    """A reference has no text of its own: its title, whole, where it appeared, then its abstract."""
-    found = (item.get("container-title"), item.get("publisher"), items.year(item))
+def _build_reference_text(item: Item) -> str:
+    """Build a text from the full title, the publication details and the abstract."""
+    found = (item.get("container-title"), item.get("publisher"), items.get_year(item))
     where = ", ".join(str(each) for each in found if each)
     return text.clean(f"{item['title']}\n\n{where}\n\n{item.get('abstract', '')}").strip() or _("A reference.")
 
 
-def find_link(item: Item) -> str:
-    address = str(item.get("URL", ""))
-    if address.startswith(("http://", "https://")):
-        return address
+def _get_reference_url(item: Item) -> str:
+    url = str(item.get("URL", ""))
+    if url.startswith(("http://", "https://")):
+        return url
     return f"https://doi.org/{item['DOI']}" if item.get("DOI") else ""

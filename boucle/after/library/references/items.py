@@ -1,4 +1,4 @@
-"""A sheet as a reference, by itself or in a file of many."""
+"""Convert articles to CSL-JSON items and bibliography files."""
 
 from collections.abc import Iterable
 
@@ -8,35 +8,35 @@ from django.urls import reverse
 from boucle.after.library.engine import items
 from boucle.after.library.engine.formats import FORMATS
 from boucle.after.library.engine.items import Item
-from boucle.after.library.enums import Variety
+from boucle.after.library.enums import ArticleType
 from boucle.after.library.models import Sheet
 
 CSL_TYPES = {
-    Variety.ARTICLE: "article",
-    Variety.DATASET: "dataset",
-    Variety.SESSION: "report",
+    ArticleType.ARTICLE: "article",
+    ArticleType.DATASET: "dataset",
+    ArticleType.SESSION: "report",
 }
 
 
-def make_item(sheet: Sheet) -> Item:
-    """CSL-JSON; a reference keeps what was imported, its title and its link being those of the sheet."""
-    contribution = sheet.contribution
-    item = dict(sheet.item)
+def build_item(article: Sheet) -> Item:
+    """Build CSL-JSON. An imported reference retains its data, with the article's title and link."""
+    contribution = article.contribution
+    item = dict(article.item)
     own = {
-        "id": item.get("id") or contribution.reference,  # texts cite by the key of whoever brought it
-        "title": choose_title(contribution.title, str(item.get("title", ""))),
-        "URL": sheet.link or item.get("URL", ""),
+        "id": item.get("id") or contribution.reference,  # documents cite it by the importer's key
+        "title": _choose_title(contribution.title, str(item.get("title", ""))),
+        "URL": article.link or item.get("URL", ""),
         "language": item.get("language") or contribution.language,
     }
-    if sheet.variety == Variety.REFERENCE:
-        own["author"] = sheet.authors or item.get("author", [])
-        return items.tidy({"type": "webpage" if own["URL"] else "document", **item, **own})
-    published = sheet.held_on or (contribution.published_at.date() if contribution.published_at else None)
-    return items.tidy(
+    if article.variety == ArticleType.REFERENCE:
+        own["author"] = article.authors or item.get("author", [])
+        return items.normalize_item({"type": "webpage" if own["URL"] else "document", **item, **own})
+    published = article.held_on or (contribution.published_at.date() if contribution.published_at else None)
+    return items.normalize_item(
         {
             **own,
-            "type": CSL_TYPES.get(Variety(sheet.variety), "webpage"),
-            "author": sheet.authors,
+            "type": CSL_TYPES.get(ArticleType(article.variety), "webpage"),
+            "author": article.authors,
             "issued": published.isoformat() if published else "",
             "publisher": f"Boucle, {contribution.territory.name}",
             "URL": settings.ORIGIN + reverse("library:sheet", args=[contribution.reference]),
@@ -44,12 +44,12 @@ def make_item(sheet: Sheet) -> Item:
     )
 
 
-def choose_title(shown: str, whole: str) -> str:
-    """A title too long for a sheet is whole in its reference."""
-    is_cut = shown.endswith("…") and whole.startswith(shown[:-1].rstrip())
-    return whole if is_cut else shown
+def _choose_title(short_title: str, full_title: str) -> str:
+    """Use the reference's full title if the article's is a truncation of it."""
+    is_cut = short_title.endswith("…") and full_title.startswith(short_title[:-1].rstrip())
+    return full_title if is_cut else short_title
 
 
-def write_references(sheets: Iterable[Sheet], name: str) -> str:
-    """These sheets in a format of `FORMATS`, in their order."""
-    return FORMATS[name].write([make_item(sheet) for sheet in sheets])
+def serialize_references(articles: Iterable[Sheet], name: str) -> str:
+    """Serialise articles, in order, in the format `name` of FORMATS."""
+    return FORMATS[name].serialize([build_item(article) for article in articles])

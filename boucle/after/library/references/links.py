@@ -1,48 +1,48 @@
-"""Visits the links of public sheets, and notes whether they answer."""
+"""Check the links of public articles and record whether they still respond."""
 
 from collections.abc import Callable
 from datetime import timedelta
 from urllib.parse import urlsplit
 
-from boucle.after.library.engine import visits
+from boucle.after.library.engine import link_probe
 from boucle.after.library.enums import LinkState
 from boucle.after.library.models import Check, Sheet
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 
-EVERY = timedelta(days=30)
-AGAIN = timedelta(days=2)  # a link that failed is tried again before it is said to be dead
-DEAD_AFTER = 3  # failures in a row
+CHECK_INTERVAL = timedelta(days=30)
+RETRY_INTERVAL = timedelta(days=2)  # after a failure
+FAILURES_BEFORE_DEAD = 3  # consecutive
 
 
-def check_links(*, limit: int, visit: Callable[[str], visits.Visit] = visits.visit) -> int:
-    """Visits at most `limit` links that are due, at most one of each host; how many. Safe to run again."""
-    addresses = list_due_links(limit)
-    for address in addresses:
-        note_visit(address, visit(address))
-    return len(addresses)
+def check_links(*, limit: int, visit: Callable[[str], link_probe.ProbeResult] = link_probe.probe_url) -> int:
+    """Check up to `limit` due links, at most one per host, and return how many. Safe to run again."""
+    urls = _list_due_links(limit)
+    for url in urls:
+        _record_check(url, visit(url))
+    return len(urls)
 
 
-def list_due_links(limit: int) -> list[str]:
-    """Addresses never visited, then the longest ago; two of one host wait for the next run."""
+def _list_due_links(limit: int) -> list[str]:
+    """Return due URLs, never-checked ones first, at most one per host."""
     now = clock.now()
     checks = {each.address: each for each in Check.objects.all()}
     linked = Sheet.objects.filter(contribution__state=State.PUBLISHED).exclude(link="")
-    found: dict[str, str] = {}
+    by_host: dict[str, str] = {}
     rows = sorted(set(linked.values_list("link", flat=True)), key=lambda each: (each in checks, each))
-    for address in rows:
-        check = checks.get(address)
-        waits = AGAIN if check is not None and check.failures else EVERY
-        if check is None or check.at + waits <= now:
-            found.setdefault(urlsplit(address).netloc, address)
-    return list(found.values())[:limit]
+    for url in rows:
+        check = checks.get(url)
+        interval = RETRY_INTERVAL if check is not None and check.failures else CHECK_INTERVAL
+        if check is None or check.at + interval <= now:
+            by_host.setdefault(urlsplit(url).netloc, url)
+    return list(by_host.values())[:limit]
 
 
-def note_visit(address: str, visit: visits.Visit) -> Check:
-    """A failure is said once it has come several times in a row: servers have bad days."""
-    check = Check.objects.filter(address=address).first() or Check(address=address, state=LinkState.ANSWERS)
+def _record_check(url: str, visit: link_probe.ProbeResult) -> Check:
+    """Record a result. A link is marked gone only after several consecutive failures."""
+    check = Check.objects.filter(address=url).first() or Check(address=url, state=LinkState.ANSWERS)
     check.failures = check.failures + 1 if visit.state == LinkState.GONE else 0
-    if visit.state != LinkState.GONE or check.failures >= DEAD_AFTER:
+    if visit.state != LinkState.GONE or check.failures >= FAILURES_BEFORE_DEAD:
         check.state = visit.state
     check.answer, check.at = visit.answer, clock.now()
     check.save()

@@ -1,4 +1,4 @@
-"""References in and out: one sheet, all that a list finds, a file that somebody brings."""
+"""Views to export articles as citations and to import bibliography files."""
 
 from typing import Any
 
@@ -10,29 +10,29 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from boucle.after.library.articles import detail
 from boucle.after.library.engine import formats, items
 from boucle.after.library.forms.files import TextFileForm
 from boucle.after.library.models import Sheet
-from boucle.after.library.queries import finding
-from boucle.after.library.references import actions as references_actions
+from boucle.after.library.queries import lookups
+from boucle.after.library.references import actions
 from boucle.after.library.references import items as references_items
-from boucle.after.library.sheets import pages
-from boucle.after.library.views import frames
-from boucle.commons.search.lists import paging, reading
-from boucle.foundation.accounts import rules as accounts
+from boucle.after.library.views import base
+from boucle.commons.search.lists import pagination, parser
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import downloads, ready
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations.views import standing
+from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
-HEAVIEST = 2 * 1024 * 1024  # bytes: some ten thousand references
+MAX_FILE_BYTES = 2 * 1024 * 1024  # about ten thousand references
 
 
 class ReferencesForm(TextFileForm):
-    heaviest = HEAVIEST
-    too_heavy = gettext_lazy("This file weighs more than 2 MB: cut it in two.")
-    empty = gettext_lazy("Choose a file, or paste its text.")
+    max_bytes = MAX_FILE_BYTES
+    too_large_message = gettext_lazy("This file weighs more than 2 MB: cut it in two.")
+    empty_message = gettext_lazy("Choose a file, or paste its text.")
 
     file = forms.FileField(
         label=gettext_lazy("A file"),
@@ -44,84 +44,89 @@ class ReferencesForm(TextFileForm):
     text = forms.CharField(
         label=gettext_lazy("Or its text, pasted"),
         required=False,
-        max_length=HEAVIEST,
+        max_length=MAX_FILE_BYTES,
         widget=forms.Textarea(attrs={"rows": 10, "spellcheck": "false"}),
     )
 
 
-MOST = 1000
+MAX_EXPORTED_REFERENCES = 1000
 
 
 @require_safe
-def cite_sheet(request: HttpRequest, reference: str, name: str) -> HttpResponseBase:
-    """A sheet as a reference; of a session, with the references that were given there."""
-    sheet = frames.find_readable_sheet(request, reference)
-    sheets = [sheet, *pages.list_session_references(sheet)]
-    return standing.share_page(request, send_references(sheets, name, sheet.contribution.reference))
+def download_citation(request: HttpRequest, reference: str, name: str) -> HttpResponseBase:
+    """Download an article's citation; for a session, with the references given there."""
+    article = base.get_readable_article(request, reference)
+    articles = [article, *detail.list_session_references(article)]
+    return layout.cache_if_anonymous(
+        request, _build_references_response(articles, name, article.contribution.reference)
+    )
 
 
 @require_safe
-def cite_list(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
-    """The references of a list: the same filter as the page, up to a thousand."""
-    place = standing.enter_territory(request, slug)
-    search_filter, _sentences = reading.read_filter(request.GET, place, "sheet")
-    ids = [row.id for row in paging.list_every_row(search_filter)][:MOST]
-    by_id = {sheet.pk: sheet for sheet in finding.select_public_sheets().filter(pk__in=ids)}
-    return ready.public(send_references([by_id[each] for each in ids if each in by_id], name, place.slug), place)
+def download_citations(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
+    """Download the citations of a filtered article list, up to a thousand."""
+    place = layout.enter_territory(request, slug)
+    search_filter, _sentences = parser.parse_filter(request.GET, place, "sheet")
+    ids = [row.id for row in pagination.iter_all_rows(search_filter)][:MAX_EXPORTED_REFERENCES]
+    by_id = {article.pk: article for article in lookups.select_public_articles().filter(pk__in=ids)}
+    return page_cache.mark_public(
+        _build_references_response([by_id[each] for each in ids if each in by_id], name, place.slug), place
+    )
 
 
-def send_references(sheets: list[Sheet], name: str, called: str) -> HttpResponse:
+def _build_references_response(articles: list[Sheet], name: str, basename: str) -> HttpResponse:
     form = formats.FORMATS.get(name)
     if form is None:
         raise Http404
-    response = HttpResponse(references_items.write_references(sheets, name), content_type=form.type)
-    return downloads.as_file(response, f"boucle-{called.lower()}.{form.ending}")
+    response = HttpResponse(references_items.serialize_references(articles, name), content_type=form.content_type)
+    return downloads.as_file(response, f"boucle-{basename.lower()}.{form.extension}")
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def bring_references(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Takes the references of a file, then says row by row what became of each."""
-    place = standing.enter_territory(request, slug)
-    accounts.check_coordinate(request.user, place.pk)
-    form = ReferencesForm(attempts.typed(request), request.FILES or None)
+def import_references(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Import references from a BibTeX, RIS or CSL-JSON file, and report each one's outcome."""
+    place = layout.enter_territory(request, slug)
+    accounts_rules.check_coordinate(request.user, place.pk)
+    form = ReferencesForm(form_actions.get_post_data(request), request.FILES or None)
     if not (form.is_bound and form.is_valid()):
         context = {"form": form, "place": place}
-        return standing.render_page(request, "library/keep/references.html", context, status=attempts.status_of(form))
+        return layout.render_page(
+            request, "library/keep/references.html", context, status=form_actions.get_form_status(form)
+        )
     assert isinstance(request.user, User)
-    told = report_taken(place, request.user, form.cleaned_data["text"])
-    return standing.render_page(request, "library/keep/references_told.html", {"place": place, **told})
+    report = _run_import(place, request.user, form.cleaned_data["text"])
+    return layout.render_page(request, "library/keep/references_told.html", {"place": place, **report})
 
 
-def report_taken(place: Territory, user: User, text: str) -> dict[str, Any]:
-    form, found = formats.read(text)
-    taken = [
-        (entry, references_actions.take_reference(territory=place, user=user, item=entry.item))
-        for entry in found.entries
+def _run_import(place: Territory, user: User, text: str) -> dict[str, Any]:
+    form, parsed = formats.parse_references(text)
+    imported = [
+        (entry, actions.import_reference(territory=place, user=user, item=entry.item)) for entry in parsed.entries
     ]
-    broken = [refusal.raw for refusal in found.refusals if refusal.why != "twice"]
+    broken = [rejected.raw for rejected in parsed.rejected if rejected.why != "twice"]
     return {
         "format": form.label,
-        "again": make_mending_form("\n\n".join(broken)) if broken else None,
-        "taken": [(entry.line, taken_reference.row) for entry, taken_reference in taken if taken_reference.is_new],
-        "known": [(entry.line, taken_reference.row) for entry, taken_reference in taken if not taken_reference.is_new],
-        "refused": [(refusal, explain_refused_reference(refusal)) for refusal in found.refusals],
+        "again": _build_retry_form("\n\n".join(broken)) if broken else None,
+        "taken": [(entry.line, result.contribution) for entry, result in imported if result.is_new],
+        "known": [(entry.line, result.contribution) for entry, result in imported if not result.is_new],
+        "refused": [(rejected, _get_rejection_message(rejected)) for rejected in parsed.rejected],
     }
 
 
-def make_mending_form(text: str) -> ReferencesForm:
-    """What was set aside, whole, in a form to correct it in."""
+def _build_retry_form(text: str) -> ReferencesForm:
+    """Prefill a form with the rejected entries, to be fixed and resubmitted."""
     form = ReferencesForm(initial={"text": text})
     form.fields["text"].label, form.fields["text"].required = _("Correct them, and send them again"), True
     return form
 
 
-def explain_refused_reference(refusal: items.Refusal) -> str:
+def _get_rejection_message(rejected: items.RejectedEntry) -> str:
     return {
         "syntax": _("This entry is not written as the format asks: a comma, a brace or its end is missing."),
         "name": _("The names of its authors could not be read: one comma at most between surname and first name."),
         "title": _("It has no title: nothing to find it by."),
         "twice": _("The same reference stands above in this file."),
         "empty": _("No reference was found: this is neither BibTeX, RIS nor CSL-JSON."),
-    }[refusal.why]
+    }[rejected.why]

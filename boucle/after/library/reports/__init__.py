@@ -1,1 +1,1 @@
-"""Reports of sessions: read from their text, checked, then published as sheets."""
+"""Session reports: parsed from text, reviewed, then published as articles."""

@@ -1,4 +1,4 @@
-"""A report of sessions: read, checked on one page, then published."""
+"""Views to import, review and publish a session report."""
 
 from typing import Any
 
@@ -13,23 +13,24 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.after.library.enums import Licence, Variety
+from boucle.after.library.enums import ArticleType, Licence
 from boucle.after.library.forms.files import TextFileForm
 from boucle.after.library.models import Draft
-from boucle.after.library.reports import checking, drafts, publishing
-from boucle.foundation.accounts import rules as accounts
-from boucle.foundation.accounts.views import who
+from boucle.after.library.reports import queries
+from boucle.after.library.reports.actions import drafts, publish
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import text
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations.views import standing
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 
-HEAVIEST = 1024 * 1024  # bytes: some three hundred pages
+MAX_FILE_BYTES = 1024 * 1024  # about three hundred pages
 
 
 class ReportForm(TextFileForm):
-    heaviest = HEAVIEST
-    too_heavy = gettext_lazy("This file weighs more than 1 MB: bring its text without the pictures.")
-    empty = gettext_lazy("Choose a file, or paste the text of the report.")
+    max_bytes = MAX_FILE_BYTES
+    too_large_message = gettext_lazy("This file weighs more than 1 MB: bring its text without the pictures.")
+    empty_message = gettext_lazy("Choose a file, or paste the text of the report.")
 
     file = forms.FileField(
         label=gettext_lazy("The report"),
@@ -40,13 +41,13 @@ class ReportForm(TextFileForm):
     text = forms.CharField(
         label=gettext_lazy("Or the text itself, pasted"),
         required=False,
-        max_length=HEAVIEST,
+        max_length=MAX_FILE_BYTES,
         widget=forms.Textarea(attrs={"rows": 14}),
     )
 
 
 class SessionForm(forms.Form):
-    """One session of a draft; its speakers and pieces are ticked by their number."""
+    """One session of a draft; speakers and pieces are selected by index."""
 
     title = forms.CharField(label=gettext_lazy("Theme"), max_length=120)
     date = forms.DateField(
@@ -64,7 +65,7 @@ class SessionForm(forms.Form):
             "aside": [number for number, piece in enumerate(pieces) if not piece["kept"]],
         }
         super().__init__(data, prefix=f"s{number}", initial=initial)
-        labels = dict(Variety.choices)
+        labels = dict(ArticleType.choices)
         rows = [{**piece, "variety_label": labels[piece["variety"]]} for piece in pieces]
         self.number, self.session = number, {**session, "pieces": rows}
         for name, offered in (("agreed", speakers), ("aside", pieces)):
@@ -72,18 +73,18 @@ class SessionForm(forms.Form):
             assert isinstance(field, forms.TypedMultipleChoiceField)
             field.choices = [(place, str(place)) for place in range(len(offered))]
 
-    def chosen(self, name: str) -> set[int]:
+    def get_selected(self, name: str) -> set[int]:
         return {int(value) for value in self[name].value() or [] if str(value).isdigit()}
 
     @property
     def agreed_numbers(self) -> set[int]:
-        return self.chosen("agreed")
+        return self.get_selected("agreed")
 
     @property
     def aside_numbers(self) -> set[int]:
-        return self.chosen("aside")
+        return self.get_selected("aside")
 
-    def typed(self) -> dict[str, Any]:
+    def get_corrections(self) -> dict[str, Any]:
         day = self.cleaned_data["date"]
         return {
             "title": text.clean_line(self.cleaned_data["title"]),
@@ -94,7 +95,7 @@ class SessionForm(forms.Form):
 
 
 class DraftForm(forms.Form):
-    """A whole draft: what it is called, its preface, each of its sessions."""
+    """A draft's title, preface and licence, with one SessionForm per session."""
 
     title = forms.CharField(label=gettext_lazy("Title of the report"), max_length=120)
     preface = forms.CharField(
@@ -112,8 +113,8 @@ class DraftForm(forms.Form):
     )
 
     def __init__(self, data: QueryDict | None, *, draft: Draft) -> None:
-        kept = {name: draft.found.get(name, "") for name in ("preface", "licence")}
-        super().__init__(data, initial={"title": draft.title[:120], **kept})
+        saved = {name: draft.found.get(name, "") for name in ("preface", "licence")}
+        super().__init__(data, initial={"title": draft.title[:120], **saved})
         self.sessions = [
             SessionForm(data, number=number, session=session) for number, session in enumerate(draft.found["sessions"])
         ]
@@ -121,82 +122,84 @@ class DraftForm(forms.Form):
     def is_valid(self) -> bool:
         return all([super().is_valid(), *(session_form.is_valid() for session_form in self.sessions)])
 
-    def typed(self) -> dict[str, Any]:
-        return {**self.cleaned_data, "sessions": [session_form.typed() for session_form in self.sessions]}
+    def get_corrections(self) -> dict[str, Any]:
+        return {**self.cleaned_data, "sessions": [session_form.get_corrections() for session_form in self.sessions]}
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def bring_report(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Reads a report: what is found in it is kept as a draft, and nothing is published."""
-    place = standing.enter_territory(request, slug)
-    accounts.check_coordinate(request.user, place.pk)
-    form = ReportForm(attempts.typed(request), request.FILES or None)
-    kept: list[Draft] = []
+def import_report(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Upload a report and parse it into a draft, publishing nothing."""
+    place = layout.enter_territory(request, slug)
+    accounts_rules.check_coordinate(request.user, place.pk)
+    form = ReportForm(form_actions.get_post_data(request), request.FILES or None)
+    saved: list[Draft] = []
 
-    def read() -> None:
-        typed = form.cleaned_data
-        kept.append(
-            checking.read_report(territory=place, user=who.member(request), words=typed["text"], form_key=typed["key"])
+    def create() -> None:
+        data = form.cleaned_data
+        saved.append(
+            drafts.create_draft(
+                territory=place, user=current_user.get_member(request), words=data["text"], form_key=data["key"]
+            )
         )
 
-    if form.is_bound and attempts.attempt(form, read):
-        return redirect("library:draft", kept[0].key)
-    context = {"form": form, "place": place, "drafts": drafts.list_drafts(place)}
-    return standing.render_page(request, "library/keep/import.html", context, status=attempts.status_of(form))
+    if form.is_bound and form_actions.run_form_action(form, create):
+        return redirect("library:draft", saved[0].key)
+    context = {"form": form, "place": place, "drafts": queries.list_drafts(place)}
+    return layout.render_page(request, "library/keep/import.html", context, status=form_actions.get_form_status(form))
 
 
-def find_own_draft(request: HttpRequest, key: str) -> Draft:
-    """Raises Http404 for whoever does not coordinate: a draft names people."""
-    draft = drafts.find_draft(key)
-    if draft is None or not accounts.can_coordinate(request.user, draft.territory_id):
+def _get_draft_or_404(request: HttpRequest, key: str) -> Draft:
+    """Raises Http404 unless the user coordinates its territory, since drafts hold personal names."""
+    draft = queries.find_draft(key)
+    if draft is None or not accounts_rules.can_coordinate(request.user, draft.territory_id):
         raise Http404
-    standing.dress(request, draft.territory)
+    layout.set_nearest_page_context(request, draft.territory)
     return draft
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def check_draft_page(request: HttpRequest, key: str) -> HttpResponseBase:
-    """What was read, to be checked: saved as often as wished, then published as a whole."""
-    draft = find_own_draft(request, key)
+def review_draft(request: HttpRequest, key: str) -> HttpResponseBase:
+    """Review and correct a parsed report, then publish it as a whole."""
+    draft = _get_draft_or_404(request, key)
     if draft.is_waiting or draft.is_done:
         name = "library/keep/draft_progress.html" if draft.is_waiting else "library/keep/draft_done.html"
-        return standing.render_page(request, name, describe_progress(draft))
-    form = DraftForm(attempts.typed(request), draft=draft)
+        return layout.render_page(request, name, _build_draft_context(draft))
+    form = DraftForm(form_actions.get_post_data(request), draft=draft)
 
     def save() -> None:
-        checking.correct_draft(draft=draft, user=who.member(request), **form.typed())
+        drafts.correct_draft(draft=draft, user=current_user.get_member(request), **form.get_corrections())
         if "publish" in request.POST:
-            publishing.ask_to_publish(draft=draft, user=who.member(request))
+            publish.queue_draft(draft=draft, user=current_user.get_member(request))
 
-    if form.is_bound and attempts.attempt(form, save):
+    if form.is_bound and form_actions.run_form_action(form, save):
         if "publish" not in request.POST:
             messages.success(request, _("Kept. Nothing is published yet."))
         return redirect("library:draft", draft.key)
     draft.refresh_from_db()
     context = {
-        **describe_progress(draft),
+        **_build_draft_context(draft),
         "form": form,
-        "counted": drafts.count_draft(draft),
-        "warnings": drafts.list_warnings(draft),
+        "counted": queries.count_draft_contents(draft),
+        "warnings": queries.list_warnings(draft),
     }
-    return standing.render_page(request, "library/keep/draft.html", context, status=attempts.status_of(form))
+    return layout.render_page(request, "library/keep/draft.html", context, status=form_actions.get_form_status(form))
 
 
-def describe_progress(draft: Draft) -> dict[str, Any]:
+def _build_draft_context(draft: Draft) -> dict[str, Any]:
     return {"draft": draft, "place": draft.territory}
 
 
 @never_cache
 @require_safe
 @login_required
-def show_progress_bar(request: HttpRequest, key: str) -> HttpResponseBase:
-    """The progress bar alone; once the work is done, or given back, it sends the page there."""
-    draft = find_own_draft(request, key)
-    response = render(request, "library/keep/draft_bar.html", describe_progress(draft))
+def draft_progress(request: HttpRequest, key: str) -> HttpResponseBase:
+    """Return a draft's progress bar, with an htmx redirect once publication ends or fails."""
+    draft = _get_draft_or_404(request, key)
+    response = render(request, "library/keep/draft_bar.html", _build_draft_context(draft))
     if not draft.is_waiting:
         response["HX-Redirect"] = reverse("library:draft", args=[draft.key])
     return response
@@ -205,10 +208,12 @@ def show_progress_bar(request: HttpRequest, key: str) -> HttpResponseBase:
 @never_cache
 @require_POST
 @login_required
-def discard_page(request: HttpRequest, key: str) -> HttpResponseBase:
-    """Throws a draft away; what was published of it stays."""
-    draft = find_own_draft(request, key)
-    thrown = _("The draft is thrown away, with the names in it.")
-    if attempts.act(request, thrown, lambda: checking.discard_draft(draft=draft, user=who.member(request))):
+def discard_draft(request: HttpRequest, key: str) -> HttpResponseBase:
+    """Delete a draft; articles already published stay."""
+    draft = _get_draft_or_404(request, key)
+    message = _("The draft is thrown away, with the names in it.")
+    if form_actions.run_with_message(
+        request, message, lambda: drafts.discard_draft(draft=draft, user=current_user.get_member(request))
+    ):
         return redirect("library:list", draft.territory.slug)
     return redirect("library:draft", draft.key)

@@ -1,7 +1,7 @@
-"""Routes, by what people come for."""
+"""URL configuration of the library app."""
 
-from boucle.after.library.urls import keeping, notebooks, reading, writing
+from boucle.after.library.urls import notebooks, public, submissions, transfers
 
 app_name = "library"
 
-urlpatterns = [*keeping.patterns, *notebooks.patterns, *reading.patterns, *writing.patterns]
+urlpatterns = [*transfers.patterns, *notebooks.patterns, *public.patterns, *submissions.patterns]

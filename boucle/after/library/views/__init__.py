@@ -1,1 +1,1 @@
-"""Pages of the library."""
+"""Shared view code of the library app."""

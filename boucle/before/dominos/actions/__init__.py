@@ -1,1 +1,1 @@
-"""Makes the demo's dominoes."""
+"""Demo data seeding for dominoes."""

@@ -1,1 +1,1 @@
-"""Figures that people contest, and what becomes of them."""
+"""Public challenges to an inventory's figures."""

@@ -1,4 +1,4 @@
-"""A figure is contested: the form, its page, the private link of whoever brought it, the answer."""
+"""Challenge views: submit, track, read and answer."""
 
 from typing import Any
 
@@ -12,29 +12,30 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.before.dominos.challenges import actions as challenges_actions
-from boucle.before.dominos.inventory import access, contents
+from boucle.before.dominos.challenges import actions
+from boucle.before.dominos.inventory import access
+from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.inventory.forms import HoursField, PercentField
 from boucle.before.dominos.models import Challenge, Dependency, Service
 from boucle.before.dominos.models.challenge import Fate
-from boucle.before.dominos.models.provenance import OF_SERVICE, Figure
+from boucle.before.dominos.models.provenance import SERVICE_FIGURES, Figure
 from boucle.before.dominos.queries import figures
-from boucle.foundation.core import ready
-from boucle.foundation.guard import actions as guard
+from boucle.foundation.core import page_cache
+from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
-from boucle.foundation.lifecycle import queries as lifecycle
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations.views import standing
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 
-REFUSED, TOO_MANY = 422, 429
-SHOWN = 200
+STATUS_INVALID, STATUS_THROTTLED = 422, 429
+MAX_CHALLENGES_SHOWN = 200
 
 
 class ChallengeForm(GuardedForm):
-    """The fields of one figure: hours, people or a chance. All may stay empty: a doubt is worth saying."""
+    """The value fields depend on the figure and are optional: one may doubt a figure without proposing another."""
 
     text = forms.CharField(
         label=gettext_lazy("What you know"),
@@ -51,21 +52,21 @@ class ChallengeForm(GuardedForm):
     def __init__(self, *args: Any, figure: Figure, **options: Any) -> None:
         super().__init__(*args, **options)
         self.figure = figure
-        self.names = add_value_fields(self, figure)
+        self.names = _add_value_fields(self, figure)
 
     @property
     def values(self) -> list[forms.BoundField]:
         return [self[name] for name in self.names]
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean()
+        cleaned = super().clean()
         if not self.errors:
-            typed["kept"] = join_value(self, self.figure, typed)
-        return typed
+            cleaned["kept"] = _serialize_value(self, self.figure, cleaned)
+        return cleaned
 
 
-def add_value_fields(form: forms.Form, figure: Figure) -> list[str]:
-    """The fields in which the value of this figure is typed."""
+def _add_value_fields(form: forms.Form, figure: Figure) -> list[str]:
+    """Add the figure's value fields to the form and return their names."""
     fields: dict[str, forms.Field]
     if figure == Figure.AUTONOMY:
         fields = {
@@ -87,24 +88,24 @@ def add_value_fields(form: forms.Form, figure: Figure) -> list[str]:
     return list(fields)
 
 
-def join_value(form: forms.Form, figure: Figure, typed: dict[str, Any]) -> str:
-    """The value as a history keeps it; empty when none is said."""
+def _serialize_value(form: forms.Form, figure: Figure, cleaned: dict[str, Any]) -> str:
+    """Return the value in the history's format, or "" if none was entered."""
     if figure == Figure.AUTONOMY:
-        if typed["likely"] is None:
+        if cleaned["likely"] is None:
             return ""
-        low = typed["low"] if typed["low"] is not None else typed["likely"]
-        high = typed["high"] if typed["high"] is not None else typed["likely"]
-        if not low <= typed["likely"] <= high:
+        low = cleaned["low"] if cleaned["low"] is not None else cleaned["likely"]
+        high = cleaned["high"] if cleaned["high"] is not None else cleaned["likely"]
+        if not low <= cleaned["likely"] <= high:
             form.add_error("likely", _("The likely autonomy lies between the shortest and the longest."))
-        return f"{low}/{typed['likely']}/{high}"
-    value = next(typed[name] for name in ("number", "chance", "time") if name in typed)
+        return f"{low}/{cleaned['likely']}/{high}"
+    value = next(cleaned[name] for name in ("number", "chance", "time") if name in cleaned)
     return "" if value is None else f"{value:g}" if isinstance(value, float) else str(value)
 
 
 class AnswerForm(forms.Form):
     fate = forms.ChoiceField(
         label=gettext_lazy("What becomes of it"),
-        choices=[(one.value, one.label) for one in (Fate.CHANGED, Fate.KEPT)],
+        choices=[(fate.value, fate.label) for fate in (Fate.CHANGED, Fate.KEPT)],
         widget=forms.RadioSelect,
     )
     reason = forms.CharField(
@@ -115,68 +116,73 @@ class AnswerForm(forms.Form):
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def contest_figure(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
-    """For any public figure: `?figure=`, and `supplier=` for one of a dependency."""
-    inventory = access.open_for_reading(request, slug, is_whole=False)
-    service = contents.find_service(inventory, code, is_whole=False)
+def create_challenge(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
+    """Challenge a public figure, named by `?figure=` and, for a dependency, `supplier=`."""
+    inventory = access.get_readable_inventory(request, slug, is_whole=False)
+    service = inventory_queries.find_service(inventory, code, is_whole=False)
     if service is None:
         raise Http404
     service.inventory = inventory
-    row, figure = find_contested_figure(request, service)
-    visitor = guard_rules.visitor(request)
+    row, figure = _get_figure_or_404(request, service)
+    visitor = guard_rules.get_visitor(request)
     form = ChallengeForm(request.POST if request.method == "POST" else None, figure=figure, visitor=visitor)
-    context = {"inventory": inventory, "service": service, "row": row, "form": form, **describe_figure(row, figure)}
-    context["must_prove"] = visitor.is_warm
+    context = {
+        "inventory": inventory,
+        "service": service,
+        "row": row,
+        "form": form,
+        **_build_figure_context(row, figure),
+    }
+    context["must_prove"] = visitor.is_busy
     if request.method != "POST":
-        return ready.private(render(request, "dominos/contest.html", context))
-    guard.count_sending(network=visitor.network)
+        return page_cache.mark_private(render(request, "dominos/contest.html", context))
+    guard_actions.record_submission(network=visitor.network)
     if not form.is_valid():
-        status = TOO_MANY if visitor.is_hot else REFUSED
-        return ready.private(render(request, "dominos/contest.html", context, status=status))
-    return send_challenge(request, row, figure, form, context)
+        status = STATUS_THROTTLED if visitor.is_blocked else STATUS_INVALID
+        return page_cache.mark_private(render(request, "dominos/contest.html", context, status=status))
+    return _submit_form(request, row, figure, form, context)
 
 
-def send_challenge(
+def _submit_form(
     request: HttpRequest,
     row: Service | Dependency,
     figure: Figure,
     form: ChallengeForm,
     context: dict[str, Any],
 ) -> HttpResponseBase:
-    typed = form.cleaned_data
+    cleaned = form.cleaned_data
     try:
-        made = challenges_actions.bring_challenge(
+        proposed = actions.submit_challenge(
             row=row,
             figure=figure,
-            text=typed["text"],
-            value=typed["kept"],
-            source=typed["source"],
-            form_key=typed["key"],
+            text=cleaned["text"],
+            value=cleaned["kept"],
+            source=cleaned["source"],
+            form_key=cleaned["key"],
         )
-    except NotPossible as refusal:
-        form.add_error(None, str(refusal))
-        return ready.private(render(request, "dominos/contest.html", context, status=REFUSED))
-    follow_url = reverse("dominos:follow_challenge", args=[made.secret]) if made.secret else ""
-    context |= {"contribution": made.contribution, "follow_url": follow_url}
-    return ready.private(render(request, "dominos/contested.html", context))
+    except NotAllowedError as error:
+        form.add_error(None, str(error))
+        return page_cache.mark_private(render(request, "dominos/contest.html", context, status=STATUS_INVALID))
+    follow_url = reverse("dominos:follow_challenge", args=[proposed.secret]) if proposed.secret else ""
+    context |= {"contribution": proposed.contribution, "follow_url": follow_url}
+    return page_cache.mark_private(render(request, "dominos/contested.html", context))
 
 
-def find_contested_figure(request: HttpRequest, service: Service) -> tuple[Service | Dependency, Figure]:
-    """Raises Http404 for what is no public figure of this service."""
+def _get_figure_or_404(request: HttpRequest, service: Service) -> tuple[Service | Dependency, Figure]:
     figure, supplier = request.GET.get("figure", ""), request.GET.get("supplier", "")
     if figure not in Figure.values:
         raise Http404
-    if figure in OF_SERVICE:
+    if figure in SERVICE_FIGURES:
         return service, Figure(figure)
-    needs = service.needs.select_related("supplier").filter(supplier__code=supplier, supplier__is_open=True)
-    dependency = needs.first()
+    dependencies = service.needs.select_related("supplier").filter(supplier__code=supplier, supplier__is_open=True)
+    dependency = dependencies.first()
     if dependency is None:
         raise Http404
     dependency.service = service
     return dependency, Figure(figure)
 
 
-def describe_figure(row: Service | Dependency, figure: Figure) -> dict[str, Any]:
+def _build_figure_context(row: Service | Dependency, figure: Figure) -> dict[str, Any]:
     sourced_figures = figures.list_figures(row, row.provenances.order_by("pk"))
     return {"told": next(sourced_figure for sourced_figure in sourced_figures if sourced_figure.figure == figure)}
 
@@ -184,82 +190,91 @@ def describe_figure(row: Service | Dependency, figure: Figure) -> dict[str, Any]
 @never_cache
 @require_safe
 def follow_challenge(request: HttpRequest, secret: str) -> HttpResponseBase:
-    """What became of it, with the reason. 404 for an address that opens nothing."""
-    contribution = lifecycle.by_secret(secret)
-    challenge = find_challenge(contribution.reference) if contribution is not None else None
+    """Show a challenge's status and answer to its author, by private link."""
+    contribution = lifecycle_queries.find_by_secret(secret)
+    challenge = _find_challenge(contribution.reference) if contribution is not None else None
     if contribution is None or challenge is None:
         raise Http404
-    standing.dress(request, challenge.service.inventory.territory)
-    context = {**describe_challenge(challenge), "last": lifecycle.last_transition(contribution), "is_author": True}
-    return ready.private(render(request, "dominos/challenge.html", context))
+    layout.set_nearest_page_context(request, challenge.service.inventory.territory)
+    context = {
+        **_build_challenge_context(challenge),
+        "last": lifecycle_queries.get_last_transition(contribution),
+        "is_author": True,
+    }
+    return page_cache.mark_private(render(request, "dominos/challenge.html", context))
 
 
 @require_safe
-def show_challenge(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """A published one, about a figure that is public."""
-    challenge = find_challenge(reference)
+def challenge_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Show a published challenge to a public figure."""
+    challenge = _find_challenge(reference)
     if (
         challenge is None
         or challenge.contribution.state not in (State.PUBLISHED, State.ARCHIVED)
-        or not is_figure_public(challenge)
+        or not _is_figure_public(challenge)
     ):
         raise Http404
     inventory = challenge.service.inventory
-    standing.dress(request, inventory.territory)
-    return access.share_response(
-        request, render(request, "dominos/challenge.html", describe_challenge(challenge)), inventory, is_whole=False
+    layout.set_nearest_page_context(request, inventory.territory)
+    return access.set_cache_policy(
+        request,
+        render(request, "dominos/challenge.html", _build_challenge_context(challenge)),
+        inventory,
+        is_whole=False,
     )
 
 
-def find_challenge(reference: str) -> Challenge | None:
+def _find_challenge(reference: str) -> Challenge | None:
     challenges = Challenge.objects.select_related(
         "contribution", "service__inventory__territory", "dependency__supplier", "contribution__territory"
     )
     return challenges.filter(contribution__reference=reference).first()
 
 
-def is_figure_public(challenge: Challenge) -> bool:
+def _is_figure_public(challenge: Challenge) -> bool:
     supplier = challenge.dependency.supplier if challenge.dependency else None
     return challenge.service.inventory.is_open and challenge.service.is_open and (supplier is None or supplier.is_open)
 
 
-def describe_challenge(challenge: Challenge) -> dict[str, Any]:
+def _build_challenge_context(challenge: Challenge) -> dict[str, Any]:
     return {
         "row": challenge,
         "inventory": challenge.service.inventory,
         "service": challenge.service,
-        "is_public": is_figure_public(challenge),
-        "former": figures.say_figure(challenge.figure, challenge.former),
-        "value": figures.say_figure(challenge.figure, challenge.value),
+        "is_public": _is_figure_public(challenge),
+        "former": figures.format_figure(challenge.figure, challenge.former),
+        "value": figures.format_figure(challenge.figure, challenge.value),
     }
 
 
 @require_safe
-@access.keep_private
-def show_challenges(request: HttpRequest, slug: str) -> HttpResponseBase:
-    inventory, _user = access.open_for_keeping(request, slug)
+@access.require_sign_in
+def challenge_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List an inventory's pending and published challenges, for its coordinators."""
+    inventory, _user = access.get_managed_inventory(request, slug)
     challenges = Challenge.objects.filter(service__inventory=inventory).select_related("contribution", "service")
-    shown = challenges.filter(contribution__state__in=[State.PROPOSED, State.PUBLISHED])[:SHOWN]
-    return access.render_keeping(request, inventory, "challenges", {"rows": list(shown)})
+    shown = challenges.filter(contribution__state__in=[State.PROPOSED, State.PUBLISHED])[:MAX_CHALLENGES_SHOWN]
+    return access.render_manage_page(request, inventory, "challenges", {"rows": list(shown)})
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.keep_private
-def decide_challenge(request: HttpRequest, slug: str, reference: str) -> HttpResponseBase:
-    inventory, user = access.open_for_keeping(request, slug)
-    challenge = find_challenge(reference)
+@access.require_sign_in
+def answer_challenge(request: HttpRequest, slug: str, reference: str) -> HttpResponseBase:
+    """Accept or decline a challenge, with a reason."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    challenge = _find_challenge(reference)
     if challenge is None or challenge.service.inventory_id != inventory.pk:
         raise Http404
-    form = AnswerForm(attempts.typed(request))
-    if attempts.attempt(
-        form, lambda: challenges_actions.answer_challenge(challenge=challenge, user=user, **form.cleaned_data)
+    form = AnswerForm(form_actions.get_post_data(request))
+    if form_actions.run_form_action(
+        form, lambda: actions.answer_challenge(challenge=challenge, user=user, **form.cleaned_data)
     ):
         messages.success(request, _("It is answered: whoever brought it reads why."))
-        return access.lead_back("challenges", inventory)
+        return access.redirect_to("challenges", inventory)
     context = {
         "row": challenge,
         "form": form,
-        "former": figures.say_figure(challenge.figure, challenge.former),
-        "value": figures.say_figure(challenge.figure, challenge.value),
+        "former": figures.format_figure(challenge.figure, challenge.former),
+        "value": figures.format_figure(challenge.figure, challenge.value),
     }
-    return access.render_keeping(request, inventory, "answer", context, status=attempts.status_of(form))
+    return access.render_manage_page(request, inventory, "answer", context, status=form_actions.get_form_status(form))

@@ -1,7 +1,7 @@
-"""Monte-Carlo: the same outages with autonomies drawn by lot, and how far the results spread.
+"""Monte Carlo simulation: repeat the same outages with random autonomies.
 
-Each gate's autonomy follows the triangular law of its least, likely and most, rounded to the minute; with the
-probability `failure` its backup does not start, and it has none. Draw number i takes its seed from (seed, i) alone.
+Each gate's autonomy follows a triangular distribution (low, likely, high), rounded to the minute; with probability
+`failure` its backup does not start. Draw i is seeded from (seed, i) alone.
 """
 
 from dataclasses import dataclass
@@ -9,20 +9,21 @@ from typing import Any
 
 import numpy as np
 
-from boucle.before.dominos.engine import later as changes
-from boucle.before.dominos.engine import run, spread, tally
-from boucle.before.dominos.engine.later import NOTHING, Later
+from boucle.before.dominos.engine import parallel, run, tally, timed_changes
 from boucle.before.dominos.engine.model import Floats, Ints, Longs, Model
+from boucle.before.dominos.engine.timed_changes import NO_CHANGES, TimedChanges
 from boucle.before.dominos.engine.timeline import NEVER, Losses, Outages
 
-SIZE = 14_000_000  # services and gates drawn together
-LEVELS = (0.05, 0.5, 0.95)
+MAX_BATCH_CELLS = 14_000_000  # services plus gates, over the draws of one batch
+QUANTILES = (0.05, 0.5, 0.95)
 
 
 @dataclass(frozen=True)
 class Draws:
-    """One row for each draw: person-hours by place and by vulnerability, and the first loss of each kind that is
-    vital, in minutes, NEVER when it holds. `lost[service]`: in how many draws it is lost at all."""
+    """One row per draw: person-hours by place and vulnerability, and each vital kind's first loss (minute, or NEVER).
+
+    `lost[service]` counts the draws in which the service is lost.
+    """
 
     by_place: Floats
     by_vulnerability: Floats
@@ -37,7 +38,7 @@ class Draws:
 
 @dataclass(frozen=True)
 class Band:
-    """The mean, and the bounds between which nine draws in ten lie, around the middle one."""
+    """The mean, and the 5th, 50th and 95th percentiles."""
 
     mean: float
     low: float
@@ -46,22 +47,21 @@ class Band:
 
 
 @dataclass(frozen=True)
-class Work:
+class SharedInput:
     model: Model
     outages: Outages
     horizon: int
     seed: int
-    later: Later
+    later: TimedChanges
 
 
 def draw(
-    model: Model, outages: Outages, horizon: int, draws: int, seed: int, *, later: Later = NOTHING, **how: Any
+    model: Model, outages: Outages, horizon: int, draws: int, seed: int, *, later: TimedChanges = NO_CHANGES, **how: Any
 ) -> Draws:
-    """`later`: what changes while the run goes on. `how`: workers, cluster (see spread); they change nothing of what is
-    found."""
-    count = min(draws, -(-draws * (len(model) + model.gates + 1) // SIZE))
+    """`later` holds mid-run changes. `how` takes `workers` or `cluster`, which never change the result."""
+    count = min(draws, -(-draws * (len(model) + model.gates + 1) // MAX_BATCH_CELLS))
     parts = [range(draws * part // count, draws * (part + 1) // count) for part in range(count)]
-    found = spread.spread(some, Work(model, outages, horizon, seed, later), parts, **how)
+    found = parallel.parallel_map(_run_draws, SharedInput(model, outages, horizon, seed, later), parts, **how)
     return Draws(
         np.concatenate([part.by_place for part in found]),
         np.concatenate([part.by_vulnerability for part in found]),
@@ -71,50 +71,50 @@ def draw(
 
 
 def band(values: Floats) -> Band:
-    low, middle, high = np.quantile(values, LEVELS).tolist()
+    low, middle, high = np.quantile(values, QUANTILES).tolist()
     return Band(float(values.mean()), low, middle, high)
 
 
-def some(work: Work, numbers: range) -> Draws:
+def _run_draws(work: SharedInput, numbers: range) -> Draws:
     model, copies = work.model, len(numbers)
-    autonomy, later = lots(work, numbers)
+    autonomy, later = _sample_batch(work, numbers)
     outages = work.outages.in_each(copies)
     losses = run.run(model, outages, work.horizon, copies=copies, autonomy=autonomy, explains=False, later=later)
     services = model.services
     is_lost = np.zeros(losses.services, bool)
     is_lost[losses.service] = True
     return Draws(
-        tally.by(services.place, model, losses),
-        tally.by(services.vulnerability, model, losses),
-        first_breaks(model, losses, copies),
+        tally.sum_by_column(services.place, model, losses),
+        tally.sum_by_column(services.vulnerability, model, losses),
+        _compute_first_breaks(model, losses, copies),
         is_lost.reshape(len(model), copies).sum(axis=1),
     )
 
 
-def lots(work: Work, numbers: range) -> tuple[Ints, Later]:
-    """What is drawn for these numbers: the autonomy of each gate of each copy, and what changes later."""
+def _sample_batch(work: SharedInput, numbers: range) -> tuple[Ints, TimedChanges]:
+    """Return every gate's autonomy in each of these draws, and their mid-run changes."""
     model = work.model
-    reserves, luck = (
-        np.stack(one) for one in zip(*(sampled(model, work.seed, number) for number in numbers), strict=True)
+    reserves, variates = (
+        np.stack(arrays) for arrays in zip(*(sample_gates(model, work.seed, number) for number in numbers), strict=True)
     )
-    autonomy = np.where(luck < model.failure, 0, reserves).astype(np.int32).T.ravel()
-    return autonomy, changes.drawn(model, work.later, reserves, luck)
+    autonomy = np.where(variates < model.failure, 0, reserves).astype(np.int32).T.ravel()
+    return autonomy, timed_changes.expand_for_draws(model, work.later, reserves, variates)
 
 
-def autonomies(model: Model, seed: int, number: int) -> Ints:
-    """Those of draw `number`, one for each gate, in minutes."""
-    reserves, luck = sampled(model, seed, number)
-    return np.where(luck < model.failure, 0, reserves).astype(np.int32)
+def sample_autonomies(model: Model, seed: int, number: int) -> Ints:
+    """Return each gate's autonomy in draw `number`, in minutes."""
+    reserves, variates = sample_gates(model, seed, number)
+    return np.where(variates < model.failure, 0, reserves).astype(np.int32)
 
 
-def sampled(model: Model, seed: int, number: int) -> tuple[Ints, Floats]:
-    """What each gate has where its backup starts, in minutes, and the luck by which it does."""
-    chance = np.random.default_rng(np.random.SeedSequence(seed, spawn_key=(number,)))
-    return triangular(model, chance.random(model.gates)), chance.random(model.gates)
+def sample_gates(model: Model, seed: int, number: int) -> tuple[Ints, Floats]:
+    """Return each gate's reserve in minutes, and the uniform variate that decides whether its backup starts."""
+    rng = np.random.default_rng(np.random.SeedSequence(seed, spawn_key=(number,)))
+    return _triangular_quantile(model, rng.random(model.gates)), rng.random(model.gates)
 
 
-def triangular(model: Model, level: Floats) -> Ints:
-    """The quantile at this level of each gate's triangular law, by its inverse."""
+def _triangular_quantile(model: Model, level: Floats) -> Ints:
+    """Inverse CDF of each gate's triangular distribution."""
     low, middle, high = (values.astype(float) for values in (model.low, model.autonomy, model.high))
     rising, falling, width = middle - low, high - middle, high - low
     is_low = level * width < rising
@@ -123,11 +123,11 @@ def triangular(model: Model, level: Floats) -> Ints:
     return found
 
 
-def first_breaks(model: Model, losses: Losses, copies: int) -> Ints:
+def _compute_first_breaks(model: Model, losses: Losses, copies: int) -> Ints:
     kinds = len(model.services.kind.names)
     found = np.full(copies * kinds, NEVER, np.int32)
     service, copy = np.divmod(losses.service, copies)
     vital = model.services.is_vital[service]
-    place = copy * kinds + model.services.kind.codes[service]
-    np.minimum.at(found, place[vital], losses.start[vital])
+    index = copy * kinds + model.services.kind.codes[service]
+    np.minimum.at(found, index[vital], losses.start[vital])
     return found.reshape(copies, kinds)

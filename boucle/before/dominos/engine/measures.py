@@ -1,31 +1,30 @@
-"""What a measure would spare: the same outages before and after, the best measure first."""
+"""Rank measures by the person-hours that they save on the same outages."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 import numpy as np
 
-from boucle.before.dominos.engine import later, run, tally
-from boucle.before.dominos.engine.later import Later
+from boucle.before.dominos.engine import run, tally, timed_changes
 from boucle.before.dominos.engine.model import Floats, Longs, Model
+from boucle.before.dominos.engine.timed_changes import TimedChanges
 from boucle.before.dominos.engine.timeline import Outages
 from boucle.before.dominos.enums import Change
 
-EVERY = -1
+ALL_GATES = -1
 
 
 @dataclass(frozen=True)
 class Part:
-    """One change to one service; `supplier` says behind which of its gates, EVERY for all.
+    """One change to one service, from minute `start`; `supplier` selects the gate, ALL_GATES for all.
 
-    `value` in minutes for an autonomy or a restart, in sixtieths for a refill, from 0 to 1 for a failure; it holds from
-    minute `start` of the run.
+    `value` is minutes for an autonomy or restart, sixtieths for a refill, or a failure probability.
     """
 
     service: int
     what: str
     value: float = 0.0
-    supplier: int = EVERY
+    supplier: int = ALL_GATES
     start: int = 0
 
 
@@ -38,7 +37,7 @@ class Measure:
 
 @dataclass(frozen=True)
 class Benefit:
-    """Person-hours before, after and spared, by place too."""
+    """Person-hours before and after a measure, and those saved by place."""
 
     measure: Measure
     before: float
@@ -54,45 +53,45 @@ def compare(model: Model, outages: Outages, horizon: int, measures: Sequence[Mea
     before = tally.tally(model, run.run(model, outages, horizon))
     benefits = []
     for measure in measures:
-        changed, left, then = apply(model, outages, measure)
-        after = tally.tally(changed, run.run(changed, left, horizon, later=then))
+        changed, remaining, mid_run_changes = apply_measure(model, outages, measure)
+        after = tally.tally(changed, run.run(changed, remaining, horizon, later=mid_run_changes))
         benefits.append(Benefit(measure, before.total, after.total, before.by_place - after.by_place))
     return sorted(benefits, key=lambda benefit: (-benefit.spared, benefit.measure.name))
 
 
-def apply(model: Model, outages: Outages, measure: Measure) -> tuple[Model, Outages, Later]:
-    """The territory with the measure, what is still cut, and what changes after the beginning."""
+def apply_measure(model: Model, outages: Outages, measure: Measure) -> tuple[Model, Outages, TimedChanges]:
+    """Return the changed model, the remaining outages and the mid-run changes."""
     rows: list[tuple[Change, int, int, float]] = []
     for part in measure.parts:
         if part.what == Change.SHELTERED:
-            outages = sheltered(outages, part)
+            outages = _shelter_service(outages, part)
         elif part.start:
-            rows += [(Change(part.what), row, part.start, part.value) for row in rows_of(model, part)]
+            rows += [(Change(part.what), row, part.start, part.value) for row in _list_target_rows(model, part)]
         elif part.what == Change.RESTART:
             restart = model.services.restart.copy()
             restart[part.service] = part.value
             model = replace(model, services=replace(model.services, restart=restart))
         else:
-            model = reserve(model, part)
+            model = _change_reserve(model, part)
     has_refill = model.has_refill or any(what == Change.REFILL and value for what, *_, value in rows)
-    return replace(model, has_refill=has_refill), outages, later.later(rows)
+    return replace(model, has_refill=has_refill), outages, timed_changes.build_changes(rows)
 
 
-def sheltered(outages: Outages, part: Part) -> Outages:
-    """Its service is out at no minute from the part's beginning on."""
-    is_its = outages.service == part.service
-    end = np.where(is_its, np.minimum(outages.end, part.start), outages.end).astype(np.int32)
-    kept = outages.start < end
-    return Outages(outages.service[kept], outages.start[kept], end[kept])
+def _shelter_service(outages: Outages, part: Part) -> Outages:
+    """End the service's outages at `part.start`."""
+    is_target = outages.service == part.service
+    end = np.where(is_target, np.minimum(outages.end, part.start), outages.end).astype(np.int32)
+    is_nonempty = outages.start < end
+    return Outages(outages.service[is_nonempty], outages.start[is_nonempty], end[is_nonempty])
 
 
-def rows_of(model: Model, part: Part) -> list[int]:
-    """Its service for a restart, else its gates."""
-    return [part.service] if part.what == Change.RESTART else gates_of(model, part).tolist()
+def _list_target_rows(model: Model, part: Part) -> list[int]:
+    """Return the service for a restart, else its gates."""
+    return [part.service] if part.what == Change.RESTART else _select_gates(model, part).tolist()
 
 
-def reserve(model: Model, part: Part) -> Model:
-    gates = gates_of(model, part)
+def _change_reserve(model: Model, part: Part) -> Model:
+    gates = _select_gates(model, part)
     names = {Change.AUTONOMY: ("autonomy", "low", "high"), Change.REFILL: ("refill",), Change.FAILURE: ("failure",)}
     changed = {}
     for name in names[Change(part.what)]:
@@ -102,9 +101,9 @@ def reserve(model: Model, part: Part) -> Model:
     return replace(found, has_refill=bool(found.refill.any()))
 
 
-def gates_of(model: Model, part: Part) -> Longs:
+def _select_gates(model: Model, part: Part) -> Longs:
     gates = np.arange(model.gate_from[part.service], model.gate_from[part.service + 1])
-    if part.supplier == EVERY:
+    if part.supplier == ALL_GATES:
         return gates
     fed = [part.supplier in model.suppliers[model.fed_from[gate] : model.fed_from[gate + 1]] for gate in gates]
     found: Longs = gates[np.array(fed, bool)]

@@ -1,7 +1,4 @@
-"""A territory as arrays: services, the gates through which supply reaches them, and who feeds each gate.
-
-A service with several kinds of supply has a gate for each. Compiled once; every run reads it and none changes it.
-"""
+"""A territory compiled to arrays: services, their gates and each gate's suppliers. Runs never modify it."""
 
 from dataclasses import dataclass, field, replace
 from typing import TypeAlias
@@ -22,7 +19,7 @@ ALL, ANY, SOME, NETWORK = GATES = (Gate.ALL.value, Gate.ANY.value, Gate.SOME.val
 
 @dataclass(frozen=True)
 class Column:
-    """A column of words as integers: `names[codes[row]]`."""
+    """Dictionary-encoded strings: `names[codes[row]]`."""
 
     names: list[str]
     codes: Ints
@@ -30,7 +27,7 @@ class Column:
 
 @dataclass(frozen=True)
 class Services:
-    """One row for each service. `people` served, at least 0; `restart` in minutes once supply is back."""
+    """One row per service: `people` served (0 or more), `restart` in minutes once supply is back."""
 
     ids: list[str]
     names: list[str]
@@ -49,11 +46,11 @@ class Services:
 
 @dataclass(frozen=True)
 class Dependencies:
-    """One row for each dependency: `service` needs `supplier`, both as rows of the services.
+    """One row per dependency of `service` on `supplier`, both service indexes.
 
-    `gate` is a place in GATES; `need` the k of "k of n"; `group` joins rows of one gate, -1 for none. `low`, `likely`
-    and `high` are the autonomy in minutes; `failure` the probability that it is not there; `refill` how many sixtieths
-    of an hour of supply give an hour of autonomy back, 0 at once.
+    `gate` indexes GATES; `need` is k in "k of n"; `group` joins the rows of one gate (-1: none). `low`, `likely` and
+    `high` are the autonomy in minutes, `failure` the probability of having none. `refill` is the minutes of supply that
+    restore an hour of autonomy (0: instant).
     """
 
     service: Ints
@@ -73,11 +70,11 @@ class Dependencies:
 
 @dataclass(frozen=True)
 class Model:
-    """Gates are sorted by service: those of row s are `gate_from[s]:gate_from[s + 1]`.
+    """The dependency graph in CSR form; service s has the gates `gate_from[s]:gate_from[s + 1]`.
 
-    A gate holds while at most `slack` of its suppliers are down. `suppliers[fed_from[g]:fed_from[g + 1]]` feed gate g;
-    `feeds[feeds_from[s]:feeds_from[s + 1]]` are the gates that service s feeds. `row` is the dependency that each
-    entry of `suppliers` was. `in_loop`: services that depend on themselves, by whatever way.
+    A gate holds while at most `slack` suppliers are down. `suppliers[fed_from[g]:fed_from[g + 1]]` feed gate g; service
+    s feeds the gates `feeds[feeds_from[s]:feeds_from[s + 1]]`. `row` maps each entry of `suppliers` to its dependency.
+    `in_loop` flags the services in a cycle.
     """
 
     services: Services
@@ -105,14 +102,13 @@ class Model:
         return len(self.slack)
 
     def with_autonomy(self, autonomy: Ints) -> "Model":
-        """The same territory with other autonomies, in minutes, one for each gate: likely, least and most alike."""
+        """Return a copy with one fixed autonomy per gate, in minutes."""
         return replace(self, autonomy=autonomy, low=autonomy, high=autonomy)
 
 
-def compile(services: Services, given: Dependencies) -> Model:  # noqa: A001  # what it does is to compile
-    """Rows of one gate stand in any order. The gate takes the autonomy of its first row; an "all" without a group has
-    a gate for each row, with its own autonomy."""
-    order, is_first = gates_of(services, given)
+def compile(services: Services, given: Dependencies) -> Model:  # noqa: A001  # public API name
+    """Rows may be in any order. A gate takes its first row's autonomy; an ungrouped "all" row is its own gate."""
+    order, is_first = group_into_gates(services, given)
     firsts = order[is_first]
     gate = (np.cumsum(is_first) - 1).astype(np.int32)
     sizes = np.bincount(gate, minlength=len(firsts))
@@ -121,25 +117,25 @@ def compile(services: Services, given: Dependencies) -> Model:  # noqa: A001  # 
     return Model(
         services=services,
         gate_service=given.service[firsts],
-        gate_from=ends(np.bincount(given.service[firsts], minlength=len(services))),
-        slack=(sizes - needed(given, firsts, sizes)).astype(np.int32),
+        gate_from=_to_offsets(np.bincount(given.service[firsts], minlength=len(services))),
+        slack=(sizes - _count_required_suppliers(given, firsts, sizes)).astype(np.int32),
         autonomy=given.likely[firsts],
         low=given.low[firsts],
         high=given.high[firsts],
         failure=given.failure[firsts],
         refill=refill,
-        fed_from=ends(sizes),
+        fed_from=_to_offsets(sizes),
         suppliers=given.supplier[order],
         row=order,
-        feeds_from=ends(np.bincount(given.supplier, minlength=len(services))),
+        feeds_from=_to_offsets(np.bincount(given.supplier, minlength=len(services))),
         feeds=gate[feeding],
-        in_loop=loops(given, len(services)),
+        in_loop=_flag_cycles(given, len(services)),
         has_refill=bool(refill.any()),
     )
 
 
-def loops(given: Dependencies, count: int) -> Flags:
-    """Which services are in a cycle of dependencies; none depends on itself at once."""
+def _flag_cycles(given: Dependencies, count: int) -> Flags:
+    """Flag the services in a dependency cycle; self-dependencies are rejected earlier."""
     edges = scipy.sparse.coo_array(
         (np.ones(len(given), np.int8), (given.supplier, given.service)), shape=(count, count)
     )
@@ -148,8 +144,8 @@ def loops(given: Dependencies, count: int) -> Flags:
     return found
 
 
-def gates_of(services: Services, given: Dependencies) -> tuple[Longs, Flags]:
-    """The rows in the order of their gates, and which of them is the first of its gate."""
+def group_into_gates(services: Services, given: Dependencies) -> tuple[Longs, Flags]:
+    """Return the rows sorted by gate, and flags marking each gate's first row."""
     networks = len(services.network.names) + 1
     per_network = np.where(given.gate == GATES.index(NETWORK), services.network.codes[given.supplier] + 1, 0)
     label = ((given.group.astype(np.int64) + 1) * networks + per_network) * len(GATES) + given.gate
@@ -162,14 +158,14 @@ def gates_of(services: Services, given: Dependencies) -> tuple[Longs, Flags]:
     return order, is_first
 
 
-def needed(given: Dependencies, firsts: Longs, sizes: Longs) -> Longs:
+def _count_required_suppliers(given: Dependencies, firsts: Longs, sizes: Longs) -> Longs:
     kind = given.gate[firsts]
     some = np.where(kind == GATES.index(SOME), given.need[firsts], 1)
     found: Longs = np.where(kind == GATES.index(ALL), sizes, some)
     return found
 
 
-def ends(counts: Longs) -> Longs:
+def _to_offsets(counts: Longs) -> Longs:
     found = np.zeros(len(counts) + 1, np.int64)
     np.cumsum(counts, out=found[1:])
     return found

@@ -1,4 +1,4 @@
-"""Which service costs most when it is lost alone (N-1), and which two when they are lost together (N-2)."""
+"""Contingency ranking: the costliest single (N-1) and double (N-2) service losses."""
 
 from dataclasses import dataclass
 from itertools import combinations
@@ -12,7 +12,7 @@ from boucle.before.dominos.engine.model import Longs, Model
 
 @dataclass(frozen=True)
 class Case:
-    """Services that are lost together, and the person-hours that it costs; `more` than the sum of each alone."""
+    """Services lost together and their cost in person-hours; `more` is the excess over their separate costs."""
 
     services: tuple[int, ...]
     person_hours: float
@@ -22,22 +22,22 @@ class Case:
 def single(
     model: Model, horizon: int, *, length: int | None = None, among: Longs | None = None, **how: Any
 ) -> list[Case]:
-    """Each service lost alone from the start, for `length` minutes (the whole horizon), the costliest first.
+    """Lose each service alone for `length` minutes (default: the horizon); costliest first.
 
-    `among`: only these. `how`: workers, cluster (see spread).
+    `among` restricts the services; `how` takes `workers` or `cluster`.
     """
     rows = np.arange(len(model)) if among is None else among
-    costs = cases.costs(model, rows[:, None], length or horizon, horizon, **how)
+    costs = cases.compute_costs(model, rows[:, None], length or horizon, horizon, **how)
     order = np.lexsort((rows, -costs))
-    return [Case((int(rows[at]),), float(costs[at])) for at in order]
+    return [Case((int(rows[index]),), float(costs[index])) for index in order]
 
 
 def pairs(model: Model, horizon: int, *, length: int | None = None, among: Longs, **how: Any) -> list[Case]:
-    """Every two of these services lost together, the costliest first; a pair with `more` stood in for one another."""
+    """Lose every pair of these services; costliest first. A positive `more` reveals mutual redundancy."""
     found = single(model, horizon, length=length, among=among, **how)
     alone = {case.services[0]: case.person_hours for case in found}
     both = np.array(list(combinations(sorted(alone), 2)), np.int64).reshape(-1, 2)
-    costs = cases.costs(model, both, length or horizon, horizon, **how)
+    costs = cases.compute_costs(model, both, length or horizon, horizon, **how)
     order = np.lexsort((both[:, 1], both[:, 0], -costs))
-    named = [(tuple(both[at].tolist()), float(costs[at])) for at in order]
-    return [Case(two, cost, cost - alone[two[0]] - alone[two[1]]) for two, cost in named]
+    named = [(tuple(both[index].tolist()), float(costs[index])) for index in order]
+    return [Case(pair, cost, cost - alone[pair[0]] - alone[pair[1]]) for pair, cost in named]

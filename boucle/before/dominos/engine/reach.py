@@ -1,7 +1,7 @@
-"""Supplied by a path: a node of a network has supply when links in service join it to a source.
+"""Network reachability: a node is supplied if links in service connect it to a source.
 
-Gates cannot say it: two nodes that need "any neighbour" would keep each other alive. What this finds without supply is
-what hits the services of a domino run.
+Gates cannot express this, as two nodes needing "any neighbour" would keep each other up. Unsupplied nodes become the
+outages of a run.
 """
 
 from collections.abc import Sequence
@@ -13,11 +13,11 @@ from boucle.before.dominos.engine.model import Flags, Longs
 
 
 def unsupplied(count: int, links: Longs, in_service: Flags, sources: Sequence[int]) -> Flags:
-    """Which of `count` nodes no source reaches. `links` has a row (from, to) for each link, usable both ways."""
+    """Flag the nodes that no source reaches. `links` has one undirected (from, to) row per link."""
     used = links[in_service]
     graph = scipy.sparse.coo_array((np.ones(len(used), np.int8), (used[:, 0], used[:, 1])), (count, count))
-    _, part = scipy.sparse.csgraph.connected_components(graph, directed=False)
+    _, component = scipy.sparse.csgraph.connected_components(graph, directed=False)
     alive = np.zeros(count, bool)
-    alive[part[np.asarray(sources, np.int64)]] = True
-    found: Flags = ~alive[part]
+    alive[component[np.asarray(sources, np.int64)]] = True
+    found: Flags = ~alive[component]
     return found

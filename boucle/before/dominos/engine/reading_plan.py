@@ -1,31 +1,31 @@
-"""Outages and measures from files."""
+"""Parse outage schedules and measures from files."""
 
 from dataclasses import dataclass
 from typing import BinaryIO
 
 import numpy as np
 
-from boucle.before.dominos.engine import cells, measures, sheets
-from boucle.before.dominos.engine.measures import EVERY, Measure, Part
+from boucle.before.dominos.engine import cells, measures, table_reader
+from boucle.before.dominos.engine.measures import ALL_GATES, Measure, Part
 from boucle.before.dominos.engine.model import Flags, Longs, Services
-from boucle.before.dominos.engine.schedule import members
-from boucle.before.dominos.engine.sheets import Block, Problem
+from boucle.before.dominos.engine.schedule import group_by_tranche
+from boucle.before.dominos.engine.table_reader import Block, Problem
 from boucle.before.dominos.engine.timeline import NEVER, Outages
 from boucle.before.dominos.enums import Change
-from boucle.foundation.core.sentences import gettext_noop as _
+from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells.kinds import find_kind
 
-SCHEDULE = {"debut": "from", "de": "from", "fin": "to", "a": "to", "evenement": "event"}
-MEASURES = {
+SCHEDULE_HEADERS = {"debut": "from", "de": "from", "fin": "to", "a": "to", "evenement": "event"}
+MEASURE_HEADERS = {
     "mesure": "measure", "changement": "change", "valeur": "value", "fournisseur": "supplier", "prix": "price",
     "debut": "from", "de": "from",
 }  # fmt: skip
 
-SERVICE = _("No service has the id “%(value)s”.")
-TRANCHE = _("No service is in the tranche “%(value)s”.")
-NEITHER = _("The row names neither a service nor a tranche.")
-BOTH = _("The row names a service and a tranche: one of the two.")
-SAID = {
+UNKNOWN_SERVICE = _("No service has the id “%(value)s”.")
+UNKNOWN_TRANCHE = _("No service is in the tranche “%(value)s”.")
+MISSING_TARGET = _("The row names neither a service nor a tranche.")
+AMBIGUOUS_TARGET = _("The row names a service and a tranche: one of the two.")
+CHANGE_SYNONYMS = {
     "autonomy": "autonomie",
     "refill": "recharge|heures d alimentation",
     "failure": "panne|probabilite que le secours ne demarre pas|probability that the backup fails",
@@ -33,19 +33,19 @@ SAID = {
     "sheltered": "a l abri|abrite|protege|jamais coupe|epargne|never cut",
 }
 
-START = _("“%(value)s” is no hour, 0 or more, counted from the start.")
-END = _("“%(value)s” is no hour after the beginning of the outage.")
-OVERLAP = _("This outage begins before another one of the same service is over.")
-EMPTY = _("This file holds no cut.")
-NO_NAME = _("The measure has no name.")
-CHANGE = _("“%(value)s” is no change: autonomy, refill, failure, restart or sheltered.")
-VALUE = _("“%(value)s” is no value of this change.")
-PRICE = _("“%(value)s” is no price, 0 or more.")
+INVALID_START = _("“%(value)s” is no hour, 0 or more, counted from the start.")
+INVALID_END = _("“%(value)s” is no hour after the beginning of the outage.")
+OVERLAPPING_OUTAGE = _("This outage begins before another one of the same service is over.")
+EMPTY_SCHEDULE = _("This file holds no cut.")
+MISSING_NAME = _("The measure has no name.")
+INVALID_CHANGE = _("“%(value)s” is no change: autonomy, refill, failure, restart or sheltered.")
+INVALID_VALUE = _("“%(value)s” is no value of this change.")
+INVALID_PRICE = _("“%(value)s” is no price, 0 or more.")
 
 
 @dataclass(frozen=True)
 class Plan:
-    """`events[row]` and `lines[row]` of what each outage comes from."""
+    """`events[row]` and `lines[row]` give each outage's event name and file line."""
 
     outages: Outages
     events: list[str]
@@ -54,113 +54,121 @@ class Plan:
 
 
 def schedule(file: BinaryIO, services: Services) -> Plan:
-    """Raises Refusal when the file has no header or lacks a column."""
-    rows, tranches = {one: row for row, one in enumerate(services.ids)}, members(services)
+    """Raises a ValueError if the file has no header or lacks a column."""
+    rows, tranches = {service_id: row for row, service_id in enumerate(services.ids)}, group_by_tranche(services)
     problems: list[Problem] = []
-    who, targets, parts, events = [np.empty(0, np.int64)], cells.Words(), [np.empty((0, 4), np.int64)], []
-    for block in sheets.blocks(file, SCHEDULE, ("from",), problems):
-        start, end, kept = times(block, rows, tranches, problems)
-        for at in kept.tolist():
-            name = block.get("tranche")[at]
-            tranche = tranches[name] if name else np.array([rows[block.get("service")[at]]])
-            who.append(tranche)
+    service_rows, targets, parts, events = (
+        [np.empty(0, np.int64)],
+        cells.LabelEncoder(),
+        [np.empty((0, 4), np.int64)],
+        [],
+    )
+    for block in table_reader.iter_blocks(file, SCHEDULE_HEADERS, ("from",), problems):
+        start, end, valid = _parse_times(block, rows, tranches, problems)
+        for index in valid.tolist():
+            name = block.get("tranche")[index]
+            tranche = tranches[name] if name else np.array([rows[block.get("service")[index]]])
+            service_rows.append(tranche)
             (target,) = targets.codes([f"tranche {name}" if name else f"service {tranche[0]}"])
-            parts.append(np.broadcast_to([start[at], end[at], block.lines[at], target], (len(tranche), 4)))
-            events += [block.get("event")[at] or name] * len(tranche)
+            parts.append(np.broadcast_to([start[index], end[index], block.lines[index], target], (len(tranche), 4)))
+            events += [block.get("event")[index] or name] * len(tranche)
     if not events and not problems:
-        problems.append(Problem(1, EMPTY, is_kept=True))
-    service, table = np.concatenate(who), np.concatenate(parts)
-    left = np.flatnonzero(apart(table, problems))
+        problems.append(Problem(1, EMPTY_SCHEDULE, is_kept=True))
+    service, table = np.concatenate(service_rows), np.concatenate(parts)
+    left = np.flatnonzero(_reject_overlaps(table, problems))
     outages = Outages(service[left], table[left, 0].astype(np.int32), table[left, 1].astype(np.int32))
-    return Plan(outages, [events[at] for at in left.tolist()], table[left, 2], problems)
+    return Plan(outages, [events[index] for index in left.tolist()], table[left, 2], problems)
 
 
-def times(
+def _parse_times(
     block: Block, rows: dict[str, int], tranches: dict[str, Longs], problems: list[Problem]
 ) -> tuple[Longs, Longs, Longs]:
-    """When each outage begins and ends, in minutes, and which rows are taken."""
-    is_good = np.ones(len(block.lines), bool)
+    """Return the start and end minutes, and the indexes of the valid rows."""
+    is_valid = np.ones(len(block.lines), bool)
 
-    def refuse(is_bad: Flags, sentence: str, column: str) -> None:
-        sheets.refuse(is_good, is_bad, sentence, block, column, problems)
+    def reject(is_bad: Flags, sentence: str, column: str) -> None:
+        table_reader.reject_rows(is_valid, is_bad, sentence, block, column, problems)
 
     services, names = block.get("service"), block.get("tranche")
     has_service = np.array([bool(service) for service in services], bool)
     has_tranche = np.array([bool(name) for name in names], bool)
-    refuse(~has_service & ~has_tranche, NEITHER, "service")
-    refuse(has_service & has_tranche, BOTH, "service")
-    refuse(has_service & (cells.places(services, rows) < 0), SERVICE, "service")
-    refuse(has_tranche & np.array([name not in tranches for name in names], bool), TRANCHE, "tranche")
-    starts, ends = cells.hours(block.get("from")), cells.hours(block.get("to"))
-    refuse(~(starts >= 0) | np.isinf(starts), START, "from")
-    start = cells.minutes(starts).astype(np.int64)
-    end = np.where(np.isnan(ends), NEVER, cells.minutes(ends))
-    refuse((end <= start) | np.isinf(ends), END, "to")
-    return start, end, np.flatnonzero(is_good)
+    reject(~has_service & ~has_tranche, MISSING_TARGET, "service")
+    reject(has_service & has_tranche, AMBIGUOUS_TARGET, "service")
+    reject(has_service & (cells.lookup_rows(services, rows) < 0), UNKNOWN_SERVICE, "service")
+    reject(has_tranche & np.array([name not in tranches for name in names], bool), UNKNOWN_TRANCHE, "tranche")
+    starts, ends = cells.parse_hours(block.get("from")), cells.parse_hours(block.get("to"))
+    reject(~(starts >= 0) | np.isinf(starts), INVALID_START, "from")
+    start = cells.to_minutes(starts).astype(np.int64)
+    end = np.where(np.isnan(ends), NEVER, cells.to_minutes(ends))
+    reject((end <= start) | np.isinf(ends), INVALID_END, "to")
+    return start, end, np.flatnonzero(is_valid)
 
 
-def apart(table: Longs, problems: list[Problem]) -> Flags:
-    """Without the rows of the file that begin during another one of the same service, or of the same tranche. A service
-    that is cut by itself and with its tranche is out as long as either lasts."""
-    kept = np.ones(len(table), bool)
+def _reject_overlaps(table: Longs, problems: list[Problem]) -> Flags:
+    """Flag the rows to keep, rejecting those that start during another of the same service or tranche.
+
+    A service cut both by itself and with its tranche is out while either lasts.
+    """
+    valid = np.ones(len(table), bool)
     while True:
-        left = np.flatnonzero(kept)
+        left = np.flatnonzero(valid)
         order = left[np.lexsort((table[left, 2], table[left, 0], table[left, 3]))]
         is_same = (table[order[1:], 3] == table[order[:-1], 3]) & (table[order[1:], 2] != table[order[:-1], 2])
         late = order[1:][is_same & (table[order[1:], 0] < table[order[:-1], 1])]
         if not len(late):
-            return kept
+            return valid
         lines = np.unique(table[late, 2])
-        problems += [Problem(int(line), OVERLAP) for line in lines]
-        kept &= ~np.isin(table[:, 2], lines)
+        problems += [Problem(int(line), OVERLAPPING_OUTAGE) for line in lines]
+        valid &= ~np.isin(table[:, 2], lines)
 
 
 def read_measures(file: BinaryIO, services: Services) -> tuple[list[Measure], list[Problem]]:
-    """Rows of one name are one measure. Raises Refusal when the file lacks a column."""
-    rows = {one: row for row, one in enumerate(services.ids)}
+    """Rows with the same name form one measure. Raises a ValueError if a column is missing."""
+    rows = {service_id: row for row, service_id in enumerate(services.ids)}
     problems: list[Problem] = []
     parts: dict[str, list[Part]] = {}
     prices: dict[str, float] = {}
-    for block in sheets.blocks(file, MEASURES, ("measure", "service", "change"), problems):
-        for at, name in enumerate(block.get("measure")):
+    for block in table_reader.iter_blocks(file, MEASURE_HEADERS, ("measure", "service", "change"), problems):
+        for index, name in enumerate(block.get("measure")):
             row = {
-                column: block.get(column)[at] for column in ("service", "change", "value", "supplier", "price", "from")
+                column: block.get(column)[index]
+                for column in ("service", "change", "value", "supplier", "price", "from")
             }
-            row["change"] = find_kind(row["change"], SAID) or row["change"]
-            fault = fault_of(name, row, rows)
-            if fault:
-                problems.append(Problem(int(block.lines[at]), fault[0], {"value": fault[1]}))
+            row["change"] = find_kind(row["change"], CHANGE_SYNONYMS) or row["change"]
+            error = _find_error(name, row, rows)
+            if error:
+                problems.append(Problem(int(block.lines[index]), error[0], {"value": error[1]}))
                 continue
-            parts.setdefault(name, []).append(part_of(row, rows))
+            parts.setdefault(name, []).append(_parse_part(row, rows))
             if row["price"]:
-                prices[name] = prices.get(name, 0.0) + cells.number(row["price"])
+                prices[name] = prices.get(name, 0.0) + cells.parse_number(row["price"])
     return [Measure(name, tuple(part), prices.get(name)) for name, part in parts.items()], problems
 
 
-def fault_of(name: str, row: dict[str, str], rows: dict[str, int]) -> tuple[str, str] | None:
+def _find_error(name: str, row: dict[str, str], rows: dict[str, int]) -> tuple[str, str] | None:
     if not name:
-        return NO_NAME, ""
+        return MISSING_NAME, ""
     for column in ("service", "supplier"):
         if (row[column] or column == "service") and row[column] not in rows:
-            return SERVICE, row[column]
+            return UNKNOWN_SERVICE, row[column]
     if row["change"] not in Change.values:
-        return CHANGE, row["change"]
-    value, price = value_of(row), cells.number(row["price"])
-    most = 1.0 if row["change"] == Change.FAILURE else cells.LONGEST
-    if row["change"] != Change.SHELTERED and not 0 <= value <= most:
-        return VALUE, row["value"]
-    if row["from"] and not 0 <= cells.hour(row["from"]) <= cells.LONGEST:
-        return START, row["from"]
-    return (PRICE, row["price"]) if price < 0 or price == cells.WRONG else None
+        return INVALID_CHANGE, row["change"]
+    value, price = _parse_value(row), cells.parse_number(row["price"])
+    max_value = 1.0 if row["change"] == Change.FAILURE else cells.MAX_HOURS
+    if row["change"] != Change.SHELTERED and not 0 <= value <= max_value:
+        return INVALID_VALUE, row["value"]
+    if row["from"] and not 0 <= cells.parse_hour(row["from"]) <= cells.MAX_HOURS:
+        return INVALID_START, row["from"]
+    return (INVALID_PRICE, row["price"]) if price < 0 or price == cells.INVALID else None
 
 
-def value_of(row: dict[str, str]) -> float:
-    return cells.number(row["value"]) if row["change"] == Change.FAILURE else cells.hour(row["value"])
+def _parse_value(row: dict[str, str]) -> float:
+    return cells.parse_number(row["value"]) if row["change"] == Change.FAILURE else cells.parse_hour(row["value"])
 
 
-def part_of(row: dict[str, str], rows: dict[str, int]) -> measures.Part:
-    value = value_of(row) if row["change"] != Change.SHELTERED else 0.0
+def _parse_part(row: dict[str, str], rows: dict[str, int]) -> measures.Part:
+    value = _parse_value(row) if row["change"] != Change.SHELTERED else 0.0
     if row["change"] in (Change.AUTONOMY, Change.REFILL, Change.RESTART):
         value = float(round(value * 60))
-    start = round(60 * cells.hour(row["from"])) if row["from"] else 0
-    return Part(rows[row["service"]], row["change"], value, rows.get(row["supplier"], EVERY), start)
+    start = round(60 * cells.parse_hour(row["from"])) if row["from"] else 0
+    return Part(rows[row["service"]], row["change"], value, rows.get(row["supplier"], ALL_GATES), start)

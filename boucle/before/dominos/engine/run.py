@@ -1,14 +1,14 @@
-"""One run: from outages to losses, event by event, every service that moves in a minute at once."""
+"""The discrete-event simulation from outages to losses, vectorised over all services that change in a minute."""
 
 import numpy as np
 
-from boucle.before.dominos.engine.later import KINDS, NOTHING, RESTART, Later
+from boucle.before.dominos.engine.event_queue import EventQueue
 from boucle.before.dominos.engine.model import Ints, Longs, Model
-from boucle.before.dominos.engine.queue import Queue
-from boucle.before.dominos.engine.state import ONE, State, latest_first
+from boucle.before.dominos.engine.state import ONE, State, sort_by_wave_descending
+from boucle.before.dominos.engine.timed_changes import KINDS, NO_CHANGES, RESTART, TimedChanges
 from boucle.before.dominos.engine.timeline import NEVER, NOBODY, Losses, Outages
 
-NONE = np.empty(0, np.int64)
+EMPTY = np.empty(0, np.int64)
 
 
 def run(
@@ -19,66 +19,68 @@ def run(
     copies: int = 1,
     autonomy: Ints | None = None,
     explains: bool = True,
-    later: Later = NOTHING,
+    later: TimedChanges = NO_CHANGES,
 ) -> Losses:
-    """Every loss before minute `horizon`.
+    """Return every loss before minute `horizon`.
 
-    With `copies`, so many territories side by side, each with its own outages (service s * copies + c). `autonomy`
-    in minutes, one for each gate, or for each gate of each copy; by default the likely one. Unless it `explains`, waves
-    and causes are not looked for and losses come in any order: when only the times count. What changes `later` names
-    gates and services alike.
+    `copies` simulates that many territories side by side, each with its own outages (service s * copies + c).
+    `autonomy` is in minutes, per gate or per gate and copy; it defaults to the likely one. `explains=False` skips waves
+    and causes and leaves losses unsorted. `later` uses the same gate and service numbering.
     """
     autonomy = model.autonomy if autonomy is None else autonomy
-    one = Run(outages, horizon, State(model, copies, autonomy, explains=explains, later=later))
-    while event := one.queue.next():
-        one.live(*event)
-    return one.losses()
+    simulation = Simulation(outages, horizon, State(model, copies, autonomy, explains=explains, later=later))
+    while event := simulation.queue.pop():
+        simulation.step(*event)
+    return simulation.collect_losses()
 
 
-class Run:
+class Simulation:
     def __init__(self, outages: Outages, horizon: int, state: State) -> None:
         self.outages, self.horizon, self.state = outages, horizon, state
-        self.queue = Queue(horizon)
-        every = np.arange(len(outages))
-        self.queue.add("start", every, outages.start)
-        self.queue.add("end", every, outages.end)
+        self.queue = EventQueue(horizon)
+        outage_rows = np.arange(len(outages))
+        self.queue.add("start", outage_rows, outages.start)
+        self.queue.add("end", outage_rows, outages.end)
         self.queue.add("change", np.arange(len(state.later)), state.later.minute)
         self.found: list[tuple[Longs | Ints, ...]] = []
 
-    def live(self, minute: int, events: dict[str, Longs]) -> None:
-        """One minute. What was up stays up unless its loss is proved; what was down stays down unless its return is.
+    def step(self, minute: int, events: dict[str, Longs]) -> None:
+        """Simulate one minute. A service changes state only if its loss or recovery is proved.
 
-        The order matters only to losses and returns of one minute. Returns count first, so that nobody falls between
-        two feeders that take turns; then losses; then returns that stood on what has just been lost are undone.
+        Recoveries come first, so that nothing fails between two feeders that take turns; then losses; then recoveries
+        that relied on something just lost are undone.
         """
         state, started, ended, ready = self.state, events["start"], events["end"], events["service"]
-        renewed, held = self.renew(events["change"], minute) if len(events["change"]) else (NONE, NONE)
+        renewed, held = self.apply_changes(events["change"], minute) if len(events["change"]) else (EMPTY, EMPTY)
         ready = np.concatenate((ready, held))
-        moved = [self.hit(started, ended, minute), state.expire(np.concatenate((events["gate"], renewed)), minute)]
+        moved = [
+            self.apply_outages(started, ended, minute),
+            state.expire_reserves(np.concatenate((events["gate"], renewed)), minute),
+        ]
         freed = self.outages.service[ended]
-        returned, opened = self.come_back(np.concatenate((freed, ready)), minute)
+        returned, opened = self.propagate_recoveries(np.concatenate((freed, ready)), minute)
         moved += opened
-        asked = np.concatenate(moved)
+        candidates = np.concatenate(moved)
         while True:
-            fallen, shut = self.fall(asked, minute)
+            fallen, shut = self.propagate_losses(candidates, minute)
             moved += shut
-            if not self.is_doubtful(returned, fallen):
+            if not self.has_unsupported_recovery(returned, fallen):
                 break
-            doubted = state.fall(returned[~state.is_down[returned]], minute)
-            returned, opened = self.come_back(returned, minute)
+            doubted = state.mark_down(returned[~state.is_down[returned]], minute)
+            returned, opened = self.propagate_recoveries(returned, minute)
             moved += [doubted, *opened]
-            asked = np.concatenate((doubted, *opened))
+            candidates = np.concatenate((doubted, *opened))
         hit = self.outages.service[started]
         self.close(np.concatenate((hit, freed, ready, state.service_of(np.concatenate(moved)))), minute)
         if not len(renewed):
             return
         draining = renewed[state.was_unmet[renewed] & ~state.is_shut[renewed]]
-        self.queue.add("gate", draining, minute + state.reserve(draining, minute))
+        self.queue.add("gate", draining, minute + state.minutes_left(draining, minute))
 
-    def renew(self, changes: Longs, minute: int) -> tuple[Longs, Longs]:
-        """Reserves and restarts become others: the gates of the former, the services that may be back by them."""
+    def apply_changes(self, changes: Longs, minute: int) -> tuple[Longs, Longs]:
+        """Apply mid-run changes; return the gates whose reserve changed and the services that may now recover."""
         state, later = self.state, self.state.later
-        opened, gates = state.renew(changes, minute)
+        opened, gates = state.apply_changes(changes, minute)
         restarts = changes[later.what[changes] == KINDS.index(RESTART)]
         for service, lag in zip(later.row[restarts].tolist(), later.value[restarts].tolist(), strict=True):
             free_since = state.ready_at[service] - 1 - state.restart[service]
@@ -86,13 +88,13 @@ class Run:
             if state.ready_at[service]:
                 state.ready_at[service] = max(minute, free_since + int(lag)) + 1
         waiting = later.row[restarts]
-        waiting = state.each_service(waiting[state.ready_at[waiting] > 0])
+        waiting = state.unique_services(waiting[state.ready_at[waiting] > 0])
         is_ready = state.ready_at[waiting] == minute + 1
         self.queue.add("service", waiting[~is_ready], state.ready_at[waiting[~is_ready]] - 1)
         return gates, np.concatenate((state.service_of(opened), waiting[is_ready]))
 
-    def hit(self, started: Longs, ended: Longs, minute: int) -> Longs:
-        """Outages end and begin: the gates behind the services that were up."""
+    def apply_outages(self, started: Longs, ended: Longs, minute: int) -> Longs:
+        """Start and end outages; return the gates that shut as a result."""
         state = self.state
         np.subtract.at(state.hits, self.outages.service[ended], ONE)
         np.add.at(state.hits, self.outages.service[started], ONE)
@@ -101,27 +103,27 @@ class Run:
         services, rows = services[fresh], started[fresh]
         state.outage[services[::-1]] = rows[::-1]
         state.wave[services], state.because[services], state.since[services] = 0, NOBODY, minute
-        return state.fall(state.each_service(services), minute)
+        return state.mark_down(state.unique_services(services), minute)
 
-    def come_back(self, asked: Longs, minute: int) -> tuple[Longs, list[Longs]]:
-        """Who of these, and of whom they feed, returns: the least set that is proved. And the gates behind them."""
-        state, returned = self.state, [NONE]
+    def propagate_recoveries(self, asked: Longs, minute: int) -> tuple[Longs, list[Longs]]:
+        """Return the least set of services that recover, starting from `candidates`, and the gates opened."""
+        state, returned = self.state, [EMPTY]
         opened: list[Longs] = []
         while len(asked):
             is_free = state.is_down[asked] & (state.lost_at[asked] > 0)
             is_free &= (state.hits[asked] == 0) & (state.blocked[asked] == 0)
             asked = asked[is_free]
-            lag = state.of_services(state.restart, asked)
-            asked = state.each_service(asked[(lag == 0) | (state.ready_at[asked] == minute + 1)])
+            lag = state.get_service_values(state.restart, asked)
+            asked = state.unique_services(asked[(lag == 0) | (state.ready_at[asked] == minute + 1)])
             returned.append(asked)
-            gates = state.rise(asked)
+            gates = state.mark_up(asked)
             opened.append(gates)
             asked = state.service_of(gates)
         return np.concatenate(returned), opened
 
-    def fall(self, gates: Longs, minute: int) -> tuple[Longs, list[Longs]]:
-        """Wave after wave, who cannot last behind these gates; and the gates that shut, one array for each wave."""
-        state, fallen = self.state, [NONE]
+    def propagate_losses(self, gates: Longs, minute: int) -> tuple[Longs, list[Longs]]:
+        """Return the services lost behind these gates, and the gates that shut in each wave."""
+        state, fallen = self.state, [EMPTY]
         shut: list[Longs] = []
         while True:
             gates = gates[state.is_shut[gates]]
@@ -131,45 +133,44 @@ class Run:
             if not len(gates):
                 return np.concatenate(fallen), shut
             if state.explains:
-                self.explain(gates, services, minute)
-            fallen.append(state.each_service(services))
-            gates = state.fall(fallen[-1], minute)
+                self.record_causes(gates, services, minute)
+            fallen.append(state.unique_services(services))
+            gates = state.mark_down(fallen[-1], minute)
             shut.append(gates)
 
-    def explain(self, gates: Longs, services: Longs, minute: int) -> None:
-        """The cause of a loss: of the gates that shut now, the one of the earliest wave."""
+    def record_causes(self, gates: Longs, services: Longs, minute: int) -> None:
+        """Of a service's gates that shut now, blame the one of the earliest wave."""
         state = self.state
         new = state.lost_at[services] == 0
         gates = gates[new]
-        gates = latest_first(gates, state.breaker_wave[gates])
+        gates = sort_by_wave_descending(gates, state.breaker_wave[gates])
         services = state.service_of(gates)
         state.because[services] = state.breaker[gates]
         state.wave[services] = state.breaker_wave[gates] + 1
         state.since[services] = np.where(state.was_unmet[gates], state.changed[gates], minute)
         state.outage[services] = NOBODY
 
-    def is_doubtful(self, returned: Longs, fallen: Longs) -> bool:
-        """Whether a loop alone may hold somebody who came back in this minute: one of it stood on what fell.
+    def has_unsupported_recovery(self, returned: Longs, fallen: Longs) -> bool:
+        """Return whether a recovery of this minute may now rest on a cycle alone.
 
-        Services that hold one another without a proof, each standing on another of them, close a circle; and the first
-        of them to return had a supplier then, which has fallen since. Outside circles a return stays proved, or its
-        gate shuts.
+        The first member of a cycle to recover had a supplier, which may have failed since. Outside cycles, a recovery
+        either stays proved or its gate shuts.
         """
         state = self.state
         if not len(returned) or not len(fallen):
             return False
-        turning = returned[state.of_services(state.model.in_loop, returned)]
-        if not len(turning) or state.is_down[turning].all():
+        in_cycle = returned[state.get_service_values(state.model.in_loop, returned)]
+        if not len(in_cycle) or state.is_down[in_cycle].all():
             return False
-        behind = state.service_of(state.fed_by(fallen)[0])
-        behind = behind[state.of_services(state.model.in_loop, behind)]
+        behind = state.service_of(state.list_fed_gates(fallen)[0])
+        behind = behind[state.get_service_values(state.model.in_loop, behind)]
         return bool((~state.is_down[behind] & (state.lost_at[behind] > 0)).any())
 
     def close(self, services: Longs, minute: int) -> None:
-        """The minute is over: losses are noted, reserves and restarts begin."""
+        """Record finished losses, and schedule reserve expiries and restarts."""
         state = self.state
         self.queue.add("gate", *state.settle(minute))
-        services = state.each_service(services)
+        services = state.unique_services(services)
         is_down, was_down = state.is_down[services], state.lost_at[services] > 0
         self.note(services[was_down & ~is_down], minute)
         state.lost_at[services[is_down & ~was_down]] = minute + 1
@@ -179,7 +180,7 @@ class Run:
         state.ready_at[down[~is_free]] = 0
         starting = down[is_free]
         starting = starting[state.ready_at[starting] == 0]
-        when = minute + state.of_services(state.restart, starting)
+        when = minute + state.get_service_values(state.restart, starting)
         state.ready_at[starting] = when + 1
         self.queue.add("service", starting, when)
 
@@ -195,10 +196,10 @@ class Run:
         self.found.append(columns)
         state.lost_at[services] = 0
 
-    def losses(self) -> Losses:
+    def collect_losses(self) -> Losses:
         self.note(np.flatnonzero(self.state.lost_at), NEVER)
         columns = [np.concatenate(parts) for parts in zip(*self.found, strict=True)]
         if not self.state.explains:
-            return Losses(len(self.state.is_down), self.horizon, *columns, *[NONE] * 4)
-        order = np.argsort(columns[0] * np.int64(self.horizon) + columns[1])  # no two of one service begin together
+            return Losses(len(self.state.is_down), self.horizon, *columns, *[EMPTY] * 4)
+        order = np.argsort(columns[0] * np.int64(self.horizon) + columns[1])  # a service's losses never share a start
         return Losses(len(self.state.is_down), self.horizon, *(column[order] for column in columns))

@@ -1,7 +1,7 @@
-"""Outage schedules: rotations of tranches as Belgium and France foresee them, and what they cut.
+"""Rotating load-shedding schedules, as planned in Belgium and France. Times are in minutes.
 
-Belgium: eight tranches, one evening window after another, 8 to 2 then again; the first is kept for automatic shedding.
-France: medium-voltage feeders, at most two hours each, between 8 and 13 h and between 18 and 20 h. Times in minutes.
+Belgium: eight tranches, one per evening, from 8 down to 2; the first is reserved for automatic shedding. France:
+medium-voltage feeders, at most two hours each, between 8 and 13 h and between 18 and 20 h.
 """
 
 from collections.abc import Iterable, Sequence
@@ -25,26 +25,26 @@ class Cut:
     end: int
 
 
-def rotation(tranches: Sequence[str], windows: Iterable[tuple[int, int]]) -> list[Cut]:
-    """Each window cuts the next tranche; after the last comes the first again."""
-    return [Cut(tranches[at % len(tranches)], start, end) for at, (start, end) in enumerate(windows)]
+def _build_rotation(tranches: Sequence[str], windows: Iterable[tuple[int, int]]) -> list[Cut]:
+    """Assign tranches to the windows, round-robin."""
+    return [Cut(tranches[index % len(tranches)], start, end) for index, (start, end) in enumerate(windows)]
 
 
 def belgian(days: int, order: Sequence[str] = BELGIAN_ORDER) -> list[Cut]:
-    """One tranche each evening, 17 to 20 h, from the midnight before the first."""
+    """Cut one tranche each evening, 17 to 20 h; minute 0 is the first day's midnight."""
     start, end = BELGIAN_WINDOW
-    return rotation(order, ((day * DAY + start, day * DAY + end) for day in range(days)))
+    return _build_rotation(order, ((day * DAY + start, day * DAY + end) for day in range(days)))
 
 
 def french(feeders: Sequence[str], days: int) -> list[Cut]:
-    """One group of feeders in each two-hour window, from the midnight before the first."""
+    """Cut one group of feeders per two-hour window; minute 0 is the first day's midnight."""
     windows = ((day * DAY + start, day * DAY + end) for day in range(days) for start, end in FRENCH_WINDOWS)
-    return rotation(feeders, windows)
+    return _build_rotation(feeders, windows)
 
 
 def outages(services: Services, cuts: Sequence[Cut]) -> Outages:
-    """Every service of each tranche is cut, tranche after tranche; a tranche that nobody is in cuts nobody."""
-    tranches = members(services)
+    """Expand cuts into one outage per service of each tranche; unknown tranches are ignored."""
+    tranches = group_by_tranche(services)
     cut_services = [(tranches[cut.tranche], cut) for cut in cuts if cut.tranche in tranches]
     times = np.array([(cut.start, cut.end) for _, cut in cut_services], np.int32).reshape(-1, 2)
     times = np.repeat(times, [len(rows) for rows, _ in cut_services], axis=0)
@@ -52,8 +52,8 @@ def outages(services: Services, cuts: Sequence[Cut]) -> Outages:
     return Outages(service, times[:, 0].copy(), times[:, 1].copy())
 
 
-def members(services: Services) -> dict[str, Longs]:
-    """The services of each tranche that has a name."""
+def group_by_tranche(services: Services) -> dict[str, Longs]:
+    """Map each named tranche to its service rows."""
     names, codes = services.tranche.names, services.tranche.codes
     order = np.argsort(codes, kind="stable")
     bounds = np.searchsorted(codes[order], np.arange(len(names) + 1))

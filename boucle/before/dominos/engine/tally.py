@@ -1,4 +1,4 @@
-"""What losses cost: person-hours without service, by place, by vulnerability, and when vital functions break.
+"""The cost of losses in person-hours, and the first failure of each vital function.
 
 A person-hour is one person without one service for one hour: a home without water and telephone counts twice.
 """
@@ -15,18 +15,18 @@ HOUR = 60
 
 @dataclass(frozen=True)
 class Tally:
-    """Person-hours: `total`, and in the order of the names of each column of the services."""
+    """Person-hours in total and by category, in the order of each column's names."""
 
     total: float
     by_place: Floats
     by_vulnerability: Floats
     by_kind: Floats
-    share: float  # of all person-hours that were to be served within the horizon: 1 - Q over time, 0 to 1
+    share: float  # fraction of all person-hours within the horizon that were lost
 
 
 @dataclass(frozen=True)
 class Break:
-    """The first loss of a vital function: its kind as a place in the names, the service and the minute."""
+    """A vital function's first loss; `kind` indexes the kind names."""
 
     kind: int
     service: int
@@ -36,41 +36,41 @@ class Break:
 def tally(model: Model, losses: Losses) -> Tally:
     services = model.services
     by_place, by_vulnerability, by_kind = (
-        by(column, model, losses)[0] for column in (services.place, services.vulnerability, services.kind)
+        sum_by_column(column, model, losses)[0] for column in (services.place, services.vulnerability, services.kind)
     )
-    total = float(cost(model, losses).sum()) / HOUR
+    total = float(compute_person_minutes(model, losses).sum()) / HOUR
     served = int(services.people.sum()) * losses.horizon / HOUR
     return Tally(total, by_place, by_vulnerability, by_kind, total / served if served else 0.0)
 
 
-def cost(model: Model, losses: Losses) -> Longs:
-    """Person-minutes of each loss."""
-    return model.services.people[losses.service // copies_of(model, losses)] * losses.minutes
+def compute_person_minutes(model: Model, losses: Losses) -> Longs:
+    """One value per loss."""
+    return model.services.people[losses.service // _count_copies(model, losses)] * losses.minutes
 
 
-def by(column: Column, model: Model, losses: Losses) -> Floats:
-    """Person-hours by copy of the territory and by name of the column."""
-    copies, width = copies_of(model, losses), len(column.names)
+def sum_by_column(column: Column, model: Model, losses: Losses) -> Floats:
+    """Return person-hours by copy (rows) and by the column's names."""
+    copies, width = _count_copies(model, losses), len(column.names)
     service, copy = np.divmod(losses.service, copies)
-    found = np.bincount(copy * width + column.codes[service], cost(model, losses), copies * width)
+    found = np.bincount(copy * width + column.codes[service], compute_person_minutes(model, losses), copies * width)
     return found.reshape(copies, width) / HOUR
 
 
-def by_copy(model: Model, losses: Losses) -> Floats:
-    """Person-hours of each copy of the territory."""
-    copies = copies_of(model, losses)
-    return np.bincount(losses.service % copies, cost(model, losses), copies) / HOUR
+def sum_by_copy(model: Model, losses: Losses) -> Floats:
+    """In person-hours."""
+    copies = _count_copies(model, losses)
+    return np.bincount(losses.service % copies, compute_person_minutes(model, losses), copies) / HOUR
 
 
-def copies_of(model: Model, losses: Losses) -> int:
-    """How many copies of the territory were run together; of one without services there is one."""
+def _count_copies(model: Model, losses: Losses) -> int:
+    """A territory without services counts as one copy."""
     return max(losses.services // max(len(model), 1), 1)
 
 
 def breaks(model: Model, losses: Losses) -> list[Break]:
-    """The first loss of each vital function that breaks, the earliest first."""
+    """Return each vital function's first loss, earliest first."""
     rows = np.flatnonzero(model.services.is_vital[losses.service])
     rows = rows[np.lexsort((losses.service[rows], losses.wave[rows], losses.start[rows]))]
     kinds, firsts = np.unique(model.services.kind.codes[losses.service[rows]], return_index=True)
     found = sorted(zip(firsts.tolist(), kinds.tolist(), strict=True))
-    return [Break(kind, int(losses.service[rows[at]]), int(losses.start[rows[at]])) for at, kind in found]
+    return [Break(kind, int(losses.service[rows[index]]), int(losses.start[rows[index]])) for index, kind in found]

@@ -1,6 +1,6 @@
-"""Which autonomy matters: the cost of the same outages with one family of gates at its least, then at its most.
+"""Sensitivity analysis: the cost of the same outages with one family of gates at its lowest, then highest autonomy.
 
-A family is the gates of services of one kind that suppliers of one kind feed: "masts, by feeders".
+A family is the gates of one service kind fed by one supplier kind, such as masts fed by feeders.
 """
 
 from dataclasses import dataclass
@@ -11,12 +11,12 @@ from boucle.before.dominos.engine import run, tally
 from boucle.before.dominos.engine.model import Flags, Floats, Model
 from boucle.before.dominos.engine.timeline import Outages
 
-SIZE = 4_000_000  # gates of the copies that are run together
+MAX_BATCH_GATES = 4_000_000  # over all copies run together
 
 
 @dataclass(frozen=True)
 class Bar:
-    """Kinds as places in their names; person-hours with the family at its least and at its most autonomy."""
+    """Person-hours at a family's `least` and `most` autonomy; kinds index the kind names."""
 
     kind: int
     supplier_kind: int
@@ -29,23 +29,23 @@ class Bar:
 
 
 def tornado(model: Model, outages: Outages, horizon: int) -> list[Bar]:
-    """A bar for each family whose autonomies are not sure, the widest first."""
+    """Return a bar per family with an uncertain autonomy, widest first."""
     kinds = model.services.kind
     count = len(kinds.names)
     supplier = model.suppliers[model.fed_from[:-1]]
     family = kinds.codes[model.gate_service].astype(np.int64) * count + kinds.codes[supplier]
-    unsure = np.unique(family[model.low < model.high])
-    step = max(1, SIZE // (2 * max(model.gates, 1)))
-    parts = [unsure[first : first + step] for first in range(0, len(unsure), step)]
-    costs = [part_costs(model, outages, horizon, [family == one for one in part.tolist()]) for part in parts]
+    uncertain = np.unique(family[model.low < model.high])
+    step = max(1, MAX_BATCH_GATES // (2 * max(model.gates, 1)))
+    parts = [uncertain[first : first + step] for first in range(0, len(uncertain), step)]
+    costs = [_compute_family_costs(model, outages, horizon, [family == one for one in part.tolist()]) for part in parts]
     both = np.concatenate([np.empty((0, 2)), *costs])
-    found = zip(unsure.tolist(), both.tolist(), strict=True)
+    found = zip(uncertain.tolist(), both.tolist(), strict=True)
     bars = [Bar(one // count, one % count, least, most) for one, (least, most) in found]
     return sorted(bars, key=lambda bar: (-bar.width, bar.kind, bar.supplier_kind))
 
 
-def part_costs(model: Model, outages: Outages, horizon: int, families: list[Flags]) -> Floats:
-    each = [np.where(one, values, model.autonomy) for one in families for values in (model.low, model.high)]
-    autonomy, copies = np.stack(each, axis=1).ravel(), len(each)
+def _compute_family_costs(model: Model, outages: Outages, horizon: int, families: list[Flags]) -> Floats:
+    variants = [np.where(one, values, model.autonomy) for one in families for values in (model.low, model.high)]
+    autonomy, copies = np.stack(variants, axis=1).ravel(), len(variants)
     losses = run.run(model, outages.in_each(copies), horizon, copies=copies, autonomy=autonomy, explains=False)
-    return tally.by_copy(model, losses).reshape(-1, 2)
+    return tally.sum_by_copy(model, losses).reshape(-1, 2)

@@ -1,4 +1,4 @@
-"""Why a service is down: from its loss back to the outage that began it."""
+"""Trace a service's loss back to the outage that caused it."""
 
 from dataclasses import dataclass
 
@@ -7,7 +7,7 @@ from boucle.before.dominos.engine.timeline import NOBODY, Losses
 
 @dataclass(frozen=True)
 class Step:
-    """`service` was lost at minute `start`; `outage` is the row of what hit it, NOBODY when a supplier's loss did."""
+    """`service` was lost at minute `start`; `outage` is the outage's row, or NOBODY if a supplier caused it."""
 
     service: int
     start: int
@@ -16,10 +16,10 @@ class Step:
 
 
 def chain(losses: Losses, service: int, minute: int | None = None) -> list[Step]:
-    """From the loss that this service is in at this minute (its first one by default) to the outage; [] when it is up.
+    """Return the causal chain from the service's loss at `minute` (default: its first) to the outage; [] if it is up.
 
-    Each next step is the supplier whose loss broke the gate of the step before. Two services that feed each other may
-    stand in it many times, each time earlier.
+    Each step is the supplier that broke the previous step's gate. Mutually dependent services may recur, each time
+    earlier.
     """
     rows = losses.of(service)
     row = losses.at(service, minute) if minute is not None else rows.start if rows.start < rows.stop else NOBODY

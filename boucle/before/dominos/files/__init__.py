@@ -1,1 +1,1 @@
-"""Files of an inventory: read row by row, taken, and given back."""
+"""Inventory file import and export."""

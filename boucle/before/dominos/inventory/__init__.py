@@ -1,1 +1,1 @@
-"""An inventory: its services and what they need, its measures, its schedules, and who may read or keep it."""
+"""Inventories: their services, dependencies, measures and schedules."""

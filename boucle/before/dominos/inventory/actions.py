@@ -1,4 +1,4 @@
-"""An inventory begins and is opened to the public; its services and dependencies are written by hand."""
+"""Create and publish inventories, and edit their services and dependencies."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -17,13 +17,12 @@ from boucle.before.dominos.models import Challenge, Dependency, Inventory, Prove
 from boucle.before.dominos.models.provenance import Figure
 from boucle.before.dominos.queries import figures
 from boucle.before.dominos.queries.figures import FigureSource
-from boucle.commons.search.indexing import shelves
-from boucle.foundation.accounts import rules as accounts
+from boucle.commons.search.indexing.actions import update
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, tiles
-from boucle.foundation.core import text as texts
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.core import clock, text, tiles
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
 SLUG_LENGTH = 60
@@ -31,40 +30,40 @@ SERVICE_FIELDS = (
     "name", "kind", "network", "place", "lat", "lon", "people", "vulnerability", "tranche", "restart", "is_vital",
     "is_open",
 )  # fmt: skip
-NEED_FIELDS = ("gate", "need", "group", "low", "likely", "high", "failure", "refill")
+DEPENDENCY_FIELDS = ("gate", "need", "group", "low", "likely", "high", "failure", "refill")
 
 
 @transaction.atomic
 def create_inventory(
     *, territory: Territory, user: User, name: str, introduction: str = "", form_key: UUID | None = None
 ) -> Inventory:
-    """An empty one, that only the crisis staff sees; the same form sent twice makes one.
+    """Create an empty, unpublished inventory; idempotent on `form_key`.
 
-    Raises PermissionDenied for whoever does not coordinate the territory, NotPossible without a name.
+    Raises PermissionDenied for non-coordinators, NotAllowedError without a name.
     """
-    accounts.check_coordinate(user, territory.pk)
-    made = Inventory.objects.filter(form_key=form_key).first() if form_key else None
-    if made is not None:
-        return made
+    accounts_rules.check_coordinate(user, territory.pk)
+    result = Inventory.objects.filter(form_key=form_key).first() if form_key else None
+    if result is not None:
+        return result
     return Inventory.objects.create(
         territory=territory,
-        slug=find_free_slug(check_inventory_name(name)),
-        name=check_inventory_name(name),
-        introduction=texts.clean(introduction),
+        slug=_find_free_slug(_clean_name(name)),
+        name=_clean_name(name),
+        introduction=text.clean(introduction),
         form_key=form_key,
         created_at=clock.now(),
         created_by=user,
     )
 
 
-def check_inventory_name(name: str) -> str:
-    name = texts.clean_line(name)[:120]
+def _clean_name(name: str) -> str:
+    name = text.clean_line(name)[:120]
     if not name:
-        raise NotPossible(_("Give the inventory a name."))
+        raise NotAllowedError(_("Give the inventory a name."))
     return name
 
 
-def find_free_slug(name: str) -> str:
+def _find_free_slug(name: str) -> str:
     base = make_slug(name) or "dominos"
     taken = set(Inventory.objects.filter(slug__startswith=base).values_list("slug", flat=True))
     return pick_free_slug(base, taken)
@@ -80,65 +79,65 @@ def pick_free_slug(base: str, taken: set[str]) -> str:
 
 
 @transaction.atomic
-def change_inventory(*, inventory: Inventory, user: User, name: str, introduction: str) -> Inventory:
-    """Its name and its introduction. Its address stays."""
-    rules.check_keep(inventory, user)
-    inventory.name, inventory.introduction = check_inventory_name(name), texts.clean(introduction)
+def update_inventory(*, inventory: Inventory, user: User, name: str, introduction: str) -> Inventory:
+    """The slug does not change."""
+    rules.check_manage(inventory, user)
+    inventory.name, inventory.introduction = _clean_name(name), text.clean(introduction)
     inventory.save(update_fields=["name", "introduction"])
-    return note_change(inventory)
+    return bump_revision(inventory)
 
 
 @transaction.atomic
 def open_to_public(*, inventory: Inventory, user: User) -> Inventory:
-    """From now on everybody reads its open services; opened already, nothing changes."""
-    rules.check_keep(inventory, user)
+    """Publish the inventory's public services; no-op if it is already open."""
+    rules.check_manage(inventory, user)
     if inventory.opened_at is None:
         inventory.opened_at = clock.now()
         inventory.save(update_fields=["opened_at"])
-        index_challenges(inventory)
-        note_change(inventory)
+        _index_challenges(inventory)
+        bump_revision(inventory)
     return inventory
 
 
 @transaction.atomic
 def close_to_public(*, inventory: Inventory, user: User) -> Inventory:
-    """Only the crisis staff reads it again; nothing of it is lost, and it can be opened once more."""
-    rules.check_keep(inventory, user)
+    """Restrict the inventory to crisis staff again; reversible."""
+    rules.check_manage(inventory, user)
     if inventory.opened_at is not None:
         inventory.opened_at = None
         inventory.save(update_fields=["opened_at"])
-        index_challenges(inventory)
-        note_change(inventory)
+        _index_challenges(inventory)
+        bump_revision(inventory)
     return inventory
 
 
-def index_challenges(inventory: Inventory) -> None:
-    """The figures that people contested stand in searches and exports, as long as what they are about is public."""
-    shelves.index_contributions(
+def _index_challenges(inventory: Inventory) -> None:
+    """Reindex challenges, which are searchable and exported only while their figure is public."""
+    update.index_contributions(
         ids=list(Challenge.objects.filter(service__inventory=inventory).values_list("pk", flat=True))
     )
 
 
-def note_change(inventory: Inventory) -> Inventory:
-    """Something was written: what was computed from it is no longer its own, and its pages are made again."""
+def bump_revision(inventory: Inventory) -> Inventory:
+    """Invalidate the inventory's computed results and cached pages."""
     Inventory.objects.filter(pk=inventory.pk).update(revision=F("revision") + 1)
-    territories.bump_revision(territory_id=inventory.territory_id)
+    territories_actions.bump_revision(territory_id=inventory.territory_id)
     inventory.refresh_from_db(fields=["revision"])
     return inventory
 
 
 @transaction.atomic
-def write_service(
+def save_service(
     *, inventory: Inventory, user: User, code: str, figure_source: FigureSource | None = None, **fields: Any
 ) -> Service:
-    """A new one, or other values for the one of this code. A figure that changes gets a line in its history.
+    """Create or update the service with this code, recording changed figures in its history.
 
-    Raises NotPossible with a sentence for what no service can be.
+    Raises NotAllowedError for invalid values.
     """
-    rules.check_keep(inventory, user)
-    code = texts.clean_line(code)[:40]
+    rules.check_manage(inventory, user)
+    code = text.clean_line(code)[:40]
     service = Service.objects.filter(inventory=inventory, code=code).first() or Service(inventory=inventory, code=code)
-    was = None if service._state.adding else figures.read_figures(service)
+    previous = None if service._state.adding else figures.serialize_figures(service)
     for name in SERVICE_FIELDS:
         if name in fields:
             setattr(service, name, fields[name])
@@ -146,15 +145,15 @@ def write_service(
         tiles.encode(service.lat, service.lon) if service.lat is not None and service.lon is not None else None
     )
     service.by_rule = ""
-    check_row(service)
+    validate_row(service)
     service.save()
-    write_history(service, was, figure_source or make_manual_source(user), user)
-    note_change(inventory)
+    record_provenance(service, previous, figure_source or _build_manual_source(user), user)
+    bump_revision(inventory)
     return service
 
 
 @transaction.atomic
-def write_need(
+def save_gate(
     *,
     inventory: Inventory,
     user: User,
@@ -163,74 +162,74 @@ def write_need(
     figure_source: FigureSource | None = None,
     **fields: Any,
 ) -> list[Dependency]:
-    """What a service needs from others, as one gate; the same two in the same group again change its figures.
+    """Create or update a service's dependencies on `suppliers`, as one gate.
 
-    Raises NotPossible for a service that needs itself, or a gate that asks for more suppliers than it has.
+    Raises NotAllowedError for a self-dependency, or a gate that needs more suppliers than it has.
     """
-    rules.check_keep(inventory, user)
+    rules.check_manage(inventory, user)
     check_own_services(inventory, service, *suppliers)
-    fields["group"] = texts.clean_line(fields.get("group", ""))[:40]
-    made = [
-        write_dependency(service, supplier, figure_source or make_manual_source(user), user, fields)
+    fields["group"] = text.clean_line(fields.get("group", ""))[:40]
+    result = [
+        _save_dependency(service, supplier, figure_source or _build_manual_source(user), user, fields)
         for supplier in suppliers
     ]
-    check_gates(service)
-    note_change(inventory)
-    return made
+    _check_gates(service)
+    bump_revision(inventory)
+    return result
 
 
-def write_dependency(
+def _save_dependency(
     service: Service, supplier: Service, figure_source: FigureSource, user: User, fields: dict[str, Any]
 ) -> Dependency:
     if service == supplier:
-        raise NotPossible(_("A service cannot depend on itself."))
+        raise NotAllowedError(_("A service cannot depend on itself."))
     dependency = Dependency.objects.filter(service=service, supplier=supplier, group=fields["group"]).first()
     dependency = dependency or Dependency(service=service, supplier=supplier)
-    was = None if dependency._state.adding else figures.read_figures(dependency)
-    for name in NEED_FIELDS:
+    previous = None if dependency._state.adding else figures.serialize_figures(dependency)
+    for name in DEPENDENCY_FIELDS:
         if name in fields:
             setattr(dependency, name, fields[name])
     dependency.by_rule = ""
-    check_row(dependency)
+    validate_row(dependency)
     dependency.save()
-    write_history(dependency, was, figure_source, user)
+    record_provenance(dependency, previous, figure_source, user)
     return dependency
 
 
 def check_own_services(inventory: Inventory, *services: Service) -> None:
     if any(service.inventory_id != inventory.pk for service in services):
-        raise NotPossible(_("Both services belong to this inventory."))
+        raise NotAllowedError(_("Both services belong to this inventory."))
 
 
-def check_gates(service: Service) -> None:
-    """No gate asks for more suppliers than it has."""
+def _check_gates(service: Service) -> None:
+    """Reject a gate that needs more suppliers than it has."""
     sizes = Counter(service.needs.values_list("gate", "group"))
     for dependency in service.needs.filter(gate=Gate.SOME):
         if dependency.need > sizes[dependency.gate, dependency.group]:
             values = {"need": dependency.need, "size": sizes[dependency.gate, dependency.group]}
-            raise NotPossible(_("A gate that needs %(need)s suppliers has %(size)s only.") % values)
+            raise NotAllowedError(_("A gate that needs %(need)s suppliers has %(size)s only.") % values)
 
 
-def make_manual_source(user: User) -> FigureSource:
+def _build_manual_source(user: User) -> FigureSource:
     return FigureSource(_("written by hand"), Confidence.ESTIMATED, clock.today())
 
 
-def check_row(row: Service | Dependency) -> None:
-    """What the database would refuse, said beforehand in one sentence."""
+def validate_row(row: Service | Dependency) -> None:
+    """Run model validation, so that constraint errors reach the user as a message."""
     try:
         row.full_clean(exclude=["inventory", "place", "service", "supplier"], validate_unique=False)
-    except ValidationError as refused:
-        raise NotPossible(" ".join(refused.messages)) from None
+    except ValidationError as error:
+        raise NotAllowedError(" ".join(error.messages)) from None
 
 
-def write_history(
-    row: Service | Dependency, was: dict[str, str] | None, figure_source: FigureSource, user: User | None
+def record_provenance(
+    row: Service | Dependency, previous: dict[str, str] | None, figure_source: FigureSource, user: User | None
 ) -> None:
-    """A line for each figure that is new or other than before. One that its source does not give is only assumed."""
+    """Add a Provenance for each new or changed figure; those that the source does not give are marked assumed."""
     holder: dict[str, Any] = {"service": row} if isinstance(row, Service) else {"dependency": row}
-    guessed = FigureSource(_("nobody said it: what the platform takes without a figure"), Confidence.ASSUMED)
+    default_source = FigureSource(_("nobody said it: what the platform takes without a figure"), Confidence.ASSUMED)
     figure_sources = {
-        figure: figure_source if figure_source.figures is None or figure in figure_source.figures else guessed
+        figure: figure_source if figure_source.figures is None or figure in figure_source.figures else default_source
         for figure in Figure
     }
     Provenance.objects.bulk_create(
@@ -238,33 +237,33 @@ def write_history(
             **holder,
             figure=figure,
             value=value,
-            source=texts.clean_line(figure_sources[Figure(figure)].source)[:300],
+            source=text.clean_line(figure_sources[Figure(figure)].source)[:300],
             confidence=figure_sources[Figure(figure)].confidence,
             dated_on=figure_sources[Figure(figure)].dated_on,
             written_at=clock.now(),
             written_by=user,
         )
-        for figure, value in figures.read_figures(row).items()
-        if was is None or was[figure] != value
+        for figure, value in figures.serialize_figures(row).items()
+        if previous is None or previous[figure] != value
     )
 
 
 @transaction.atomic
-def remove_service(*, service: Service, user: User) -> None:
-    """With all that depends on it, and all that it depends on."""
+def delete_service(*, service: Service, user: User) -> None:
+    """Also deletes its dependencies, in both directions."""
     inventory = service.inventory
-    rules.check_keep(inventory, user)
+    rules.check_manage(inventory, user)
     if service.challenges.exists():
-        raise NotPossible(_("People contested a figure of this service: it stays, so that they are answered."))
+        raise NotAllowedError(_("People contested a figure of this service: it stays, so that they are answered."))
     service.delete()
-    note_change(inventory)
+    bump_revision(inventory)
 
 
 @transaction.atomic
-def remove_need(*, dependency: Dependency, user: User) -> None:
+def delete_dependency(*, dependency: Dependency, user: User) -> None:
     service = dependency.service
     inventory = service.inventory
-    rules.check_keep(inventory, user)
+    rules.check_manage(inventory, user)
     dependency.delete()
-    check_gates(service)
-    note_change(inventory)
+    _check_gates(service)
+    bump_revision(inventory)

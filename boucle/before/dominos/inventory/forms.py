@@ -1,4 +1,4 @@
-"""An inventory, a service, and what it needs, as people type them."""
+"""Inventory, service and dependency forms."""
 
 import uuid
 from typing import Any
@@ -8,20 +8,20 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.before.dominos.engine import cells
-from boucle.before.dominos.enums import HOME_KINDS, VITAL, Confidence, Gate, Kind, Vulnerability
+from boucle.before.dominos.enums import HOME_KINDS, VITAL_KINDS, Confidence, Gate, Kind, Vulnerability
 from boucle.before.dominos.inventory import library
 from boucle.before.dominos.models import Inventory, Service
 from boucle.before.dominos.queries.figures import FigureSource
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.engine import points
-from boucle.foundation.territories.forms import AddressSearch
+from boucle.foundation.territories.forms import GeocodingMixin
 from boucle.foundation.territories.models import Territory
 
-LONGEST = 366 * 24  # hours
+MAX_HOURS = 366 * 24
 
 
 class HoursField(forms.CharField):
-    """`1:30`, `1,5` or `1.5` hours; gives minutes, or None when it is empty."""
+    """Accepts hours as `1:30`, `1,5` or `1.5`; cleans to minutes, or None if empty."""
 
     def __init__(self, **options: Any) -> None:
         options.setdefault("required", False)
@@ -30,11 +30,11 @@ class HoursField(forms.CharField):
         super().__init__(**options)
 
     def clean(self, value: Any) -> Any:
-        typed = super().clean(value)
-        if not typed:
+        entered = super().clean(value)
+        if not entered:
             return None
-        found = cells.hour(typed.strip())
-        if not 0 <= found <= LONGEST:
+        found = cells.parse_hour(entered.strip())
+        if not 0 <= found <= MAX_HOURS:
             raise forms.ValidationError(_("Write hours, 0 or more, such as 1:30 or 1,5."))
         return round(60 * found)
 
@@ -43,14 +43,14 @@ class HoursField(forms.CharField):
 
 
 class PercentField(forms.FloatField):
-    """From 0 to 100; gives a probability."""
+    """Accepts 0 to 100; cleans to a probability."""
 
     def __init__(self, **options: Any) -> None:
         super().__init__(required=False, min_value=0, max_value=100, localize=True, **options)
 
     def clean(self, value: Any) -> Any:
-        typed = super().clean(value)
-        return None if typed is None else typed / 100
+        entered = super().clean(value)
+        return None if entered is None else entered / 100
 
 
 class InventoryForm(forms.Form):
@@ -62,7 +62,7 @@ class InventoryForm(forms.Form):
 
 
 class SourcedForm(forms.Form):
-    """Where the figures of the form come from."""
+    """Adds the provenance of the form's figures."""
 
     source = forms.CharField(
         label=gettext_lazy("Where these figures come from"),
@@ -76,12 +76,12 @@ class SourcedForm(forms.Form):
         label=gettext_lazy("How sure"), choices=Confidence.choices, initial=Confidence.DECLARED
     )
 
-    def said(self) -> FigureSource:
-        typed = self.cleaned_data
-        return FigureSource(typed["source"], typed["confidence"], typed["dated_on"])
+    def get_figure_source(self) -> FigureSource:
+        entered = self.cleaned_data
+        return FigureSource(entered["source"], entered["confidence"], entered["dated_on"])
 
 
-class ServiceForm(AddressSearch, SourcedForm):
+class ServiceForm(GeocodingMixin, SourcedForm):
     asks_address = True
 
     code = forms.CharField(
@@ -122,7 +122,7 @@ class ServiceForm(AddressSearch, SourcedForm):
         self.inventory, self.service = inventory, service
         if service is not None:
             self.fields["code"].disabled = True
-            self.initial = {**fill_service_form(service), **self.initial}
+            self.initial = {**_build_service_initial(service), **self.initial}
 
     def clean_code(self) -> str:
         code = str(self.cleaned_data["code"]).strip()
@@ -131,12 +131,14 @@ class ServiceForm(AddressSearch, SourcedForm):
         return code
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        typed["lat"], typed["lon"] = self.read_point(typed.get("point") or "") or (None, None)
-        typed["place"] = self.read_commune(typed.get("commune") or "")
-        if typed["place"] is None and typed["lat"] is not None and not self.errors:
-            typed["place"] = territories.commune_at(typed["lat"], typed["lon"], inside=self.inventory.territory)
-        if not self.errors and not typed["is_closed"] and self.describes_home(typed):
+        entered: dict[str, Any] = super().clean() or self.cleaned_data
+        entered["lat"], entered["lon"] = self.resolve_point(entered.get("point") or "") or (None, None)
+        entered["place"] = self.resolve_commune(entered.get("commune") or "")
+        if entered["place"] is None and entered["lat"] is not None and not self.errors:
+            entered["place"] = territories_queries.find_commune_at(
+                entered["lat"], entered["lon"], inside=self.inventory.territory
+            )
+        if not self.errors and not entered["is_closed"] and self.requires_privacy(entered):
             self.add_error(
                 "is_closed",
                 _(
@@ -144,18 +146,18 @@ class ServiceForm(AddressSearch, SourcedForm):
                     " least as one group, without a point."
                 ),
             )
-        return typed
+        return entered
 
-    def describes_home(self, typed: dict[str, Any]) -> bool:
+    def requires_privacy(self, entered: dict[str, Any]) -> bool:
         names = ("kind", "vulnerability", "people", "lat")
-        return Service(**{name: typed[name] for name in names}).is_closed_by_nature
+        return Service(**{name: entered[name] for name in names}).must_be_private
 
-    def read_point(self, typed: str) -> tuple[float, float] | None:
-        if not typed:
+    def resolve_point(self, entered: str) -> tuple[float, float] | None:
+        if not entered:
             return None
-        point = points.read_point(typed)
+        point = points.parse_point(entered)
         if point is None:
-            address = self.search_address("point", typed, self.inventory.territory, self.data.get("spot", ""))
+            address = self.geocode_address("point", entered, self.inventory.territory, self.data.get("spot", ""))
             point = (address.lat, address.lon) if address else None
         if point is None and not self.addresses:
             self.add_error(
@@ -165,43 +167,43 @@ class ServiceForm(AddressSearch, SourcedForm):
                     " longitude, such as 50.5704, 5.6844."
                 ),
             )
-        elif point is not None and not territories.contains(self.inventory.territory, *point):
-            sentence = _("This point is outside %(territory)s.") % {"territory": self.inventory.territory.name}
-            self.add_error("point", sentence)
+        elif point is not None and not territories_queries.contains_point(self.inventory.territory, *point):
+            message = _("This point is outside %(territory)s.") % {"territory": self.inventory.territory.name}
+            self.add_error("point", message)
         else:
             return point
         return None
 
-    def read_commune(self, typed: str) -> Territory | None:
-        if not typed:
+    def resolve_commune(self, entered: str) -> Territory | None:
+        if not entered:
             return None
         inside = [
             candidate
-            for candidate in territories.find(typed, inside=self.inventory.territory).candidates
+            for candidate in territories_queries.search_places(entered, inside=self.inventory.territory).candidates
             if candidate.is_inside
         ]
         exact = [candidate for candidate in inside if candidate.is_exact] or inside
         if len(exact) == 1:
             return exact[0].territory
-        sentence = (
+        message = (
             _("Several communes answer to “%(name)s”. Write its postal code.")
             if exact
             else _("We know no “%(name)s” here.")
         )
-        self.add_error("commune", sentence % {"name": typed})
+        self.add_error("commune", message % {"name": entered})
         return None
 
-    def fields_written(self) -> dict[str, Any]:
-        typed = self.cleaned_data
+    def get_model_fields(self) -> dict[str, Any]:
+        entered = self.cleaned_data
         names = ("name", "kind", "network", "place", "lat", "lon", "people", "vulnerability", "tranche", "is_vital")
         return {
-            **{name: typed[name] for name in names},
-            "restart": typed["restart"] or 0,
-            "is_open": not typed["is_closed"],
+            **{name: entered[name] for name in names},
+            "restart": entered["restart"] or 0,
+            "is_open": not entered["is_closed"],
         }
 
 
-def fill_service_form(service: Service) -> dict[str, Any]:
+def _build_service_initial(service: Service) -> dict[str, Any]:
     names = ("code", "name", "kind", "network", "people", "vulnerability", "tranche", "restart", "is_vital")
     point = f"{service.lat:.5f}, {service.lon:.5f}" if service.lat is not None else ""
     return {
@@ -212,20 +214,20 @@ def fill_service_form(service: Service) -> dict[str, Any]:
     }
 
 
-def fill_typical_values(kind: str) -> dict[str, Any]:
-    """What the library says of a kind: a form begins with it."""
+def build_typical_initial(kind: str) -> dict[str, Any]:
+    """Return initial form values from the library's entry for this kind."""
     if kind not in Kind.values:
         return {}
-    typical = library.find_typical(kind)
+    typical = library.get_typical_values(kind)
     values: dict[str, Any] = {name: typical[name] for name in ("restart", "vulnerability", "source") if name in typical}
     if "source" in typical:
         values["source"] = _(typical["source"])
     if "date" in typical:
         values |= {"dated_on": typical["date"], "confidence": Confidence.ASSUMED}
-    return {"kind": kind, "is_vital": kind in VITAL, "is_closed": kind in HOME_KINDS, **values}
+    return {"kind": kind, "is_vital": kind in VITAL_KINDS, "is_closed": kind in HOME_KINDS, **values}
 
 
-class NeedForm(SourcedForm):
+class DependencyForm(SourcedForm):
     suppliers = forms.MultipleChoiceField(
         label=gettext_lazy("What it needs"),
         help_text=gettext_lazy("Several ones stand behind one reserve together."),
@@ -249,26 +251,30 @@ class NeedForm(SourcedForm):
         field.choices = [(other.code, other.name) for other in others]
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        likely = typed.get("likely") or 0
-        low = typed["low"] if typed.get("low") is not None else likely
-        high = typed["high"] if typed.get("high") is not None else likely
+        entered: dict[str, Any] = super().clean() or self.cleaned_data
+        likely = entered.get("likely") or 0
+        low = entered["low"] if entered.get("low") is not None else likely
+        high = entered["high"] if entered.get("high") is not None else likely
         if not self.errors and not low <= likely <= high:
             self.add_error("likely", _("The likely autonomy lies between the shortest and the longest."))
-        if typed.get("gate") == Gate.SOME and typed.get("need") and typed["need"] > len(typed.get("suppliers") or []):
-            sentence = _("A gate that needs %(need)s suppliers has %(size)s only.")
-            self.add_error("need", sentence % {"need": typed["need"], "size": len(typed.get("suppliers") or [])})
-        typed["times"] = {"low": low, "likely": likely, "high": high}
-        return typed
+        if (
+            entered.get("gate") == Gate.SOME
+            and entered.get("need")
+            and entered["need"] > len(entered.get("suppliers") or [])
+        ):
+            message = _("A gate that needs %(need)s suppliers has %(size)s only.")
+            self.add_error("need", message % {"need": entered["need"], "size": len(entered.get("suppliers") or [])})
+        entered["times"] = {"low": low, "likely": likely, "high": high}
+        return entered
 
-    def fields_written(self) -> dict[str, Any]:
-        typed = self.cleaned_data
-        is_joined = len(typed["suppliers"]) > 1
+    def get_model_fields(self) -> dict[str, Any]:
+        entered = self.cleaned_data
+        is_joined = len(entered["suppliers"]) > 1
         return {
-            **typed["times"],
-            "gate": typed["gate"],
-            "need": typed["need"] or 1,
-            "group": "+".join(typed["suppliers"])[:40] if is_joined else "",
-            "failure": typed["failure"] or 0,
-            "refill": typed["refill"] or 0,
+            **entered["times"],
+            "gate": entered["gate"],
+            "need": entered["need"] or 1,
+            "group": "+".join(entered["suppliers"])[:40] if is_joined else "",
+            "failure": entered["failure"] or 0,
+            "refill": entered["refill"] or 0,
         }

@@ -1,4 +1,4 @@
-"""Measures that could be taken beforehand: how they are typed, written and listed."""
+"""Mitigation measures: form, actions and views."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -15,16 +15,16 @@ from boucle.before.dominos import rules
 from boucle.before.dominos.engine import cells
 from boucle.before.dominos.enums import Change
 from boucle.before.dominos.inventory import access
-from boucle.before.dominos.inventory.actions import check_own_services, note_change
+from boucle.before.dominos.inventory.actions import bump_revision, check_own_services
 from boucle.before.dominos.inventory.forms import HoursField
 from boucle.before.dominos.models import Dependency, Inventory, Measure, Part, Service
-from boucle.before.dominos.queries import words
+from boucle.before.dominos.queries import formatting
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text as texts
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.core import text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
 
-LONGEST = 366 * 24  # hours
+MAX_HOURS = 366 * 24
 
 
 class MeasureForm(forms.Form):
@@ -50,127 +50,140 @@ class MeasureForm(forms.Form):
 
     def __init__(self, *args: Any, inventory: Inventory, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.services = {one.code: one for one in inventory.services.order_by("name", "code")}
-        choices = [(one.code, one.name) for one in self.services.values()]
+        self.services = {service_row.code: service_row for service_row in inventory.services.order_by("name", "code")}
+        choices = [(service_row.code, service_row.name) for service_row in self.services.values()]
         for name, first in (("service", []), ("supplier", [("", str(_("all of them")))])):
             field = self.fields[name]
             assert isinstance(field, forms.ChoiceField)
             field.choices = first + choices
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        value, change = typed.get("value") or "", typed.get("change")
-        number = cells.number(value) if change == Change.FAILURE else cells.hour(value)
-        most = 1 if change == Change.FAILURE else 366 * 24
+        cleaned: dict[str, Any] = super().clean() or self.cleaned_data
+        value, change = cleaned.get("value") or "", cleaned.get("change")
+        number = cells.parse_number(value) if change == Change.FAILURE else cells.parse_hour(value)
+        max_value = 1 if change == Change.FAILURE else 366 * 24
         if change == Change.SHELTERED:
             number = 0.0
-        if not 0 <= number <= most and "value" not in self.errors:
+        if not 0 <= number <= max_value and "value" not in self.errors:
             self.add_error("value", _("Write hours such as 4 or 1:30, or a share from 0 to 1 for a failure."))
-        typed["number"] = number
-        return typed
+        cleaned["number"] = number
+        return cleaned
 
 
 @dataclass(frozen=True)
 class MeasureChange:
-    """One change to one service; `value` in hours, or from 0 to 1 for a failure."""
+    """One change to one service; `value` is in hours, or a failure probability."""
 
     service: Service
     change: str
     value: float = 0
     supplier: Service | None = None
-    start: int = 0  # minutes from the midnight that a schedule begins with
+    start: int = 0  # minutes from the schedule's first midnight
 
 
 @transaction.atomic
-def write_measure(
+def save_measure(
     *,
     inventory: Inventory,
     user: User,
     name: str,
-    pieces: list[MeasureChange],
+    changes: list[MeasureChange],
     cost: int | None = None,
     delay: str = "",
 ) -> Measure:
-    """A new one, or other changes for the one of this name."""
-    rules.check_keep(inventory, user)
-    name = texts.clean_line(name)[:120]
+    """Create the measure with this name, or replace its changes."""
+    rules.check_manage(inventory, user)
+    name = text.clean_line(name)[:120]
     if not name:
-        raise NotPossible(_("Give the measure a name."))
-    for piece in pieces:
-        check_change(inventory, piece)
-    values = {"cost": cost, "delay": texts.clean_line(delay)[:60]}
-    made, _new = Measure.objects.update_or_create(inventory=inventory, name=name, defaults=values)
-    made.parts.all().delete()
+        raise NotAllowedError(_("Give the measure a name."))
+    for planned_change in changes:
+        _validate_change(inventory, planned_change)
+    values = {"cost": cost, "delay": text.clean_line(delay)[:60]}
+    saved, _new = Measure.objects.update_or_create(inventory=inventory, name=name, defaults=values)
+    saved.parts.all().delete()
     Part.objects.bulk_create(
         Part(
-            measure=made,
+            measure=saved,
             service=measure_change.service,
             supplier=measure_change.supplier,
             change=measure_change.change,
             value=measure_change.value,
             start=measure_change.start,
         )
-        for measure_change in pieces
+        for measure_change in changes
     )
-    note_change(inventory)
-    return made
+    bump_revision(inventory)
+    return saved
 
 
-def check_change(inventory: Inventory, piece: MeasureChange) -> None:
-    check_own_services(inventory, piece.service, *([piece.supplier] if piece.supplier else []))
-    most = 1 if piece.change == Change.FAILURE else LONGEST
-    if not 0 <= piece.value <= most:
-        raise NotPossible(_("A change is one of the list, with hours or a probability from 0 to 1."))
-    if not 0 <= piece.start <= 60 * LONGEST:
-        raise NotPossible(_("A change begins at the midnight of the day, or after."))
-    needs = Dependency.objects.filter(service=piece.service)
-    if piece.supplier is not None and not needs.filter(supplier=piece.supplier).exists():
-        sentence = _("“%(service)s” does not depend on “%(supplier)s”: the measure would change nothing.")
-        raise NotPossible(sentence % {"service": piece.service.name, "supplier": piece.supplier.name})
+def _validate_change(inventory: Inventory, planned_change: MeasureChange) -> None:
+    check_own_services(
+        inventory, planned_change.service, *([planned_change.supplier] if planned_change.supplier else [])
+    )
+    max_value = 1 if planned_change.change == Change.FAILURE else MAX_HOURS
+    if not 0 <= planned_change.value <= max_value:
+        raise NotAllowedError(_("A change is one of the list, with hours or a probability from 0 to 1."))
+    if not 0 <= planned_change.start <= 60 * MAX_HOURS:
+        raise NotAllowedError(_("A change begins at the midnight of the day, or after."))
+    dependencies = Dependency.objects.filter(service=planned_change.service)
+    if planned_change.supplier is not None and not dependencies.filter(supplier=planned_change.supplier).exists():
+        message = _("“%(service)s” does not depend on “%(supplier)s”: the measure would change nothing.")
+        raise NotAllowedError(
+            message % {"service": planned_change.service.name, "supplier": planned_change.supplier.name}
+        )
 
 
 @transaction.atomic
-def remove_measure(*, measure: Measure, user: User) -> None:
-    rules.check_keep(measure.inventory, user)
+def _remove_measure(*, measure: Measure, user: User) -> None:
+    rules.check_manage(measure.inventory, user)
     inventory = measure.inventory
     measure.delete()
-    note_change(inventory)
+    bump_revision(inventory)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.keep_private
-def show_measures(request: HttpRequest, slug: str) -> HttpResponseBase:
-    inventory, user = access.open_for_keeping(request, slug)
-    form = MeasureForm(attempts.typed(request), inventory=inventory)
-    if attempts.attempt(form, lambda: add_change(inventory, user, form)):
+@access.require_sign_in
+def measure_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List an inventory's measures and add one."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    form = MeasureForm(form_actions.get_post_data(request), inventory=inventory)
+    if form_actions.run_form_action(form, lambda: _add_change(inventory, user, form)):
         messages.success(request, _("It is saved."))
-        return access.lead_back("measures", inventory)
+        return access.redirect_to("measures", inventory)
     measures = inventory.measures.prefetch_related("parts__service", "parts__supplier")
-    rows = [(measure, [(part, words.say_since(part.start)) for part in measure.parts.all()]) for measure in measures]
-    return access.render_keeping(
-        request, inventory, "measures", {"rows": rows, "form": form}, status=attempts.status_of(form)
+    rows = [
+        (measure, [(part, formatting.format_start(part.start)) for part in measure.parts.all()]) for measure in measures
+    ]
+    return access.render_manage_page(
+        request, inventory, "measures", {"rows": rows, "form": form}, status=form_actions.get_form_status(form)
     )
 
 
-def add_change(inventory: Inventory, user: User, form: MeasureForm) -> None:
-    """The same name again adds one more change to the same measure."""
-    typed = form.cleaned_data
-    former = Measure.objects.filter(inventory=inventory, name=typed["name"]).first()
+def _add_change(inventory: Inventory, user: User, form: MeasureForm) -> None:
+    """Reusing a name adds a change to the existing measure."""
+    cleaned = form.cleaned_data
+    former = Measure.objects.filter(inventory=inventory, name=cleaned["name"]).first()
     parts = list(former.parts.select_related("service", "supplier")) if former else []
-    pieces = [MeasureChange(part.service, part.change, part.value, part.supplier, part.start) for part in parts]
-    service, supplier = form.services[typed["service"]], form.services.get(typed["supplier"])
-    pieces.append(MeasureChange(service, typed["change"], typed["number"], supplier, typed["start"] or 0))
-    write_measure(
-        inventory=inventory, user=user, name=typed["name"], pieces=pieces, cost=typed["cost"], delay=typed["delay"]
+    changes = [MeasureChange(part.service, part.change, part.value, part.supplier, part.start) for part in parts]
+    service, supplier = form.services[cleaned["service"]], form.services.get(cleaned["supplier"])
+    changes.append(MeasureChange(service, cleaned["change"], cleaned["number"], supplier, cleaned["start"] or 0))
+    save_measure(
+        inventory=inventory,
+        user=user,
+        name=cleaned["name"],
+        changes=changes,
+        cost=cleaned["cost"],
+        delay=cleaned["delay"],
     )
 
 
 @require_POST
-@access.keep_private
+@access.require_sign_in
 def delete_measure(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
-    inventory, user = access.open_for_keeping(request, slug)
+    """Delete a measure."""
+    inventory, user = access.get_managed_inventory(request, slug)
     measure = inventory.measures.filter(pk=pk).first()
     if measure is None:
         raise Http404
-    attempts.act(request, _("It is removed."), lambda: remove_measure(measure=measure, user=user))
-    return access.lead_back("measures", inventory)
+    form_actions.run_with_message(request, _("It is removed."), lambda: _remove_measure(measure=measure, user=user))
+    return access.redirect_to("measures", inventory)

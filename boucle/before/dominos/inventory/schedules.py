@@ -1,4 +1,4 @@
-"""Schedules of cuts, by hand or by the rotation of a country, and what the worker computes of them."""
+"""Outage schedules, entered by hand or generated from a country's rotation: forms, actions and views."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -13,21 +13,22 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.before.dominos import rules
-from boucle.before.dominos.engine import schedule as rotations
-from boucle.before.dominos.inventory import access, contents
-from boucle.before.dominos.inventory.actions import make_slug, note_change, pick_free_slug
+from boucle.before.dominos.engine import schedule as dominos_schedule
+from boucle.before.dominos.inventory import access, queries
+from boucle.before.dominos.inventory.actions import bump_revision, make_slug, pick_free_slug
 from boucle.before.dominos.inventory.forms import HoursField
 from boucle.before.dominos.models import Cut, Inventory, Schedule, Service
-from boucle.before.dominos.queries import words
-from boucle.before.dominos.runs import computing, results
+from boucle.before.dominos.queries import formatting
+from boucle.before.dominos.runs import actions as runs_actions
+from boucle.before.dominos.runs import results
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text as texts
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.core import text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
 
 DAY_INPUT = forms.DateInput(attrs={"type": "date"})
-RESERVED = frozenset({"services", "keep", "whole", "challenge", "ranking", "files", "new"})
-MOST_DAYS = 60
+RESERVED_SLUGS = frozenset({"services", "keep", "whole", "challenge", "ranking", "files", "new"})
+MAX_DAYS = 60
 DAY_MINUTES = 24 * 60
 
 
@@ -62,17 +63,17 @@ class CutForm(forms.Form):
 
     def __init__(self, *args: Any, inventory: Inventory, **options: Any) -> None:
         super().__init__(*args, **options)
-        tranches = [(f"t:{name}", _("tranche %(name)s") % {"name": name}) for name in contents.list_tranches(inventory)]
+        tranches = [(f"t:{name}", _("tranche %(name)s") % {"name": name}) for name in queries.list_tranches(inventory)]
         services = [(f"s:{service.code}", service.name) for service in inventory.services.order_by("name", "code")]
         field = self.fields["what"]
         assert isinstance(field, forms.ChoiceField)
         field.choices = [(str(_("Tranches")), tranches), (str(_("Services")), services)]
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        if not self.errors and typed["end"] <= typed["start"]:
+        form_data: dict[str, Any] = super().clean() or self.cleaned_data
+        if not self.errors and form_data["end"] <= form_data["start"]:
             self.add_error("end", _("A cut ends after it begins."))
-        return typed
+        return form_data
 
 
 class ComputeForm(forms.Form):
@@ -81,25 +82,24 @@ class ComputeForm(forms.Form):
 
 
 @transaction.atomic
-def write_schedule(*, inventory: Inventory, user: User, name: str, day: date, season: str = "") -> Schedule:
-    """An empty one."""
-    rules.check_keep(inventory, user)
-    name = texts.clean_line(name)[:120]
+def create_schedule(*, inventory: Inventory, user: User, name: str, day: date, season: str = "") -> Schedule:
+    rules.check_manage(inventory, user)
+    name = text.clean_line(name)[:120]
     if not name:
-        raise NotPossible(_("Give the schedule a name."))
-    made = Schedule.objects.create(
+        raise NotAllowedError(_("Give the schedule a name."))
+    created = Schedule.objects.create(
         inventory=inventory,
-        slug=find_free_schedule_slug(inventory, name),
+        slug=_find_free_schedule_slug(inventory, name),
         name=name,
         day=day,
-        season=texts.clean_line(season)[:60],
+        season=text.clean_line(season)[:60],
     )
-    note_change(inventory)
-    return made
+    bump_revision(inventory)
+    return created
 
 
-def find_free_schedule_slug(inventory: Inventory, name: str) -> str:
-    taken = {*RESERVED, *(inventory.schedules.values_list("slug", flat=True))}
+def _find_free_schedule_slug(inventory: Inventory, name: str) -> str:
+    taken = {*RESERVED_SLUGS, *(inventory.schedules.values_list("slug", flat=True))}
     return pick_free_slug(make_slug(name) or "horaire", taken)
 
 
@@ -107,151 +107,169 @@ def find_free_schedule_slug(inventory: Inventory, name: str) -> str:
 def add_cut(
     *, schedule: Schedule, user: User, start: int, end: int, tranche: str = "", service: Service | None = None
 ) -> Cut:
-    """A tranche, or a service, from minute `start` to minute `end`. Raises NotPossible for what overlaps another cut of
-    the same one, or names what is not in the inventory."""
+    """Cut a tranche or service from minute `start` to minute `end`.
+
+    Raises NotAllowedError if it overlaps another cut of the same target, or the target is not in the inventory.
+    """
     inventory = schedule.inventory
-    rules.check_keep(inventory, user)
-    tranche = "" if service is not None else texts.clean_line(tranche)[:40]
-    check_cut_target(inventory, tranche, service)
+    rules.check_manage(inventory, user)
+    tranche = "" if service is not None else text.clean_line(tranche)[:40]
+    _check_cut_target(inventory, tranche, service)
     if end <= start:
-        raise NotPossible(_("A cut ends after it begins."))
+        raise NotAllowedError(_("A cut ends after it begins."))
     others = schedule.cuts.filter(tranche=tranche, service=service, start__lt=end, end__gt=start)
     if others.exists():
-        raise NotPossible(_("Another cut of the same one is not over by then."))
-    made = Cut.objects.create(schedule=schedule, tranche=tranche, service=service, start=start, end=end)
-    note_change(inventory)
-    return made
+        raise NotAllowedError(_("Another cut of the same one is not over by then."))
+    created = Cut.objects.create(schedule=schedule, tranche=tranche, service=service, start=start, end=end)
+    bump_revision(inventory)
+    return created
 
 
-def check_cut_target(inventory: Inventory, tranche: str, service: Service | None) -> None:
+def _check_cut_target(inventory: Inventory, tranche: str, service: Service | None) -> None:
     if service is not None and service.inventory_id != inventory.pk:
-        raise NotPossible(_("This service is not of this inventory."))
-    if service is None and tranche not in contents.list_tranches(inventory):
-        raise NotPossible(_("No service is in the tranche “%(name)s”.") % {"name": tranche})
+        raise NotAllowedError(_("This service is not of this inventory."))
+    if service is None and tranche not in queries.list_tranches(inventory):
+        raise NotAllowedError(_("No service is in the tranche “%(name)s”.") % {"name": tranche})
 
 
 @transaction.atomic
 def add_rotation(
     *, inventory: Inventory, user: User, country: str, first: date, days: int, season: str
 ) -> list[Schedule]:
-    """A schedule for each day, by the country's rotation over the tranches that the inventory has."""
-    rules.check_keep(inventory, user)
-    if not 1 <= days <= MOST_DAYS:
-        raise NotPossible(_("Between 1 and %(most)s days.") % {"most": MOST_DAYS})
-    names = contents.list_tranches(inventory)
+    """Create one schedule per day, applying the country's rotation to the inventory's tranches."""
+    rules.check_manage(inventory, user)
+    if not 1 <= days <= MAX_DAYS:
+        raise NotAllowedError(_("Between 1 and %(most)s days.") % {"most": MAX_DAYS})
+    names = queries.list_tranches(inventory)
     if not names:
-        raise NotPossible(_("No service has a tranche yet."))
-    cuts = rotations.french(names, days) if country == "FR" else rotations.belgian(days, order_belgian_tranches(names))
-    by_day: dict[int, list[rotations.Cut]] = {}
+        raise NotAllowedError(_("No service has a tranche yet."))
+    cuts = (
+        dominos_schedule.french(names, days)
+        if country == "FR"
+        else dominos_schedule.belgian(days, _order_belgian_tranches(names))
+    )
+    by_day: dict[int, list[dominos_schedule.Cut]] = {}
     for cut in cuts:
         by_day.setdefault(cut.start // DAY_MINUTES, []).append(cut)
-    made = [write_evening(inventory, user, first + timedelta(days=day), season, found) for day, found in by_day.items()]
-    note_change(inventory)
-    return made
+    created = [
+        _create_day_schedule(inventory, user, first + timedelta(days=day), season, found)
+        for day, found in by_day.items()
+    ]
+    bump_revision(inventory)
+    return created
 
 
-def order_belgian_tranches(names: list[str]) -> list[str]:
-    """8 to 2, where tranches are so numbered (the first is kept for automatic shedding); else as they are named."""
-    numbered = [name for name in rotations.BELGIAN_ORDER if name in names]
+def _order_belgian_tranches(names: list[str]) -> list[str]:
+    """8 down to 2 if so numbered (1 is reserved for automatic shedding), else in the given order."""
+    numbered = [name for name in dominos_schedule.BELGIAN_ORDER if name in names]
     return numbered or names
 
 
-def write_evening(inventory: Inventory, user: User, day: date, season: str, cuts: list[rotations.Cut]) -> Schedule:
+def _create_day_schedule(
+    inventory: Inventory, user: User, day: date, season: str, cuts: list[dominos_schedule.Cut]
+) -> Schedule:
     tranches = ", ".join(dict.fromkeys(cut.tranche for cut in cuts))
     name = _("%(day)s, tranche %(names)s") % {"day": formats.date_format(day, "j F Y"), "names": tranches}
-    made = write_schedule(inventory=inventory, user=user, name=name, day=day, season=season)
+    created = create_schedule(inventory=inventory, user=user, name=name, day=day, season=season)
     Cut.objects.bulk_create(
         Cut(
-            schedule=made,
+            schedule=created,
             tranche=cut.tranche,
             start=cut.start % DAY_MINUTES,
             end=cut.start % DAY_MINUTES + cut.end - cut.start,
         )
         for cut in cuts
     )
-    return made
+    return created
 
 
 @transaction.atomic
-def remove_schedule(*, schedule: Schedule, user: User) -> None:
-    rules.check_keep(schedule.inventory, user)
+def _remove_schedule(*, schedule: Schedule, user: User) -> None:
+    rules.check_manage(schedule.inventory, user)
     inventory = schedule.inventory
     schedule.delete()
-    note_change(inventory)
+    bump_revision(inventory)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.keep_private
-def show_schedules(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Two forms: one schedule by hand, or many by a rotation; the button says which."""
-    inventory, user = access.open_for_keeping(request, slug)
+@access.require_sign_in
+def schedule_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List an inventory's schedules, and create one by hand or several from a rotation."""
+    inventory, user = access.get_managed_inventory(request, slug)
     is_rotation = "rotation" in request.POST
-    typed = attempts.typed(request)
-    schedule_form = ScheduleForm(None if is_rotation else typed)
-    many = RotationForm(typed if is_rotation else None, initial={"country": inventory.territory.country})
-    if attempts.attempt(many, lambda: add_rotation(inventory=inventory, user=user, **many.cleaned_data)):
-        messages.success(request, _("The schedules are written."))
-        return access.lead_back("schedules", inventory)
-    made: list[Schedule] = []
-    if attempts.attempt(
-        schedule_form, lambda: made.append(write_schedule(inventory=inventory, user=user, **schedule_form.cleaned_data))
+    form_data = form_actions.get_post_data(request)
+    schedule_form = ScheduleForm(None if is_rotation else form_data)
+    rotation_form = RotationForm(form_data if is_rotation else None, initial={"country": inventory.territory.country})
+    if form_actions.run_form_action(
+        rotation_form, lambda: add_rotation(inventory=inventory, user=user, **rotation_form.cleaned_data)
     ):
-        return access.lead_back("schedule", inventory, made[0].slug)
-    context = {"rows": list(contents.list_schedules(inventory)), "one": schedule_form, "many": many}
-    status = attempts.REFUSED if typed is not None else 200
-    return access.render_keeping(request, inventory, "schedules", context, status=status)
+        messages.success(request, _("The schedules are written."))
+        return access.redirect_to("schedules", inventory)
+    created: list[Schedule] = []
+    if form_actions.run_form_action(
+        schedule_form,
+        lambda: created.append(create_schedule(inventory=inventory, user=user, **schedule_form.cleaned_data)),
+    ):
+        return access.redirect_to("schedule", inventory, created[0].slug)
+    context = {"rows": list(queries.list_schedules(inventory)), "one": schedule_form, "many": rotation_form}
+    status = form_actions.STATUS_INVALID if form_data is not None else 200
+    return access.render_manage_page(request, inventory, "schedules", context, status=status)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.keep_private
-def show_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
-    inventory, user = access.open_for_keeping(request, slug)
-    opened = access.open_schedule(inventory, schedule)
-    form = CutForm(attempts.typed(request), inventory=inventory)
-    if attempts.attempt(form, lambda: add_typed_cut(inventory, opened, user, form)):
+@access.require_sign_in
+def schedule_detail(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
+    """Show a schedule's cuts and add one."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    opened = access.get_schedule_or_404(inventory, schedule)
+    form = CutForm(form_actions.get_post_data(request), inventory=inventory)
+    if form_actions.run_form_action(form, lambda: _add_cut_from_form(inventory, opened, user, form)):
         messages.success(request, _("The cut is added."))
-        return access.lead_back("schedule", inventory, opened.slug)
+        return access.redirect_to("schedule", inventory, opened.slug)
     context = {
         "schedule": opened,
         "form": form,
-        "cuts": [(cut, words.say_clock(cut.start), words.say_clock(cut.end)) for cut in opened.cuts.all()],
+        "cuts": [
+            (cut, formatting.format_clock(cut.start), formatting.format_clock(cut.end)) for cut in opened.cuts.all()
+        ],
         "compute": ComputeForm(),
         "computed": results.find_results(opened, is_whole=False),
     }
-    return access.render_keeping(request, inventory, "schedule", context, status=attempts.status_of(form))
+    return access.render_manage_page(request, inventory, "schedule", context, status=form_actions.get_form_status(form))
 
 
-def add_typed_cut(inventory: Inventory, schedule: Schedule, user: User, form: CutForm) -> None:
+def _add_cut_from_form(inventory: Inventory, schedule: Schedule, user: User, form: CutForm) -> None:
     what, _colon, name = form.cleaned_data["what"].partition(":")
-    service = contents.find_service(inventory, name, is_whole=True) if what == "s" else None
+    service = queries.find_service(inventory, name, is_whole=True) if what == "s" else None
     tranche = name if what == "t" else ""
     times = {"start": form.cleaned_data["start"], "end": form.cleaned_data["end"]}
     add_cut(schedule=schedule, user=user, tranche=tranche, service=service, **times)
 
 
 @require_POST
-@access.keep_private
+@access.require_sign_in
 def delete_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
-    inventory, user = access.open_for_keeping(request, slug)
-    opened = access.open_schedule(inventory, schedule)
-    attempts.act(request, _("It is removed."), lambda: remove_schedule(schedule=opened, user=user))
-    return access.lead_back("schedules", inventory)
+    """Delete a schedule."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    opened = access.get_schedule_or_404(inventory, schedule)
+    form_actions.run_with_message(request, _("It is removed."), lambda: _remove_schedule(schedule=opened, user=user))
+    return access.redirect_to("schedules", inventory)
 
 
 @require_POST
-@access.keep_private
-def compute_again(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
-    """With other draws or another seed; `whole`: with the closed services too."""
-    inventory, user = access.open_for_keeping(request, slug)
-    opened = access.open_schedule(inventory, schedule)
+@access.require_sign_in
+def recompute_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
+    """Queue a computation with another seed or number of draws. `whole=1` includes private services."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    opened = access.get_schedule_or_404(inventory, schedule)
     form = ComputeForm(request.POST)
     if not form.is_valid():
         messages.error(request, " ".join(str(error) for errors in form.errors.values() for error in errors))
-        return access.lead_back("schedule", inventory, opened.slug)
+        return access.redirect_to("schedule", inventory, opened.slug)
     is_whole = request.POST.get("whole") == "1"
-    attempts.act(
+    form_actions.run_with_message(
         request,
         _("The worker computes it. The page shows how far it is."),
-        lambda: computing.ask_computation(schedule=opened, user=user, is_whole=is_whole, **form.cleaned_data),
+        lambda: runs_actions.queue_computation(schedule=opened, user=user, is_whole=is_whole, **form.cleaned_data),
     )
-    return access.lead_back("run_whole" if is_whole else "run", inventory, opened.slug)
+    return access.redirect_to("run_whole" if is_whole else "run", inventory, opened.slug)

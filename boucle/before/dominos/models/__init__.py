@@ -1,4 +1,4 @@
-"""Tables of the dominoes. Callers say `from boucle.before.dominos.models import Inventory, Service, …`."""
+"""Dominoes models; import them from this package."""
 
 from boucle.before.dominos.models.challenge import Challenge
 from boucle.before.dominos.models.computed import Attachment, Computed

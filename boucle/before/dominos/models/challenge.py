@@ -1,4 +1,4 @@
-"""Somebody knows better: a figure is contested, with what they know, and told what became of it."""
+"""A public challenge to a figure, and its answer."""
 
 from django.conf import settings
 from django.db import models
@@ -6,12 +6,12 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.dominos.models.nodes import Dependency, Service
-from boucle.before.dominos.models.provenance import OF_DEPENDENCY, OF_SERVICE, Figure
+from boucle.before.dominos.models.provenance import DEPENDENCY_FIGURES, SERVICE_FIGURES, Figure
 from boucle.foundation.lifecycle.models import Contribution
 
 
 class Fate(models.TextChoices):
-    """What became of it, said to whoever brought it."""
+    """The outcome of a challenge, shown to its author."""
 
     WAITING = "waiting", _("not answered yet")
     KEPT = "kept", _("the figure is kept")
@@ -19,14 +19,16 @@ class Fate(models.TextChoices):
 
 
 class Challenge(models.Model):
-    """Its words are the text of its contribution. `value` as in a provenance; empty: the figure is doubted, no other
-    is given. Its service is named; where the dependency goes away, it stays."""
+    """The argument is its contribution's text. `value` has Provenance's format; empty means a doubt only.
+
+    A challenge survives the deletion of its dependency.
+    """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="challenge")
     service = models.ForeignKey(Service, models.CASCADE, related_name="challenges")
     dependency = models.ForeignKey(Dependency, models.SET_NULL, null=True, blank=True, related_name="challenges")
     figure = models.CharField(max_length=10, choices=Figure.choices)
-    former = models.CharField(max_length=60, blank=True)  # the value that its author read
+    former = models.CharField(max_length=60, blank=True)  # the value that its author saw
     value = models.CharField(max_length=60, blank=True)
     source = models.CharField(max_length=300, blank=True)
     fate = models.CharField(max_length=8, choices=Fate.choices, default=Fate.WAITING)
@@ -38,7 +40,7 @@ class Challenge(models.Model):
         ordering = ["-contribution"]
         constraints = [
             models.CheckConstraint(
-                condition=Q(figure__in=[*OF_SERVICE, *OF_DEPENDENCY], fate__in=Fate.values),
+                condition=Q(figure__in=[*SERVICE_FIGURES, *DEPENDENCY_FIGURES], fate__in=Fate.values),
                 name="challenge_words_known",
                 violation_error_message=_("A challenge is about a figure of the list."),
             ),

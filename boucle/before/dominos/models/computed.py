@@ -1,4 +1,4 @@
-"""What takes longer than a page may: computed by the worker, kept, attached to a section of a plan."""
+"""Results computed in the background, and runs attached to plan sections."""
 
 from django.db import models
 from django.db.models import Q
@@ -16,10 +16,10 @@ class Stage(models.TextChoices):
 
 
 class Computed(models.Model):
-    """Bands, rankings and tornado of a schedule, for one revision of its inventory. `result`: see `runs.results`."""
+    """A schedule's bands, rankings and tornado for one inventory revision; see `runs.results` for `result`."""
 
     schedule = models.ForeignKey(Schedule, models.CASCADE, related_name="computed")
-    is_whole = models.BooleanField(default=False)  # with the closed services: for the crisis staff only
+    is_whole = models.BooleanField(default=False)  # includes private services; crisis staff only
     revision = models.PositiveBigIntegerField()
     seed = models.PositiveIntegerField()
     draws = models.PositiveIntegerField()
@@ -51,7 +51,7 @@ class Computed(models.Model):
 
 
 class Attachment(models.Model):
-    """A run that a section of a plan rests on: the section shows its figures, always those of today."""
+    """Links a schedule to a plan section, which then shows the run's current figures."""
 
     schedule = models.ForeignKey(Schedule, models.CASCADE, related_name="attachments")
     section = models.ForeignKey(Section, models.CASCADE, related_name="+")

@@ -1,4 +1,4 @@
-"""What a territory knows of its services and of what they depend on."""
+"""A territory's inventory of services and dependencies."""
 
 from django.conf import settings
 from django.db import models
@@ -8,7 +8,7 @@ from boucle.foundation.territories.models import Territory
 
 
 class Inventory(models.Model):
-    """`revision` moves with each write: what was computed from the one before is computed again."""
+    """`revision` increases with every write, invalidating computed results."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="inventories")
     slug = models.SlugField(max_length=60, unique=True)
@@ -18,7 +18,7 @@ class Inventory(models.Model):
     revision = models.PositiveBigIntegerField(default=0)
     created_at = models.DateTimeField()
     created_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+")
-    opened_at = models.DateTimeField(null=True, blank=True)  # since when the public reads it
+    opened_at = models.DateTimeField(null=True, blank=True)  # null while unpublished
 
     class Meta:
         ordering = ["name", "id"]

@@ -1,4 +1,4 @@
-"""What could be done beforehand, and what it changes."""
+"""Mitigation measures and the changes that they make."""
 
 from django.db import models
 from django.db.models import Q
@@ -13,7 +13,7 @@ class Measure(models.Model):
     inventory = models.ForeignKey(Inventory, models.CASCADE, related_name="measures")
     name = models.CharField(max_length=120)
     cost = models.PositiveIntegerField(null=True, blank=True)  # euros
-    delay = models.CharField(max_length=60, blank=True)  # as people say it: "this evening", "in spring"
+    delay = models.CharField(max_length=60, blank=True)  # free text: "this evening", "in spring"
 
     class Meta:
         ordering = ["inventory", "id"]
@@ -35,14 +35,14 @@ class Measure(models.Model):
 
 
 class Part(models.Model):
-    """One change to one service; `supplier` says behind which supply, none: behind all."""
+    """One change to one service; `supplier` selects the gate, None for all."""
 
     measure = models.ForeignKey(Measure, models.CASCADE, related_name="parts")
     service = models.ForeignKey(Service, models.CASCADE, related_name="+")
     supplier = models.ForeignKey(Service, models.CASCADE, null=True, blank=True, related_name="+")
     change = models.CharField(max_length=10, choices=Change.choices)
-    start = models.PositiveIntegerField(default=0)  # minutes from the midnight of the schedule: it holds from then on
-    value = models.FloatField(default=0)  # hours; a probability for a failure; nothing for what is sheltered
+    start = models.PositiveIntegerField(default=0)  # takes effect this many minutes after the schedule's midnight
+    value = models.FloatField(default=0)  # hours, or a failure probability; unused if sheltered
 
     class Meta:
         ordering = ["measure", "id"]

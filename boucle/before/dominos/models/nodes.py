@@ -1,15 +1,15 @@
-"""Services and sites, and what each needs from another."""
+"""The dependency graph: services and their dependencies."""
 
 from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.dominos.enums import (
-    AT_HOME,
-    FEWEST_TOGETHER,
-    FRAIL,
+    FRAIL_VULNERABILITIES,
     HOME_KINDS,
-    RECEIVING,
+    HOME_VULNERABILITIES,
+    MIN_ANONYMOUS_GROUP,
+    PUBLIC_FACILITY_KINDS,
     Gate,
     Kind,
     Vulnerability,
@@ -17,33 +17,38 @@ from boucle.before.dominos.enums import (
 from boucle.before.dominos.models.inventory import Inventory
 from boucle.foundation.territories.models import Territory
 
-A_YEAR = 366 * 24 * 60  # minutes
-OF_HOMES = Q(kind__in=HOME_KINDS) | Q(kind=Kind.OTHER, vulnerability__in=AT_HOME)
-IS_GROUP = Q(people__gte=FEWEST_TOGETHER, lat__isnull=True)
-OF_FEW = Q(vulnerability__in=FRAIL, people__gte=1, people__lt=FEWEST_TOGETHER) & ~Q(kind__in=RECEIVING)
-CLOSED_BY_NATURE = (OF_HOMES & ~IS_GROUP) | OF_FEW  # `Service.is_closed_by_nature` says the same of one row
+MAX_MINUTES = 366 * 24 * 60  # a year
+IS_HOME = Q(kind__in=HOME_KINDS) | Q(kind=Kind.OTHER, vulnerability__in=HOME_VULNERABILITIES)
+IS_GROUP = Q(people__gte=MIN_ANONYMOUS_GROUP, lat__isnull=True)
+IS_SMALL_FRAIL_GROUP = Q(vulnerability__in=FRAIL_VULNERABILITIES, people__gte=1, people__lt=MIN_ANONYMOUS_GROUP) & ~Q(
+    kind__in=PUBLIC_FACILITY_KINDS
+)
+MUST_BE_PRIVATE = (IS_HOME & ~IS_GROUP) | IS_SMALL_FRAIL_GROUP  # mirrored by `Service.must_be_private`
 
 
 class Service(models.Model):
-    """A closed one (`is_open` false: a priority site, people who depend on a device at home) is never shown, placed,
-    named or exported to the public: order of 5 July 1990, L121-6-1 of the code of social action."""
+    """A node of the graph.
+
+    A private one (`is_open` false: a priority site, people on a device at home) is never shown, located, named or
+    exported to the public: order of 5 July 1990, L121-6-1 of the code of social action.
+    """
 
     inventory = models.ForeignKey(Inventory, models.CASCADE, related_name="services")
     code = models.CharField(max_length=40)
     name = models.CharField(max_length=120)
     kind = models.CharField(max_length=20, choices=Kind.choices)
-    network = models.CharField(max_length=40, blank=True)  # of whom it is: an operator, a water company
+    network = models.CharField(max_length=40, blank=True)  # its operator, such as a water company
     place = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
     tile = models.BigIntegerField(null=True, blank=True)
     people = models.PositiveIntegerField(default=0)  # served
     vulnerability = models.CharField(max_length=20, choices=Vulnerability.choices, default=Vulnerability.EVERYBODY)
-    tranche = models.CharField(max_length=40, blank=True)  # that a rotation cuts
+    tranche = models.CharField(max_length=40, blank=True)  # load-shedding group
     restart = models.PositiveIntegerField(default=0)  # minutes once supply is back
     is_vital = models.BooleanField(default=False)
     is_open = models.BooleanField(default=True)
-    by_rule = models.CharField(max_length=40, blank=True)  # the rule of the library that wrote its figures
+    by_rule = models.CharField(max_length=40, blank=True)  # library rule that set its figures
 
     class Meta:
         ordering = ["inventory", "code"]
@@ -76,12 +81,12 @@ class Service(models.Model):
                 violation_error_message=_("A point needs a latitude and a longitude, in degrees."),
             ),
             models.CheckConstraint(
-                condition=Q(restart__lte=A_YEAR),
+                condition=Q(restart__lte=MAX_MINUTES),
                 name="service_restarts",
                 violation_error_message=_("A service restarts within a year."),
             ),
             models.CheckConstraint(
-                condition=Q(is_open=False) | ~CLOSED_BY_NATURE,
+                condition=Q(is_open=False) | ~MUST_BE_PRIVATE,
                 name="service_closed_by_nature",
                 violation_error_message=_(
                     "Homes, devices and a few frail people are never shown to the public: close this service, or write"
@@ -94,17 +99,26 @@ class Service(models.Model):
         return self.name
 
     @property
-    def is_closed_by_nature(self) -> bool:
-        """Whether the database refuses to open it."""
-        is_of_homes = self.kind in HOME_KINDS or (self.kind == Kind.OTHER and self.vulnerability in AT_HOME)
-        is_group = self.people >= FEWEST_TOGETHER and self.lat is None
-        is_of_few = self.vulnerability in FRAIL and 1 <= self.people < FEWEST_TOGETHER and self.kind not in RECEIVING
+    def must_be_private(self) -> bool:
+        """Whether the database constraint forbids making it public."""
+        is_of_homes = self.kind in HOME_KINDS or (
+            self.kind == Kind.OTHER and self.vulnerability in HOME_VULNERABILITIES
+        )
+        is_group = self.people >= MIN_ANONYMOUS_GROUP and self.lat is None
+        is_of_few = (
+            self.vulnerability in FRAIL_VULNERABILITIES
+            and 1 <= self.people < MIN_ANONYMOUS_GROUP
+            and self.kind not in PUBLIC_FACILITY_KINDS
+        )
         return (is_of_homes and not is_group) or is_of_few
 
 
 class Dependency(models.Model):
-    """`service` needs `supplier`. Autonomies in minutes; `refill`: minutes of supply that give back an hour of
-    autonomy, 0 at once; `failure`: the probability that the backup is not there."""
+    """`service` needs `supplier`.
+
+    Autonomies are in minutes. `refill` is the minutes of supply that restore an hour of autonomy (0: instant);
+    `failure` is the probability that the backup does not start.
+    """
 
     service = models.ForeignKey(Service, models.CASCADE, related_name="needs")
     supplier = models.ForeignKey(Service, models.CASCADE, related_name="feeds")
@@ -116,7 +130,7 @@ class Dependency(models.Model):
     high = models.PositiveIntegerField(default=0)
     failure = models.FloatField(default=0)
     refill = models.PositiveIntegerField(default=0)
-    by_rule = models.CharField(max_length=40, blank=True)  # of the library; empty: written by hand or imported
+    by_rule = models.CharField(max_length=40, blank=True)  # library rule; empty if entered by hand or imported
 
     class Meta:
         ordering = ["service", "id"]
@@ -132,7 +146,7 @@ class Dependency(models.Model):
                 violation_error_message=_("A service cannot depend on itself."),
             ),
             models.CheckConstraint(
-                condition=Q(low__lte=F("likely"), likely__lte=F("high"), high__lte=A_YEAR),
+                condition=Q(low__lte=F("likely"), likely__lte=F("high"), high__lte=MAX_MINUTES),
                 name="autonomy_in_order",
                 violation_error_message=_("The likely autonomy lies between the shortest and the longest."),
             ),

@@ -1,4 +1,4 @@
-"""Where a figure comes from."""
+"""The source and history of each figure."""
 
 from django.conf import settings
 from django.db import models
@@ -10,7 +10,7 @@ from boucle.before.dominos.models.nodes import Dependency, Service
 
 
 class Figure(models.TextChoices):
-    """What can be sourced, and contested. The last two are figures of a dependency with `autonomy`."""
+    """The figures that can be sourced and challenged: two of a service, three of a dependency."""
 
     PEOPLE = "people", _("people served")
     RESTART = "restart", _("time to restart")
@@ -19,17 +19,17 @@ class Figure(models.TextChoices):
     REFILL = "refill", _("time to refill")
 
 
-OF_SERVICE = (Figure.PEOPLE, Figure.RESTART)
-OF_DEPENDENCY = (Figure.AUTONOMY, Figure.FAILURE, Figure.REFILL)
+SERVICE_FIGURES = (Figure.PEOPLE, Figure.RESTART)
+DEPENDENCY_FIGURES = (Figure.AUTONOMY, Figure.FAILURE, Figure.REFILL)
 
 
 class Provenance(models.Model):
-    """One line each time a figure is said: the last one counts, the others are its history."""
+    """One row per value given to a figure; the latest is current, the others are its history."""
 
     service = models.ForeignKey(Service, models.CASCADE, null=True, blank=True, related_name="provenances")
     dependency = models.ForeignKey(Dependency, models.CASCADE, null=True, blank=True, related_name="provenances")
     figure = models.CharField(max_length=10, choices=Figure.choices)
-    value = models.CharField(max_length=60)  # as it was said then: "30", or "20/30/40" for an autonomy, minutes
+    value = models.CharField(max_length=60)  # "30", or "20/30/40" for an autonomy; durations in minutes
     source = models.CharField(max_length=300)
     dated_on = models.DateField(null=True, blank=True)
     confidence = models.CharField(max_length=10, choices=Confidence.choices)
@@ -40,8 +40,8 @@ class Provenance(models.Model):
         ordering = ["-id"]
         constraints = [
             models.CheckConstraint(
-                condition=Q(service__isnull=False, dependency__isnull=True, figure__in=OF_SERVICE)
-                | Q(service__isnull=True, dependency__isnull=False, figure__in=OF_DEPENDENCY),
+                condition=Q(service__isnull=False, dependency__isnull=True, figure__in=SERVICE_FIGURES)
+                | Q(service__isnull=True, dependency__isnull=False, figure__in=DEPENDENCY_FIGURES),
                 name="provenance_of_one_figure",
                 violation_error_message=_("A source is about one figure of one service or of one dependency."),
             ),

@@ -1,4 +1,4 @@
-"""When supply is cut: an evening of a rotation, or any outage that is imagined."""
+"""Outage schedules: one day of a rotation, or any hypothetical outage."""
 
 from django.db import models
 from django.db.models import F, Q
@@ -9,8 +9,7 @@ from boucle.before.dominos.models.nodes import Service
 
 
 class Schedule(models.Model):
-    """Minutes count from the midnight that `day` begins with, by the clock on the wall. Schedules of one `season` make
-    one rotation: whether it is fair is read over all of them."""
+    """Minutes count from `day`'s midnight, in wall-clock time. Fairness is measured over a whole `season`."""
 
     inventory = models.ForeignKey(Inventory, models.CASCADE, related_name="schedules")
     slug = models.SlugField(max_length=60)

@@ -1,1 +1,1 @@
-"""What every subject says in the same words: times, amounts, figures with their sources."""
+"""Shared formatting of times, amounts and sourced figures."""

@@ -1,4 +1,4 @@
-"""Figures of a service or of a dependency: as kept in a history, as said in a page, with where each comes from."""
+"""Serialise, parse and format the figures of a service or dependency, with their sources."""
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
@@ -8,15 +8,15 @@ from django.utils.translation import gettext as _
 
 from boucle.before.dominos.enums import Confidence
 from boucle.before.dominos.models import Dependency, Provenance, Service
-from boucle.before.dominos.models.provenance import OF_DEPENDENCY, OF_SERVICE, Figure
-from boucle.before.dominos.queries import words
+from boucle.before.dominos.models.provenance import DEPENDENCY_FIGURES, SERVICE_FIGURES, Figure
+from boucle.before.dominos.queries import formatting
 
-LONGEST = 366 * 24 * 60  # minutes
+MAX_MINUTES = 366 * 24 * 60
 
 
 @dataclass(frozen=True)
 class FigureSource:
-    """`figures`: those that the source gives; None: whatever is written. Any other is the platform's own guess."""
+    """`figures` lists those that the source gives (None: all); any other is a platform default."""
 
     source: str
     confidence: str = Confidence.DECLARED
@@ -32,8 +32,8 @@ class SourcedFigure:
     source: Provenance | None
 
 
-def read_figures(row: Service | Dependency) -> dict[str, str]:
-    """Each figure as a history keeps it: minutes, people, a probability."""
+def serialize_figures(row: Service | Dependency) -> dict[str, str]:
+    """Return each figure as Provenance stores it: minutes, people or a probability."""
     if isinstance(row, Service):
         return {Figure.PEOPLE: str(row.people), Figure.RESTART: str(row.restart)}
     return {
@@ -43,35 +43,35 @@ def read_figures(row: Service | Dependency) -> dict[str, str]:
     }
 
 
-def say_figure(figure: str, value: str) -> str:
-    """A kept value in words; an empty one is a doubt."""
+def format_figure(figure: str, value: str) -> str:
+    """An empty value is a doubt without a proposed figure."""
     if not value:
         return _("not that")
     if figure == Figure.PEOPLE:
-        return words.say_people(int(value))
+        return formatting.format_people(int(value))
     if figure == Figure.FAILURE:
-        return words.say_percent(float(value))
+        return formatting.format_percent(float(value))
     if figure == Figure.AUTONOMY:
         low, likely, high = (int(part) for part in value.split("/"))
-        return words.say_autonomy(low, likely, high)
+        return formatting.format_autonomy(low, likely, high)
     if figure == Figure.REFILL and not int(value):
         return _("at once")
-    return words.say_duration(int(value))
+    return formatting.format_duration(int(value))
 
 
 def list_figures(row: Service | Dependency, sources: Iterable[Provenance]) -> list[SourcedFigure]:
-    """Every figure, with the last line of its history."""
+    """Return every figure with its latest provenance."""
     last: dict[str, Provenance] = {}
     for provenance in sources:
         if provenance.figure not in last or provenance.pk > last[provenance.figure].pk:
             last[provenance.figure] = provenance
-    kept = read_figures(row)
-    names = OF_SERVICE if isinstance(row, Service) else OF_DEPENDENCY
-    return [SourcedFigure(name, str(name.label), say_figure(name, kept[name]), last.get(name)) for name in names]
+    values = serialize_figures(row)
+    names = SERVICE_FIGURES if isinstance(row, Service) else DEPENDENCY_FIGURES
+    return [SourcedFigure(name, str(name.label), format_figure(name, values[name]), last.get(name)) for name in names]
 
 
 def parse_figure(figure: str, value: str) -> dict[str, int | float]:
-    """A kept value as fields of its row."""
+    """Convert a stored value to model fields."""
     if figure == Figure.AUTONOMY:
         low, likely, high = (int(part) for part in value.split("/"))
         return {"low": low, "likely": likely, "high": high}

@@ -1,1 +1,1 @@
-"""A schedule run through an inventory: what is lost, when, why, for whom, and what would help."""
+"""Run a schedule against an inventory, and present its losses, causes, fairness and measures."""

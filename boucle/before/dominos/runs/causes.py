@@ -1,4 +1,4 @@
-"""Why a service is lost: the chain of what led to it, and beside it what else the same loss makes fall."""
+"""The causal chain behind a service's loss, with one side branch, as a chart and table."""
 
 from dataclasses import dataclass
 from itertools import pairwise
@@ -8,15 +8,15 @@ from django.utils.translation import gettext as _
 from boucle.before.dominos.engine import why
 from boucle.before.dominos.engine.why import Step
 from boucle.before.dominos.models import Dependency, Provenance
-from boucle.before.dominos.queries import words
-from boucle.before.dominos.runs.losses import MovedService
+from boucle.before.dominos.queries import formatting
+from boucle.before.dominos.runs.losses import AffectedService
 from boucle.before.dominos.runs.simulation import Run
-from boucle.foundation.figures.engine.chain import Box, Chain
+from boucle.foundation.figures.engine.chain import Box, ChainDiagram
 from boucle.foundation.figures.engine.figure import Figure, Table
 
-LONGEST = 6  # boxes
-Pair = tuple[Step, Step]
-Needs = dict[tuple[int, int], Dependency | None]
+MAX_BRANCH_STEPS = 6
+StepPair = tuple[Step, Step]
+LinkDependencies = dict[tuple[int, int], Dependency | None]
 
 
 @dataclass(frozen=True)
@@ -26,53 +26,51 @@ class Explanation:
     figure: Figure
 
 
-def pick_lost_service(run: Run, moved_services: list[MovedService], code: str) -> MovedService | None:
-    """The service asked about, when it is lost by ricochet; else the costliest at the end of a longer chain."""
-    lost = [moved_service for moved_service in moved_services if moved_service.wave > 0]
-    named = next((moved_service for moved_service in lost if moved_service.service.code == code), None)
-    return named or max(
-        lost, key=lambda moved_service: (moved_service.wave > 1, moved_service.person_hours), default=None
-    )
+def _pick_lost_service(run: Run, affected_services: list[AffectedService], code: str) -> AffectedService | None:
+    """Return the requested service if it is lost indirectly, else the costliest, preferring longer chains."""
+    lost = [affected for affected in affected_services if affected.wave > 0]
+    named = next((affected for affected in lost if affected.service.code == code), None)
+    return named or max(lost, key=lambda affected: (affected.wave > 1, affected.person_hours), default=None)
 
 
-def explain_loss(run: Run, moved_services: list[MovedService], code: str = "") -> Explanation | None:
-    moved_service = pick_lost_service(run, moved_services, code)
-    if moved_service is None:
+def explain_loss(run: Run, affected_services: list[AffectedService], code: str = "") -> Explanation | None:
+    affected = _pick_lost_service(run, affected_services, code)
+    if affected is None:
         return None
-    main = why.chain(run.losses, moved_service.row)[::-1]
-    branch, fork = find_branch(run, moved_services, main)
-    needs = find_links(run, [*pairwise(main), *zip([main[fork], *branch], branch, strict=False)])
-    sources = find_autonomy_sources([need for need in needs.values() if need is not None])
-    picture = Chain(make_boxes(run, main, needs), make_boxes(run, [main[fork], *branch], needs)[1:], fork)
+    main = why.chain(run.losses, affected.row)[::-1]
+    branch, fork = _find_branch(run, affected_services, main)
+    links = _map_link_dependencies(run, [*pairwise(main), *zip([main[fork], *branch], branch, strict=False)])
+    sources = _find_autonomy_sources([dependency for dependency in links.values() if dependency is not None])
+    chart = ChainDiagram(_build_boxes(run, main, links), _build_boxes(run, [main[fork], *branch], links)[1:], fork)
     heading = _("Why is “%(name)s” lost at %(time)s?")
     return Explanation(
-        moved_service.service.code,
-        moved_service.service.name,
+        affected.service.code,
+        affected.service.name,
         Figure(
             key="chain",
-            headline=heading % {"name": moved_service.service.name, "time": words.say_clock(moved_service.lost[0][0])},
+            headline=heading % {"name": affected.service.name, "time": formatting.format_clock(affected.lost[0][0])},
             reading=_("On the left the chain that leads to it; on the right what the same cut makes fall besides.")
             if branch
             else _("The chain that leads to it, from the cut down."),
             title=_("Chain of causes"),
-            description=describe_chain(run, main),
-            picture=picture,
-            table=make_causes_table(
+            description=_describe_chain(run, main),
+            picture=chart,
+            table=_build_causes_table(
                 run,
                 [*pairwise(main), *zip([main[fork], *branch], branch, strict=False)],
-                needs,
+                links,
                 sources,
             ),
         ),
     )
 
 
-def find_branch(run: Run, moved_services: list[MovedService], main: list[Step]) -> tuple[list[Step], int]:
-    """The costliest other loss that leaves the chain at some step, from there on, and the number of that step."""
+def _find_branch(run: Run, affected_services: list[AffectedService], main: list[Step]) -> tuple[list[Step], int]:
+    """Return the steps of the costliest loss that forks off the chain, and the fork's index."""
     in_main = [step.service for step in main]
     others = sorted(
-        (moved_service for moved_service in moved_services if moved_service.wave > 0),
-        key=lambda moved_service: -moved_service.person_hours,
+        (affected for affected in affected_services if affected.wave > 0),
+        key=lambda affected: -affected.person_hours,
     )
     for other in others:
         steps = why.chain(run.losses, other.row)[::-1]
@@ -80,68 +78,72 @@ def find_branch(run: Run, moved_services: list[MovedService], main: list[Step]) 
         while shared < min(len(steps), len(main)) and steps[shared].service == in_main[shared]:
             shared += 1
         if 0 < shared < len(main) and len(steps) > shared:
-            return steps[shared : shared + LONGEST], shared - 1
+            return steps[shared : shared + MAX_BRANCH_STEPS], shared - 1
     return [], 0
 
 
-def find_links(run: Run, pairs: list[Pair]) -> Needs:
-    """The dependency behind each step: of the one lost on the one that was lost before it."""
+def _map_link_dependencies(run: Run, pairs: list[StepPair]) -> LinkDependencies:
+    """Map each (cause, effect) pair of services to the dependency between them."""
     dependencies = {
-        (run.town.rows[need.supplier_id], run.town.rows[need.service_id]): need for need in reversed(run.town.needs)
+        (run.town.rows[dependency.supplier_id], run.town.rows[dependency.service_id]): dependency
+        for dependency in reversed(run.town.needs)
     }
     return {
         (cause.service, effect.service): dependencies.get((cause.service, effect.service)) for cause, effect in pairs
     }
 
 
-def find_autonomy_sources(needs: list[Dependency]) -> dict[int, Provenance]:
-    """The last source of each autonomy, by dependency."""
-    provenances = Provenance.objects.filter(dependency__in=[need.pk for need in needs], figure="autonomy").order_by(
-        "id"
-    )
+def _find_autonomy_sources(links: list[Dependency]) -> dict[int, Provenance]:
+    """Map each dependency id to its autonomy's latest provenance."""
+    provenances = Provenance.objects.filter(
+        dependency__in=[dependency.pk for dependency in links], figure="autonomy"
+    ).order_by("id")
     return {provenance.dependency_id: provenance for provenance in provenances if provenance.dependency_id is not None}
 
 
-def make_boxes(run: Run, steps: list[Step], needs: Needs) -> list[Box]:
-    made: list[Box] = []
-    for at, step in enumerate(steps):
+def _build_boxes(run: Run, steps: list[Step], links: LinkDependencies) -> list[Box]:
+    boxes: list[Box] = []
+    for index, step in enumerate(steps):
         service = run.town.services[step.service]
-        note = words.say_clock(step.start)
-        if at == len(steps) - 1 and service.people:
-            note = f"{note}, {words.say_people(service.people)}"
-        need = needs.get((steps[at - 1].service, step.service)) if at else None
-        made.append(Box(service.name, note, say_wait(need) if at else ""))
-    return made
+        note = formatting.format_clock(step.start)
+        if index == len(steps) - 1 and service.people:
+            note = f"{note}, {formatting.format_people(service.people)}"
+        dependency = links.get((steps[index - 1].service, step.service)) if index else None
+        boxes.append(Box(service.name, note, _format_wait(dependency) if index else ""))
+    return boxes
 
 
-def say_wait(need: Dependency | None) -> str:
-    return words.say_autonomy(need.low, need.likely, need.high) if need is not None else ""
+def _format_wait(dependency: Dependency | None) -> str:
+    return (
+        formatting.format_autonomy(dependency.low, dependency.likely, dependency.high) if dependency is not None else ""
+    )
 
 
-def describe_chain(run: Run, main: list[Step]) -> str:
-    parts = [f"{run.town.services[step.service].name} : {words.say_clock(step.start)}" for step in main]
+def _describe_chain(run: Run, main: list[Step]) -> str:
+    parts = [f"{run.town.services[step.service].name} : {formatting.format_clock(step.start)}" for step in main]
     return f"{', '.join(parts)}."
 
 
-def make_causes_table(run: Run, pairs: list[Pair], needs: Needs, sources: dict[int, Provenance]) -> Table:
+def _build_causes_table(
+    run: Run, pairs: list[StepPair], links: LinkDependencies, sources: dict[int, Provenance]
+) -> Table:
     rows = []
     for cause, effect in pairs:
-        need = needs[cause.service, effect.service]
+        dependency = links[cause.service, effect.service]
         rows.append(
             (
                 run.town.services[cause.service].name,
-                say_wait(need),
+                _format_wait(dependency),
                 run.town.services[effect.service].name,
-                say_source(sources.get(need.pk)) if need else "",
+                _format_source(sources.get(dependency.pk)) if dependency else "",
             )
         )
     head = (_("Cause"), _("Wait"), _("Effect"), _("Source"))
     return Table(_("Each delay has a source, and can be contested."), head, rows, texts=(1, 2, 3))
 
 
-def say_source(source: Provenance | None) -> str:
-    """Where a delay comes from, how sure it is."""
+def _format_source(source: Provenance | None) -> str:
     if source is None:
         return _("no source yet")
-    said = f"{source.source}, {source.get_confidence_display()}"
-    return f"{said}, {source.dated_on.year}" if source.dated_on else said
+    label = f"{source.source}, {source.get_confidence_display()}"
+    return f"{label}, {source.dated_on.year}" if source.dated_on else label

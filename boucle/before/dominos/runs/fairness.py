@@ -1,4 +1,4 @@
-"""Whether a rotation is fair by commune, and what the public is told of closed services."""
+"""Fairness of a rotation by commune, and anonymised totals for private services."""
 
 from dataclasses import dataclass
 
@@ -8,52 +8,54 @@ from django.utils.translation import ngettext
 
 from boucle.before.dominos.engine import equity, tally
 from boucle.before.dominos.enums import Vulnerability
-from boucle.before.dominos.inventory import contents
+from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Inventory, Schedule
-from boucle.before.dominos.queries import words
+from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import simulation
 from boucle.foundation.figures.engine.figure import Figure, Table
-from boucle.foundation.figures.engine.levels import Level, Levels
+from boucle.foundation.figures.engine.levels import Level, LevelChart
 
-BAD = 1.5  # times the mean
-FEWEST_PEOPLE, FEWEST_SERVICES = 5, 2
-ROUND = 5  # people and person-hours are told to the nearest five
+UNFAIR_RATIO = 1.5  # relative to the mean
+MIN_PEOPLE, MIN_SERVICES = 5, 2
+ROUNDING_STEP = 5  # for published people and person-hours
 
 
 @dataclass(frozen=True)
 class Fairness:
     lede: str
     figure: Figure
-    counts: list[tuple[str, str, str]]  # what it is, the figure, its unit
+    counts: list[tuple[str, str, str]]  # (label, value, unit)
 
 
 def measure_fairness(inventory: Inventory, schedule: Schedule, *, is_whole: bool) -> Fairness | None:
-    """None when no tranche has people, or when nothing is cut."""
-    town = contents.read_town(inventory, is_whole=is_whole)
-    season = [one for one in contents.list_schedules(inventory) if one.season == schedule.season]
+    """None if no tranche serves anyone or nothing is cut."""
+    town = inventory_queries.get_town(inventory, is_whole=is_whole)
+    season = [item for item in inventory_queries.list_schedules(inventory) if item.season == schedule.season]
     hours = np.zeros(len(town.services))
-    for one in season:
-        outages = simulation.list_outages(town, list(one.cuts.all()))
-        np.add.at(hours, outages.service, (outages.end - outages.start) / words.HOUR)
+    for item in season:
+        outages = simulation.list_outages(town, list(item.cuts.all()))
+        np.add.at(hours, outages.service, (outages.end - outages.start) / formatting.HOUR)
     counted = np.array([bool(service.tranche) for service in town.services], bool) | (hours > 0)
     people = town.model.services.people
-    fairness = equity.equity(hours[counted], people[counted])
+    fairness = equity.compute_equity(hours[counted], people[counted])
     if fairness.gini is None:
         return None
-    places = share_by_place(town, hours, counted)
-    evenings = ngettext("%(count)s schedule", "%(count)s schedules", len(season)) % {
-        "count": words.say_number(len(season))
+    places = _compute_hours_by_commune(town, hours, counted)
+    schedules_label = ngettext("%(count)s schedule", "%(count)s schedules", len(season)) % {
+        "count": formatting.format_number(len(season))
     }
-    where = f"{schedule.season}, {evenings}" if schedule.season else evenings
+    where = f"{schedule.season}, {schedules_label}" if schedule.season else schedules_label
     return Fairness(
         _("%(where)s, every tranche together.") % {"where": where},
-        draw_fairness(places, fairness.mean),
-        list_fairness_figures(fairness),
+        _build_fairness_chart(places, fairness.mean),
+        _list_fairness_figures(fairness),
     )
 
 
-def share_by_place(town: contents.Town, hours: np.ndarray, counted: np.ndarray) -> list[tuple[str, int, float]]:
-    """Of each commune: its name, the people counted, the hours that each was cut for."""
+def _compute_hours_by_commune(
+    town: inventory_queries.Town, hours: np.ndarray, counted: np.ndarray
+) -> list[tuple[str, int, float]]:
+    """Return (name, people counted, hours cut per person) for each commune."""
     people: dict[str, int] = {}
     borne: dict[str, float] = {}
     for row in np.flatnonzero(counted).tolist():
@@ -65,81 +67,97 @@ def share_by_place(town: contents.Town, hours: np.ndarray, counted: np.ndarray) 
     return sorted(found, key=lambda one: (-one[2], one[0]))
 
 
-def draw_fairness(places: list[tuple[str, int, float]], mean: float) -> Figure:
+def _build_fairness_chart(places: list[tuple[str, int, float]], mean: float) -> Figure:
     top = max(hours for _name, _people, hours in places) * 1.15
-    levels = [Level(name, hours, say_hours_cut(hours), is_bad=hours > BAD * mean) for name, _people, hours in places]
+    levels = [
+        Level(name, hours, _format_hours_cut(hours), is_bad=hours > UNFAIR_RATIO * mean)
+        for name, _people, hours in places
+    ]
     return Figure(
         key="fair",
-        headline=write_fairness_headline(places, mean),
-        reading=_("Hours cut for each inhabitant. Line: the mean, %(mean)s h.") % {"mean": words.say_decimal(mean)},
+        headline=_format_fairness_headline(places, mean),
+        reading=_("Hours cut for each inhabitant. Line: the mean, %(mean)s h.")
+        % {"mean": formatting.format_decimal(mean)},
         title=_("Hours cut for each inhabitant, by commune"),
-        description=", ".join(f"{name} {say_hours_cut(hours)}" for name, _people, hours in places),
-        picture=Levels(levels, top=top, mark=mean, has_ground=True),
+        description=", ".join(f"{name} {_format_hours_cut(hours)}" for name, _people, hours in places),
+        picture=LevelChart(levels, top=top, mark=mean, has_track=True),
         table=Table(
             _("People of the services that the rotation can cut."),
             (_("Commune"), _("People"), _("Hours for each")),
-            [(name, words.say_number(people), words.say_decimal(hours, 1)) for name, people, hours in places],
+            [
+                (name, formatting.format_number(people), formatting.format_decimal(hours, 1))
+                for name, people, hours in places
+            ],
         ),
     )
 
 
-def write_fairness_headline(places: list[tuple[str, int, float]], mean: float) -> str:
+def _format_fairness_headline(places: list[tuple[str, int, float]], mean: float) -> str:
     name, _people, hours = places[0]
     if hours < 1.1 * mean:
         return _("Every commune is cut about as long")
-    sentence = _("%(name)s is cut %(times)s times as long as the mean")
-    return sentence % {"name": name, "times": words.say_short(hours / mean)}
+    message = _("%(name)s is cut %(times)s times as long as the mean")
+    return message % {"name": name, "times": formatting.format_compact(hours / mean)}
 
 
-def say_hours_cut(hours: float) -> str:
-    return _("%(count)s h") % {"count": words.say_short(hours)} if hours else _("never cut")
+def _format_hours_cut(hours: float) -> str:
+    return _("%(count)s h") % {"count": formatting.format_compact(hours)} if hours else _("never cut")
 
 
-def list_fairness_figures(fairness: equity.Equity) -> list[tuple[str, str, str]]:
+def _list_fairness_figures(fairness: equity.Equity) -> list[tuple[str, str, str]]:
     assert fairness.never is not None and fairness.worst_to_mean is not None
     assert fairness.gini is not None and fairness.jain is not None
     return [
-        (_("hours cut for each inhabitant, on average"), words.say_decimal(fairness.mean), "h"),
-        (_("of the inhabitants never cut"), words.say_number(100 * fairness.never), "%"),
-        (_("the worst off, held to the mean"), f"× {words.say_short(fairness.worst_to_mean)}", ""),
-        (_("Gini: 0 if all alike"), words.say_decimal(fairness.gini), ""),
-        (_("Jain: 1 if all alike"), words.say_decimal(fairness.jain), ""),
+        (_("hours cut for each inhabitant, on average"), formatting.format_decimal(fairness.mean), "h"),
+        (_("of the inhabitants never cut"), formatting.format_number(100 * fairness.never), "%"),
+        (_("the worst off, held to the mean"), f"× {formatting.format_compact(fairness.worst_to_mean)}", ""),
+        (_("Gini: 0 if all alike"), formatting.format_decimal(fairness.gini), ""),
+        (_("Jain: 1 if all alike"), formatting.format_decimal(fairness.jain), ""),
     ]
 
 
 @dataclass(frozen=True)
-class ClosedGroup:
+class PrivateGroup:
     who: str
     people: int
-    lost: int  # of these people, those who lose what they need at some moment
+    lost: int  # people who lose the service at some point
     person_hours: int
 
 
-def count_closed_groups(schedule: Schedule) -> list[ClosedGroup]:
-    """By vulnerability, over the whole territory. A group of fewer than five people, or of one service alone, is not
-    told, nor any total from which it could be found."""
+def summarize_private_groups(schedule: Schedule) -> list[PrivateGroup]:
+    """Total the private services by vulnerability, over the whole territory.
+
+    Groups of under five people or of a single service are suppressed, as is any total that would reveal one.
+    """
     if not schedule.inventory.services.filter(is_open=False).exists():
         return []
     run = simulation.run_schedule(schedule, is_whole=True)
     services = run.town.services
-    cost = np.bincount(run.losses.service, tally.cost(run.town.model, run.losses), len(services)) / tally.HOUR
-    closed_groups = []
-    for who in Vulnerability:
-        rows = [row for row, service in enumerate(services) if not service.is_open and service.vulnerability == who]
+    cost = (
+        np.bincount(run.losses.service, tally.compute_person_minutes(run.town.model, run.losses), len(services))
+        / tally.HOUR
+    )
+    groups = []
+    for vulnerability in Vulnerability:
+        rows = [
+            row
+            for row, service in enumerate(services)
+            if not service.is_open and service.vulnerability == vulnerability
+        ]
         people = sum(services[row].people for row in rows)
         lost = sum(services[row].people for row in rows if cost[row] > 0)
-        if people < FEWEST_PEOPLE or len(rows) < FEWEST_SERVICES or 0 < lost < FEWEST_PEOPLE:
+        if people < MIN_PEOPLE or len(rows) < MIN_SERVICES or 0 < lost < MIN_PEOPLE:
             continue
-        closed_groups.append(
-            ClosedGroup(
-                str(who.label),
-                round_to_five(people),
-                round_to_five(lost),
-                round_to_five(sum(cost[row] for row in rows)),
+        groups.append(
+            PrivateGroup(
+                str(vulnerability.label),
+                _round_to_five(people),
+                _round_to_five(lost),
+                _round_to_five(sum(cost[row] for row in rows)),
             )
         )
-    return closed_groups
+    return groups
 
 
-def round_to_five(value: float) -> int:
-    return ROUND * round(float(value) / ROUND)
+def _round_to_five(value: float) -> int:
+    return ROUNDING_STEP * round(float(value) / ROUNDING_STEP)

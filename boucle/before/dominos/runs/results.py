@@ -1,7 +1,7 @@
-"""What the worker computes of a schedule: bands, measures with theirs, rankings, tornado. Kept as JSON.
+"""Compute and load a schedule's stored results: bands, measures, rankings and tornado.
 
-Services are kept by their codes, times in minutes, amounts in person-hours. All of it follows from the inventory, the
-schedule, the seed and the number of draws.
+The JSON has services by code, times in minutes and amounts in person-hours. It depends only on the inventory, schedule,
+seed and number of draws.
 """
 
 from collections.abc import Callable, Iterator
@@ -13,69 +13,76 @@ import numpy as np
 from boucle.before.dominos.engine import deadlocks, draws, measures, ranking, run, tornado
 from boucle.before.dominos.engine.timeline import NEVER
 from boucle.before.dominos.enums import Change
-from boucle.before.dominos.inventory.contents import Town
+from boucle.before.dominos.inventory.queries import Town
 from boucle.before.dominos.models import Computed, Measure, Part, Schedule
 from boucle.before.dominos.models.computed import Stage
 from boucle.before.dominos.runs import simulation
 from boucle.before.dominos.runs.simulation import Run
 
-PAIRED = 30  # the costliest services, two by two
-SHOWN = 20
-LENGTH = 4 * 60  # minutes that a service is lost for, alone or with another
-LEAST = 1.0  # person-hours: less is a rounding
-LEVELS = (0.05, 0.95)
+MAX_PAIRED_SERVICES = 30  # the costliest single losses
+MAX_STORED_ROWS = 20
+CONTINGENCY_MINUTES = 4 * 60  # outage length in the N-1 and N-2 rankings
+MIN_PERSON_HOURS = 1.0  # less is rounding error
+QUANTILES = (0.05, 0.95)
 STEPS = ("bands", "measures", "single", "pairs", "tornado", "deadlocks")
 
 
 def compute_results(computation: Computed, done: Callable[[int], object] = lambda step: None) -> dict[str, Any]:
-    """Step after step; `done` is told the number of each."""
+    """Calls `done` with each step's number as it finishes."""
     schedule_run = simulation.run_schedule(computation.schedule, is_whole=computation.is_whole)
     result: dict[str, Any] = {}
-    for number, (name, value) in enumerate(compute_steps(schedule_run, computation), start=1):
+    for number, (name, value) in enumerate(_compute_steps(schedule_run, computation), start=1):
         result[name] = value
         done(number)
     return result
 
 
-def compute_steps(schedule_run: Run, computation: Computed) -> Iterator[tuple[str, Any]]:
-    drawn = draws.draw(
+def _compute_steps(schedule_run: Run, computation: Computed) -> Iterator[tuple[str, Any]]:
+    samples = draws.draw(
         schedule_run.town.model, schedule_run.outages, schedule_run.horizon, computation.draws, computation.seed
     )
-    yield "bands", compute_bands(schedule_run, drawn)
-    yield "measures", compare_measures(schedule_run, computation, drawn)
-    alone = ranking.single(schedule_run.town.model, find_horizon(), length=LENGTH)
-    yield "single", [describe_case(schedule_run.town, case) for case in alone[:SHOWN] if case.person_hours]
-    among = np.array([case.services[0] for case in alone[:PAIRED]], np.int64)
-    both = ranking.pairs(schedule_run.town.model, find_horizon(), length=LENGTH, among=among) if len(among) > 1 else []
+    yield "bands", _compute_bands(schedule_run, samples)
+    yield "measures", _compare_measures(schedule_run, computation, samples)
+    alone = ranking.single(schedule_run.town.model, _get_ranking_horizon(), length=CONTINGENCY_MINUTES)
+    yield "single", [_serialize_case(schedule_run.town, case) for case in alone[:MAX_STORED_ROWS] if case.person_hours]
+    among = np.array([case.services[0] for case in alone[:MAX_PAIRED_SERVICES]], np.int64)
+    both = (
+        ranking.pairs(schedule_run.town.model, _get_ranking_horizon(), length=CONTINGENCY_MINUTES, among=among)
+        if len(among) > 1
+        else []
+    )
     yield (
         "pairs",
         [
-            describe_case(schedule_run.town, case)
-            for case in sorted(both, key=lambda case: -case.more)[:SHOWN]
-            if case.more >= LEAST
+            _serialize_case(schedule_run.town, case)
+            for case in sorted(both, key=lambda case: -case.more)[:MAX_STORED_ROWS]
+            if case.more >= MIN_PERSON_HOURS
         ],
     )
-    yield "tornado", compute_tornado(schedule_run)
+    yield "tornado", _compute_tornado(schedule_run)
     left = deadlocks.after(schedule_run.town.model, schedule_run.losses.down_at(schedule_run.horizon - 1))
-    yield "deadlocks", list_deadlocks(schedule_run.town, left)
+    yield "deadlocks", _serialize_deadlocks(schedule_run.town, left)
 
 
-def find_horizon() -> int:
-    return LENGTH + simulation.AFTER
+def _get_ranking_horizon() -> int:
+    return CONTINGENCY_MINUTES + simulation.TAIL_MINUTES
 
 
-def compute_bands(schedule_run: Run, drawn: draws.Draws) -> dict[str, Any]:
-    """Of the total, and of what is lost by ricochet: the direct losses are the same in every draw."""
-    low, high = np.quantile(drawn.total, LEVELS).tolist() if len(drawn.total) else (0.0, 0.0)
+def _compute_bands(schedule_run: Run, samples: draws.Draws) -> dict[str, Any]:
+    """For the total and for indirect losses; direct losses are the same in every draw."""
+    low, high = np.quantile(samples.total, QUANTILES).tolist() if len(samples.total) else (0.0, 0.0)
     kinds = schedule_run.town.model.services.kind.names
     breaks = {
-        kind: [None if one == NEVER else int(one) for one in np.quantile(drawn.breaks[:, at], LEVELS, method="nearest")]
-        for at, kind in enumerate(kinds)
-        if (drawn.breaks[:, at] != NEVER).any()
+        kind: [
+            None if minute == NEVER else int(minute)
+            for minute in np.quantile(samples.breaks[:, index], QUANTILES, method="nearest")
+        ]
+        for index, kind in enumerate(kinds)
+        if (samples.breaks[:, index] != NEVER).any()
     }
     lost = {
-        schedule_run.town.services[row].code: int(drawn.lost[row])
-        for row in np.flatnonzero(drawn.lost).tolist()
+        schedule_run.town.services[row].code: int(samples.lost[row])
+        for row in np.flatnonzero(samples.lost).tolist()
         if schedule_run.town.services[row].is_vital
     }
     return {
@@ -86,48 +93,48 @@ def compute_bands(schedule_run: Run, drawn: draws.Draws) -> dict[str, Any]:
     }
 
 
-def compare_measures(schedule_run: Run, computation: Computed, before: draws.Draws) -> list[dict[str, Any]]:
-    """Each measure: what it spares by the likely autonomies, and nine times in ten, draw against the same draw."""
+def _compare_measures(schedule_run: Run, computation: Computed, before: draws.Draws) -> list[dict[str, Any]]:
+    """Return each measure's saving at likely autonomies, with a 90% band from paired draws."""
     inventory = computation.schedule.inventory
     given = {measure.name: measure for measure in inventory.measures.prefetch_related("parts")}
-    asked = [convert_measure(schedule_run.town, measure) for measure in given.values()]
+    engine_measures = [to_engine_measure(schedule_run.town, measure) for measure in given.values()]
     spared = measures.compare(
         schedule_run.town.model,
         schedule_run.outages,
         schedule_run.horizon,
-        [measure for measure in asked if measure.parts],
+        [measure for measure in engine_measures if measure.parts],
     )
     return [
         {
             "id": given[benefit.measure.name].pk,
             "name": benefit.measure.name,
             "spared": benefit.spared,
-            "band": compute_measure_band(schedule_run, computation, benefit.measure, before),
-            "vital": list_saved_services(schedule_run, benefit.measure),
+            "band": _compute_measure_band(schedule_run, computation, benefit.measure, before),
+            "vital": _list_saved_services(schedule_run, benefit.measure),
         }
         for benefit in spared
     ]
 
 
-def compute_measure_band(
+def _compute_measure_band(
     schedule_run: Run, computation: Computed, measure: measures.Measure, before: draws.Draws
 ) -> list[float]:
-    model, outages, later = measures.apply(schedule_run.town.model, schedule_run.outages, measure)
+    model, outages, later = measures.apply_measure(schedule_run.town.model, schedule_run.outages, measure)
     after = draws.draw(model, outages, schedule_run.horizon, computation.draws, computation.seed, later=later)
-    bounds: list[float] = np.quantile(before.total - after.total, LEVELS).tolist()
+    bounds: list[float] = np.quantile(before.total - after.total, QUANTILES).tolist()
     return bounds
 
 
-def list_saved_services(schedule_run: Run, measure: measures.Measure) -> list[str]:
-    """Vital services that are lost without it, and not with it."""
-    model, outages, later = measures.apply(schedule_run.town.model, schedule_run.outages, measure)
+def _list_saved_services(schedule_run: Run, measure: measures.Measure) -> list[str]:
+    """Return the codes of the vital services that the measure saves."""
+    model, outages, later = measures.apply_measure(schedule_run.town.model, schedule_run.outages, measure)
     left = set(run.run(model, outages, schedule_run.horizon, later=later).service.tolist())
     lost = sorted(set(schedule_run.losses.service.tolist()) - left)
     return [schedule_run.town.services[row].code for row in lost if schedule_run.town.services[row].is_vital]
 
 
-def convert_measure(town: Town, given: Measure) -> measures.Measure:
-    """A measure as the engine takes it; changes to services that this town does not have are left out."""
+def to_engine_measure(town: Town, given: Measure) -> measures.Measure:
+    """Changes to services missing from this town are dropped."""
     parts = [part for part in given.parts.all() if has_part(town, part)]
     return measures.Measure(
         given.name,
@@ -136,7 +143,7 @@ def convert_measure(town: Town, given: Measure) -> measures.Measure:
                 town.rows[part.service_id],
                 part.change,
                 part.value if part.change == Change.FAILURE else float(round(60 * part.value)),
-                town.rows[part.supplier_id] if part.supplier_id is not None else measures.EVERY,
+                town.rows[part.supplier_id] if part.supplier_id is not None else measures.ALL_GATES,
                 part.start,
             )
             for part in parts
@@ -149,7 +156,7 @@ def has_part(town: Town, part: Part) -> bool:
     return part.service_id in town.rows and (part.supplier_id is None or part.supplier_id in town.rows)
 
 
-def describe_case(town: Town, case: ranking.Case) -> dict[str, Any]:
+def _serialize_case(town: Town, case: ranking.Case) -> dict[str, Any]:
     return {
         "services": [town.services[row].code for row in case.services],
         "cost": case.person_hours,
@@ -157,26 +164,26 @@ def describe_case(town: Town, case: ranking.Case) -> dict[str, Any]:
     }
 
 
-def compute_tornado(schedule_run: Run) -> list[dict[str, Any]]:
+def _compute_tornado(schedule_run: Run) -> list[dict[str, Any]]:
     kinds = schedule_run.town.model.services.kind.names
     bars = tornado.tornado(schedule_run.town.model, schedule_run.outages, schedule_run.horizon)
     return [
         {"kind": kinds[bar.kind], "supplier": kinds[bar.supplier_kind], "least": bar.least, "most": bar.most}
-        for bar in bars[:SHOWN]
+        for bar in bars[:MAX_STORED_ROWS]
         if bar.width
     ]
 
 
-def list_deadlocks(town: Town, found: list[deadlocks.Deadlock]) -> list[dict[str, Any]]:
+def _serialize_deadlocks(town: Town, found: list[deadlocks.Deadlock]) -> list[dict[str, Any]]:
     return [
         {"loop": [town.services[row].code for row in deadlock.loop], "held": deadlock.held}
-        for deadlock in found[:SHOWN]
+        for deadlock in found[:MAX_STORED_ROWS]
     ]
 
 
 @dataclass(frozen=True)
 class Results:
-    """`row`: the last one that is done for today's revision; `waiting`: one that is not done yet."""
+    """`row` is the latest finished computation of the current revision; `waiting` a newer unfinished one."""
 
     row: Computed | None
     waiting: Computed | None
@@ -187,12 +194,11 @@ class Results:
 
     @property
     def share(self) -> int:
-        """Of the steps of what waits, in percent."""
         return 100 * self.waiting.steps_done // len(STEPS) if self.waiting else 0
 
 
 def find_results(schedule: Schedule, *, is_whole: bool) -> Results:
-    """One query. Of an older revision nothing is shown: its figures are no longer those of the page."""
+    """One query; results of older revisions are never returned."""
     computations = list(
         schedule.computed.filter(is_whole=is_whole, revision=schedule.inventory.revision).order_by("-pk")[:8]
     )

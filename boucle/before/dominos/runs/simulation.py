@@ -1,4 +1,4 @@
-"""A schedule run through a town: what falls, when, on what reserve each still stands."""
+"""Simulate a schedule, and derive each service's periods lost and on reserve."""
 
 import time
 from collections.abc import Iterable, Sequence
@@ -10,13 +10,13 @@ from boucle.before.dominos.engine import run, tally
 from boucle.before.dominos.engine.model import Flags
 from boucle.before.dominos.engine.tally import Tally
 from boucle.before.dominos.engine.timeline import NEVER, Losses, Outages
-from boucle.before.dominos.inventory import contents
-from boucle.before.dominos.inventory.contents import Town
+from boucle.before.dominos.inventory import queries as inventory_queries
+from boucle.before.dominos.inventory.queries import Town
 from boucle.before.dominos.models import Cut, Schedule
 
-AFTER = 24 * 60  # minutes computed after the last cut ends
-MARGIN = 30  # minutes shown before the first cut and after the last return
-STEP = 5  # minutes of the slider
+TAIL_MINUTES = 24 * 60  # simulated after the last cut ends
+MARGIN_MINUTES = 30  # shown before the first cut and after the last recovery
+SLIDER_STEP_MINUTES = 5
 Span = tuple[int, int]
 
 
@@ -37,8 +37,8 @@ class Run:
 
     @property
     def direct(self) -> float:
-        """Person-hours of what the cuts hit themselves."""
-        cost = tally.cost(self.town.model, self.losses)
+        """Person-hours of the services that are cut directly."""
+        cost = tally.compute_person_minutes(self.town.model, self.losses)
         return float(cost[self.losses.wave == 0].sum()) / tally.HOUR
 
     @property
@@ -48,92 +48,92 @@ class Run:
 
 def run_schedule(schedule: Schedule, *, is_whole: bool) -> Run:
     began = time.perf_counter()
-    town = contents.read_town(schedule.inventory, is_whole=is_whole)
+    town = inventory_queries.get_town(schedule.inventory, is_whole=is_whole)
     cuts = list(schedule.cuts.all())
     outages = list_outages(town, cuts)
-    horizon = max((cut.end for cut in cuts), default=0) + AFTER
+    horizon = max((cut.end for cut in cuts), default=0) + TAIL_MINUTES
     losses = run.run(town.model, outages, horizon)
     counted = tally.tally(town.model, losses)
     return Run(town, schedule, cuts, outages, horizon, losses, counted, 1000 * (time.perf_counter() - began))
 
 
 def list_outages(town: Town, cuts: Sequence[Cut]) -> Outages:
-    """Each service of each tranche cut, in the order of the cuts; a service that is not of this town is left out."""
+    """Expand cuts into one outage per service, ignoring services that are not in this town."""
     members: dict[str, list[int]] = {}
     for row, service in enumerate(town.services):
         if service.tranche:
             members.setdefault(service.tranche, []).append(row)
-    lines = [(row, cut.start, cut.end) for cut in cuts for row in list_cut_rows(town, members, cut)]
+    lines = [(row, cut.start, cut.end) for cut in cuts for row in _list_cut_rows(town, members, cut)]
     columns = np.array(lines, np.int64).reshape(-1, 3)
     return Outages(columns[:, 0], columns[:, 1].astype(np.int32), columns[:, 2].astype(np.int32))
 
 
-def list_cut_rows(town: Town, members: dict[str, list[int]], cut: Cut) -> list[int]:
+def _list_cut_rows(town: Town, members: dict[str, list[int]], cut: Cut) -> list[int]:
     if cut.service_id is None:
         return members.get(cut.tranche, [])
     return [town.rows[cut.service_id]] if cut.service_id in town.rows else []
 
 
 def find_window(schedule_run: Run) -> tuple[int, int]:
-    """The minutes that the picture shows: from before the first cut to after the last return."""
+    """Return the chart's first and last minutes, from before the first cut to after the last recovery."""
     starts, ends = [cut.start for cut in schedule_run.cuts], [cut.end for cut in schedule_run.cuts]
     back = schedule_run.losses.end[schedule_run.losses.end != NEVER]
     last = max([*ends, int(back.max(initial=0))], default=0)
-    first = max(0, min(starts, default=0) - MARGIN)
-    return first - first % MARGIN, min(schedule_run.horizon, last + MARGIN + (-last % MARGIN))
+    first = max(0, min(starts, default=0) - MARGIN_MINUTES)
+    return first - first % MARGIN_MINUTES, min(schedule_run.horizon, last + MARGIN_MINUTES + (-last % MARGIN_MINUTES))
 
 
-def find_reserves(schedule_run: Run, minute: int) -> Flags:
-    """Which services are up in this minute though supply is missing behind one of their gates."""
-    given, down = schedule_run.town.model, schedule_run.losses.down_at(minute)
-    gate = np.repeat(np.arange(given.gates), np.diff(given.fed_from))
-    missing = np.bincount(gate, down[given.suppliers], given.gates)
-    standing = np.zeros(len(given), bool)
-    standing[given.gate_service[missing > given.slack]] = True
-    return standing & ~down
+def flag_on_reserve(schedule_run: Run, minute: int) -> Flags:
+    """Flag the services that are up at this minute although one of their gates lacks supply."""
+    graph, down = schedule_run.town.model, schedule_run.losses.down_at(minute)
+    gate = np.repeat(np.arange(graph.gates), np.diff(graph.fed_from))
+    missing = np.bincount(gate, down[graph.suppliers], graph.gates)
+    on_reserve = np.zeros(len(graph), bool)
+    on_reserve[graph.gate_service[missing > graph.slack]] = True
+    return on_reserve & ~down
 
 
-def find_touched(schedule_run: Run) -> Flags:
-    """Services that are lost, or that stand on a reserve at some moment: those whose gate was ever short of supply."""
-    given = schedule_run.town.model
-    touched = np.zeros(len(given), bool)
-    touched[schedule_run.losses.service] = True
-    for minute in sorted({int(at) for at in schedule_run.losses.start}):
-        touched |= find_reserves(schedule_run, minute)
-    return touched
+def flag_affected(schedule_run: Run) -> Flags:
+    """Flag the services that are ever lost or on reserve."""
+    graph = schedule_run.town.model
+    affected = np.zeros(len(graph), bool)
+    affected[schedule_run.losses.service] = True
+    for minute in sorted({int(start_minute) for start_minute in schedule_run.losses.start}):
+        affected |= flag_on_reserve(schedule_run, minute)
+    return affected
 
 
-def list_losses(schedule_run: Run, row: int) -> list[Span]:
+def list_loss_spans(schedule_run: Run, row: int) -> list[Span]:
     rows = schedule_run.losses.of(row)
     ends = np.minimum(schedule_run.losses.end[rows], schedule_run.horizon)
     return list(zip(schedule_run.losses.start[rows].tolist(), ends.tolist(), strict=True))
 
 
-def list_reserves(schedule_run: Run, row: int) -> list[Span]:
-    """When it stands on a reserve: a gate is short of supply, and it is not lost."""
-    given = schedule_run.town.model
+def list_reserve_spans(schedule_run: Run, row: int) -> list[Span]:
+    """Return the spans when a gate lacks supply but the service is not lost."""
+    graph = schedule_run.town.model
     short: list[Span] = []
-    for gate in range(int(given.gate_from[row]), int(given.gate_from[row + 1])):
-        suppliers = given.suppliers[given.fed_from[gate] : given.fed_from[gate + 1]]
-        spans = [span for supplier in suppliers.tolist() for span in list_losses(schedule_run, supplier)]
-        short += find_overlaps(spans, int(given.slack[gate]))
-    return remove_spans(join_spans(short), list_losses(schedule_run, row))
+    for gate in range(int(graph.gate_from[row]), int(graph.gate_from[row + 1])):
+        suppliers = graph.suppliers[graph.fed_from[gate] : graph.fed_from[gate + 1]]
+        spans = [span for supplier in suppliers.tolist() for span in list_loss_spans(schedule_run, supplier)]
+        short += _find_overlaps(spans, int(graph.slack[gate]))
+    return _subtract_spans(merge_spans(short), list_loss_spans(schedule_run, row))
 
 
-def find_overlaps(spans: Iterable[Span], slack: int) -> list[Span]:
-    """When more than `slack` of these spans run at once."""
-    moves = sorted([(start, 1) for start, _ in spans] + [(end, -1) for _, end in spans])
+def _find_overlaps(spans: Iterable[Span], slack: int) -> list[Span]:
+    """Return the spans when more than `slack` of the given ones overlap."""
+    events = sorted([(start, 1) for start, _ in spans] + [(end, -1) for _, end in spans])
     overlaps, count, began = [], 0, 0
-    for minute, step in moves:
-        was, count = count > slack, count + step
-        if count > slack and not was:
+    for minute, step in events:
+        was_over, count = count > slack, count + step
+        if count > slack and not was_over:
             began = minute
-        elif was and count <= slack and minute > began:
+        elif was_over and count <= slack and minute > began:
             overlaps.append((began, minute))
     return overlaps
 
 
-def join_spans(spans: Iterable[Span]) -> list[Span]:
+def merge_spans(spans: Iterable[Span]) -> list[Span]:
     found: list[Span] = []
     for start, end in sorted(spans):
         if found and start <= found[-1][1]:
@@ -143,7 +143,7 @@ def join_spans(spans: Iterable[Span]) -> list[Span]:
     return found
 
 
-def remove_spans(spans: Iterable[Span], holes: Iterable[Span]) -> list[Span]:
+def _subtract_spans(spans: Iterable[Span], holes: Iterable[Span]) -> list[Span]:
     left = list(spans)
     for low, high in holes:
         cut = [part for start, end in left for part in ((start, min(end, low)), (max(start, high), end))]

@@ -1,4 +1,4 @@
-"""A run, and what costs most when it is lost: the pages."""
+"""Run and ranking pages."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -8,93 +8,102 @@ from django.views.decorators.http import require_safe
 
 from boucle.before.dominos.inventory import access
 from boucle.before.dominos.models import Inventory, Schedule
-from boucle.before.dominos.queries import words
-from boucle.before.dominos.runs import causes, comparisons, fairness, losses, moment, results, simulation
+from boucle.before.dominos.queries import formatting
+from boucle.before.dominos.runs import causes, charts, fairness, losses, results, simulation, snapshot
 from boucle.before.dominos.runs.simulation import Run
 
-PAGE = "dominos/run.html"
+TEMPLATE = "dominos/run.html"
 
 
 @dataclass(frozen=True)
 class Slider:
-    """Minutes that can be looked at, and the one that is."""
+    """The selectable range of minutes and the selected one."""
 
     first: int
     last: int
     minute: int
-    step: int = simulation.STEP
+    step: int = simulation.SLIDER_STEP_MINUTES
 
     @property
     def words(self) -> tuple[str, str, str]:
-        return words.say_clock(self.first), words.say_clock(self.minute), words.say_clock(self.last)
+        return (
+            formatting.format_clock(self.first),
+            formatting.format_clock(self.minute),
+            formatting.format_clock(self.last),
+        )
 
 
 @require_safe
-def show_run(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
-    inventory = access.open_for_reading(request, slug, is_whole=is_whole)
-    opened = access.open_schedule(inventory, schedule)
+def run_detail(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
+    """Show a schedule's simulated losses, their causes and the measures that would help."""
+    inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
+    opened = access.get_schedule_or_404(inventory, schedule)
     run = simulation.run_schedule(opened, is_whole=is_whole)
-    slider = choose_minute(run, request.GET.get("t", ""))
-    context = gather_run(inventory, opened, run, slider, request.GET.get("why", ""))
-    return access.render_reading(request, inventory, PAGE, context, is_whole=is_whole)
+    slider = build_slider(run, request.GET.get("t", ""))
+    context = _build_run_context(inventory, opened, run, slider, request.GET.get("why", ""))
+    return access.render_reader_page(request, inventory, TEMPLATE, context, is_whole=is_whole)
 
 
-def choose_minute(run: Run, asked: str) -> Slider:
-    """The minute asked for, within the picture; without one, halfway through the first cut."""
+def build_slider(run: Run, requested: str) -> Slider:
+    """Clamp the requested minute to the chart; default to the middle of the first cut."""
     first, last = simulation.find_window(run)
-    usual = run.cuts[0].start + (run.cuts[0].end - run.cuts[0].start) // 2 if run.cuts else first
-    minute = int(asked) if asked.isascii() and asked.isdigit() and len(asked) < 7 else usual
+    default = run.cuts[0].start + (run.cuts[0].end - run.cuts[0].start) // 2 if run.cuts else first
+    minute = int(requested) if requested.isascii() and requested.isdigit() and len(requested) < 7 else default
     minute = min(max(minute, first), last)
-    return Slider(first, last, minute - minute % simulation.STEP)
+    return Slider(first, last, minute - minute % simulation.SLIDER_STEP_MINUTES)
 
 
-def gather_run(inventory: Inventory, schedule: Schedule, run: Run, slider: Slider, code: str) -> dict[str, Any]:
-    moved_services = losses.list_moved(run)
-    done = results.find_results(schedule, is_whole=run.town.is_whole)
-    band = tuple(done.result["bands"]["ricochet"]) if done.result else None
-    at = moment.describe_moment(run, slider.minute)
-    places, people = losses.share_losses(run)
+def _build_run_context(inventory: Inventory, schedule: Schedule, run: Run, slider: Slider, code: str) -> dict[str, Any]:
+    affected_services = losses.list_affected(run)
+    stored = results.find_results(schedule, is_whole=run.town.is_whole)
+    band = tuple(stored.result["bands"]["ricochet"]) if stored.result else None
+    state = snapshot.build_snapshot(run, slider.minute)
+    places, people = losses.break_down_losses(run)
     return {
         "schedule": schedule,
-        "title": losses.title_run(schedule),
-        "lede": losses.summarise_run(run, moved_services),
+        "title": losses.format_run_title(schedule),
+        "lede": losses.summarise_run(run, affected_services),
         "found": run,
         "milliseconds": max(1, round(run.milliseconds)),
         "slider": slider,
-        "at": at,
-        "timeline": losses.draw_timeline(run, moved_services, slider.minute),
-        "map": moment.draw_moment(run, at),
-        "cost": losses.say_cost(run, band),
-        "why": causes.explain_loss(run, moved_services, code),
-        "askable": losses.list_explained(run, moved_services),
+        "at": state,
+        "timeline": losses.build_timeline_chart(run, affected_services, slider.minute),
+        "map": snapshot.build_snapshot_map(run, state),
+        "cost": losses.format_cost(run, band),
+        "why": causes.explain_loss(run, affected_services, code),
+        "askable": losses.list_explainable(run, affected_services),
         "vital": losses.list_breaks(run),
         "shares": [
             figure
-            for figure in (comparisons.draw_shares("places", places), comparisons.draw_shares("people", people))
+            for figure in (
+                charts.build_breakdown_chart("places", places),
+                charts.build_breakdown_chart("people", people),
+            )
             if figure
         ],
-        "computed": done,
-        "measures": comparisons.draw_measures(run, done),
-        "caution": comparisons.write_caution(run, done),
+        "computed": stored,
+        "measures": charts.build_measures_chart(run, stored),
+        "caution": charts.format_vital_caution(run, stored),
         "fair": fairness.measure_fairness(inventory, schedule, is_whole=run.town.is_whole),
-        "closed": [] if run.town.is_whole else fairness.count_closed_groups(schedule),
-        "deadlocks": comparisons.name_deadlocks(run, done),
+        "closed": [] if run.town.is_whole else fairness.summarize_private_groups(schedule),
+        "deadlocks": charts.list_named_deadlocks(run, stored),
     }
 
 
 @require_safe
-def show_ranking(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
-    inventory = access.open_for_reading(request, slug, is_whole=is_whole)
-    opened = access.open_schedule(inventory, schedule)
+def run_ranking(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -> HttpResponseBase:
+    """Show the costliest single and paired losses, and the tornado chart."""
+    inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
+    opened = access.get_schedule_or_404(inventory, schedule)
     run = simulation.run_schedule(opened, is_whole=is_whole)
-    done = results.find_results(opened, is_whole=is_whole)
-    result = done.result or {"single": [], "pairs": [], "tornado": []}
+    stored = results.find_results(opened, is_whole=is_whole)
+    result = stored.result or {"single": [], "pairs": [], "tornado": []}
     context = {
         "schedule": opened,
-        "title": losses.title_run(opened),
-        "computed": done,
-        "single": comparisons.draw_costliest(run, result["single"], is_pair=False),
-        "pairs": comparisons.draw_costliest(run, result["pairs"], is_pair=True),
-        "tornado": comparisons.draw_tornado(run, result["tornado"]),
+        "title": losses.format_run_title(opened),
+        "computed": stored,
+        "single": charts.build_ranking_chart(run, result["single"], is_pair=False),
+        "pairs": charts.build_ranking_chart(run, result["pairs"], is_pair=True),
+        "tornado": charts.build_tornado_chart(run, result["tornado"]),
     }
-    return access.render_reading(request, inventory, "dominos/ranking.html", context, is_whole=is_whole)
+    return access.render_reader_page(request, inventory, "dominos/ranking.html", context, is_whole=is_whole)

@@ -1,1 +1,1 @@
-"""A run in the section of a plan that it concerns."""
+"""Runs attached to plan sections."""

@@ -1,7 +1,7 @@
-"""Routes: kept by coordinators, read by everybody, read whole by the crisis staff."""
+"""Dominoes routes."""
 
-from boucle.before.dominos.urls import keeping, reading
+from boucle.before.dominos.urls import manage, public
 
 app_name = "dominos"
 
-urlpatterns = [*keeping.patterns, *reading.patterns]
+urlpatterns = [*manage.patterns, *public.patterns]

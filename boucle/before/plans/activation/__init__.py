@@ -1,1 +1,1 @@
-"""From a scenario or an exercise to its activation, its board and its debrief."""
+"""Scenarios, exercises, their activation, its board and its debrief."""

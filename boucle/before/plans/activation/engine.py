@@ -1,12 +1,12 @@
-"""A chronology, as people keep them, becomes minutes of an exercise."""
+"""Map the events of a real chronology onto the minutes of an exercise."""
 
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
-# Hours that a chronology says in words, folded.
-WORDS = (
+# Times of day written in words, in folded form.
+TIME_KEYWORDS = (
     ("debut d'apres-midi", time(13, 30)),
     ("debut d’apres-midi", time(13, 30)),
     ("fin d'apres-midi", time(17)),
@@ -23,13 +23,13 @@ WORDS = (
     ("nuit", time(2)),
     ("night", time(2)),
 )
-CLOCK = re.compile(r"\b([01]?\d|2[0-4])\s*(?:h(?:eures?)?|:|\.)\s*([0-5]\d)?\b")
-LONGEST_PART = timedelta(hours=48)  # of a chronology that goes on for months, what is played by itself
+TIME_PATTERN = re.compile(r"\b([01]?\d|2[0-4])\s*(?:h(?:eures?)?|:|\.)\s*([0-5]\d)?\b")
+MAX_WINDOW = timedelta(hours=48)  # default part to play of a chronology that spans months
 
 
 @dataclass(frozen=True)
 class Event:
-    """A line of a chronology; `at`: None when it says no day."""
+    """One row of a chronology; `at` is None when it has no date."""
 
     line: int
     at: datetime | None
@@ -37,40 +37,42 @@ class Event:
     text: str
 
 
-def read_hour(written: str) -> time | None:
-    """The first hour of “02:30 à 03:30” or “vers 17 h”; that of “après-midi”; None for nothing. `written`: folded."""
-    clock = CLOCK.search(written)
+def parse_time(text: str) -> time | None:
+    """Return the first time in folded text such as “02:30 à 03:30”, “vers 17 h” or “après-midi”, or None."""
+    clock = TIME_PATTERN.search(text)
     if clock:
         hour = int(clock[1])
         return time(hour % 24, int(clock[2] or 0))
-    return next((hour for word, hour in WORDS if word in written), None)
+    return next((hour for word, hour in TIME_KEYWORDS if word in text), None)
 
 
-def place_events(days: Sequence[tuple[int, date | None, str, str, str]]) -> list[Event]:
-    """Lines as (number, day, folded hour, title, text). One without an hour follows the line before it, on the same
-    day; else it stands at noon."""
+def build_events(days: Sequence[tuple[int, date | None, str, str, str]]) -> list[Event]:
+    """Build events from (line number, day, folded hour, title, text) rows.
+
+    A row without an hour takes the time of the previous row on the same day, otherwise noon.
+    """
     events: list[Event] = []
     last: datetime | None = None
     for line, day, hour, title, text in days:
         at = None
         if day is not None:
-            known = read_hour(hour)
-            is_after = known is None and last is not None and last.date() == day
-            at = last if is_after else datetime.combine(day, known or time(12))
+            parsed_time = parse_time(hour)
+            is_after = parsed_time is None and last is not None and last.date() == day
+            at = last if is_after else datetime.combine(day, parsed_time or time(12))
             last = at
         events.append(Event(line, at, title, text))
     return events
 
 
-def choose_part(events: Sequence[Event]) -> tuple[datetime, datetime]:
-    """The 48 hours in which most happened. There is one dated event at least."""
-    moments = sorted(event.at for event in events if event.at is not None)
-    start = max(moments, key=lambda begin: (sum(begin <= at <= begin + LONGEST_PART for at in moments), begin))
-    return start, max(at for at in moments if at <= start + LONGEST_PART)
+def find_busiest_window(events: Sequence[Event]) -> tuple[datetime, datetime]:
+    """Return the 48-hour window with the most events. Requires at least one dated event."""
+    timestamps = sorted(event.at for event in events if event.at is not None)
+    start = max(timestamps, key=lambda begin: (sum(begin <= at <= begin + MAX_WINDOW for at in timestamps), begin))
+    return start, max(at for at in timestamps if at <= start + MAX_WINDOW)
 
 
-def shorten_times(events: Sequence[Event], start: datetime, end: datetime, minutes: int) -> list[tuple[int, Event]]:
-    """Each event from `start` to `end`, with its minute when all of it is played in so many minutes; in order."""
+def rescale_times(events: Sequence[Event], start: datetime, end: datetime, minutes: int) -> list[tuple[int, Event]]:
+    """Return (minute, event) pairs, in order, with the `start` to `end` window scaled to `minutes`."""
     length = (end - start) or timedelta(minutes=1)
     inside = [(event.at, event) for event in events if event.at is not None and start <= event.at <= end]
     return [(round((at - start) / length * minutes), event) for at, event in sorted(inside, key=lambda pair: pair[0])]

@@ -1,4 +1,4 @@
-"""The forms of a scenario, of its injects, of an activation and of its debrief."""
+"""Forms for scenarios, injects, activations and debriefs."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -9,8 +9,8 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.before.plans.activation import scenarios
-from boucle.before.plans.activation.actions import NATURES, TEXTS, stamp_debrief
+from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans.activation.actions.activations import ALLOWED_NATURES, DEBRIEF_TEXT_FIELDS, get_debrief_version
 from boucle.before.plans.enums import DebriefFormat, Hazard
 from boucle.before.plans.models import Debrief, Inject, Measure, Plan, Scenario, Section
 from boucle.foundation.core import clock
@@ -18,20 +18,20 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
 from boucle.foundation.tasks.models import Task
 
-USUAL_DAYS = 7  # until somebody decides whether it ends
-MOST_PEOPLE = 5000
-EXPLAINED = {
+DEFAULT_REVIEW_DAYS = 7
+MAX_PEOPLE = 5000
+NATURE_HELP_TEXTS = {
     Nature.EXERCISE: gettext_lazy("every page says so, nothing reaches the public’s lists nor open data"),
     Nature.REAL: gettext_lazy("the public pages of the territory show it at once"),
     Nature.PLANNED: gettext_lazy("an event that you know of: the public pages announce it"),
 }
-LONGEST_EXERCISE = 14 * 24 * 60  # minutes
+MAX_EXERCISE_MINUTES = 14 * 24 * 60
 
 
 class ActivateForm(forms.Form):
     nature = forms.ChoiceField(
         label=gettext_lazy("What it is"),
-        choices=[(one.value, one.label) for one in NATURES],
+        choices=[(choice.value, choice.label) for choice in ALLOWED_NATURES],
         widget=forms.RadioSelect,
     )
     name = forms.CharField(
@@ -56,9 +56,9 @@ class ActivateForm(forms.Form):
     form_key = forms.UUIDField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, scenario: Scenario, **options: Any) -> None:
-        end = clock.today() + timedelta(days=USUAL_DAYS)
-        known = {"name": scenario.name, "end_review_on": end, "plays_alone": True, "form_key": uuid4()}
-        options["initial"] = known
+        end = clock.today() + timedelta(days=DEFAULT_REVIEW_DAYS)
+        initial = {"name": scenario.name, "end_review_on": end, "plays_alone": True, "form_key": uuid4()}
+        options["initial"] = initial
         super().__init__(*args, **options)
         self.fields["nature"].error_messages["required"] = _("Say whether it is an exercise, real or planned.")
 
@@ -71,22 +71,22 @@ class ActivateForm(forms.Form):
     def clean_form_key(self) -> UUID:
         return self.cleaned_data["form_key"] or uuid4()
 
-    def natures(self) -> list[tuple[Any, Any]]:
-        """The buttons, each with what it means."""
-        return [(button, EXPLAINED[Nature(str(button.data["value"]))]) for button in self["nature"]]
+    def nature_options(self) -> list[tuple[Any, Any]]:
+        """Return (radio button, help text) pairs."""
+        return [(button, NATURE_HELP_TEXTS[Nature(str(button.data["value"]))]) for button in self["nature"]]
 
 
-class TasksField(forms.MultipleChoiceField):
-    """Ids of tasks; one that somebody ticked meanwhile is no mistake: it is done, and the action leaves it so."""
+class TaskIdsField(forms.MultipleChoiceField):
+    """Accept any task id: a task completed since the form was shown is not an error, and stays done."""
 
     def valid_value(self, value: Any) -> bool:
         return str(value).isdecimal()
 
 
-class EndForm(forms.Form):
-    """Which of the open tasks nobody will do any more; the others stay open."""
+class EndActivationForm(forms.Form):
+    """Choose which open tasks to drop; the others stay open."""
 
-    dropped = TasksField(label=gettext_lazy("Drop"), required=False, widget=forms.CheckboxSelectMultiple)
+    dropped = TaskIdsField(label=gettext_lazy("Drop"), required=False, widget=forms.CheckboxSelectMultiple)
     reason = forms.CharField(
         label=gettext_lazy("Why they are dropped"),
         help_text=gettext_lazy("One sentence for all those that are ticked."),
@@ -95,9 +95,9 @@ class EndForm(forms.Form):
     )
 
     def __init__(self, *args: Any, tasks: Sequence[Task], is_exercise: bool, **options: Any) -> None:
-        if is_exercise:  # nobody goes on with an exercise, unless they say so
-            everything = [str(task.pk) for task in tasks]
-            options["initial"] = {"dropped": everything, "reason": _("The exercise is over.")}
+        if is_exercise:  # by default, an exercise drops all its open tasks
+            all_ids = [str(task.pk) for task in tasks]
+            options["initial"] = {"dropped": all_ids, "reason": _("The exercise is over.")}
         super().__init__(*args, **options)
         field = self.fields["dropped"]
         assert isinstance(field, forms.MultipleChoiceField)
@@ -111,11 +111,11 @@ class EndForm(forms.Form):
         return data
 
     def lines(self) -> list[tuple[Task, bool]]:
-        ticked = {str(each) for each in self["dropped"].value() or []}
-        return [(task, str(task.pk) in ticked) for task in self.tasks]
+        selected = {str(each) for each in self["dropped"].value() or []}
+        return [(task, str(task.pk) in selected) for task in self.tasks]
 
 
-def make_long_field(label: Any, help_text: Any, *, required: bool = False) -> forms.CharField:
+def _build_textarea_field(label: Any, help_text: Any, *, required: bool = False) -> forms.CharField:
     widget = forms.Textarea(attrs={"rows": 6})
     return forms.CharField(label=label, help_text=help_text, max_length=4000, required=required, widget=widget)
 
@@ -129,22 +129,22 @@ class DebriefForm(forms.Form):
         label=gettext_lazy("How many people took part"),
         help_text=gettext_lazy("A number: nobody’s name is kept."),
         min_value=0,
-        max_value=MOST_PEOPLE,
+        max_value=MAX_PEOPLE,
     )
-    expected = make_long_field(
+    expected = _build_textarea_field(
         gettext_lazy("What was expected to happen?"),
         gettext_lazy("What the plan said, what each role was to do."),
         required=True,
     )
-    happened = make_long_field(
+    happened = _build_textarea_field(
         gettext_lazy("What happened?"),
         gettext_lazy("Facts and hours, no names. The figures are beside."),
         required=True,
     )
-    why = make_long_field(
+    why = _build_textarea_field(
         gettext_lazy("Why was it different?"), gettext_lazy("What helped, what stood in the way, and its causes.")
     )
-    next = make_long_field(
+    next = _build_textarea_field(
         gettext_lazy("What next?"),
         gettext_lazy("What is to be kept, what is to change. The next activation of this scenario shows it."),
     )
@@ -156,15 +156,15 @@ class DebriefForm(forms.Form):
     seen = forms.CharField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, debrief: Debrief | None, **options: Any) -> None:
-        names = ("format", "held_on", "people", *TEXTS, "is_open")
-        known = {name: getattr(debrief, name) for name in names} if debrief else {"held_on": clock.today()}
-        options["initial"] = {**known, "seen": stamp_debrief(debrief)}
+        names = ("format", "held_on", "people", *DEBRIEF_TEXT_FIELDS, "is_open")
+        initial = {name: getattr(debrief, name) for name in names} if debrief else {"held_on": clock.today()}
+        options["initial"] = {**initial, "seen": get_debrief_version(debrief)}
         super().__init__(*args, **options)
         self.fields["expected"].error_messages["required"] = _("Say what was expected.")
         self.fields["happened"].error_messages["required"] = _("Say what happened.")
 
-    def fields_of_debrief(self) -> dict[str, Any]:
-        return {name: self.cleaned_data[name] for name in ("format", "held_on", "people", *TEXTS)}
+    def get_debrief_fields(self) -> dict[str, Any]:
+        return {name: self.cleaned_data[name] for name in ("format", "held_on", "people", *DEBRIEF_TEXT_FIELDS)}
 
 
 class ScenarioForm(forms.Form):
@@ -204,29 +204,31 @@ class ScenarioForm(forms.Form):
         self.offered = scenarios.list_measure_choices(plan)
         field = self.fields["measures"]
         assert isinstance(field, forms.ModelMultipleChoiceField)
-        field.queryset = Measure.objects.filter(scenarios.ACTIVE, section__plan=plan)
+        field.queryset = Measure.objects.filter(scenarios.ACTIVE_MEASURES, section__plan=plan)
         self.fields["name"].error_messages["required"] = _("Give the scenario a name: what happens, and where.")
 
     def chosen(self) -> set[str]:
-        """The ids that are ticked, as a browser sends them."""
+        """Return the selected measure ids as strings."""
         value = self["measures"].value() or []
         return {str(getattr(each, "pk", each)) for each in value}
 
     def sections(self) -> list[tuple[Section, list[tuple[Measure, bool]]]]:
-        """What can be ticked, by section."""
-        ticked = self.chosen()
-        return [(section, [(measure, str(measure.pk) in ticked) for measure in rows]) for section, rows in self.offered]
+        """Return (measure, is selected) pairs grouped by section."""
+        selected = self.chosen()
+        return [
+            (section, [(measure, str(measure.pk) in selected) for measure in rows]) for section, rows in self.offered
+        ]
 
-    def fields_of_scenario(self) -> dict[str, Any]:
+    def get_scenario_fields(self) -> dict[str, Any]:
         return {name: self.cleaned_data[name] for name in ("name", "hazard", "introduction", "template", "measures")}
 
 
-def read_scenario_fields(scenario: Scenario | None) -> dict[str, Any]:
+def get_scenario_initial(scenario: Scenario | None) -> dict[str, Any]:
     if scenario is None:
         return {"form_key": uuid4()}
     names = ("name", "hazard", "introduction", "template")
-    held = list(scenario.measures.values_list("pk", flat=True))
-    return {name: getattr(scenario, name) for name in names} | {"measures": held, "seen": scenario.version}
+    measure_ids = list(scenario.measures.values_list("pk", flat=True))
+    return {name: getattr(scenario, name) for name in names} | {"measures": measure_ids, "seen": scenario.version}
 
 
 class InjectForm(forms.Form):
@@ -234,7 +236,7 @@ class InjectForm(forms.Form):
         label=gettext_lazy("Minute"),
         help_text=gettext_lazy("So many minutes after the beginning of the exercise."),
         min_value=0,
-        max_value=LONGEST_EXERCISE,
+        max_value=MAX_EXERCISE_MINUTES,
     )
     title = forms.CharField(
         label=gettext_lazy("What happens"),
@@ -258,11 +260,11 @@ class InjectForm(forms.Form):
     )
     form_key = forms.UUIDField(required=False, widget=forms.HiddenInput)
 
-    def fields_of_inject(self) -> dict[str, Any]:
+    def get_inject_fields(self) -> dict[str, Any]:
         return {name: self.cleaned_data[name] for name in ("minutes", "title", "text", "role", "expected")}
 
 
-def read_inject_fields(inject: Inject | None) -> dict[str, Any]:
+def get_inject_initial(inject: Inject | None) -> dict[str, Any]:
     if inject is None:
         return {"form_key": uuid4()}
     return {name: getattr(inject, name) for name in ("minutes", "title", "text", "role", "expected")}

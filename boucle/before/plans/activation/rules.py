@@ -1,46 +1,46 @@
-"""Who follows an activation, who runs it, and what may still be done in it."""
+"""Permission and state checks for activations."""
 
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules
 from boucle.before.plans.models import Activation
-from boucle.foundation.accounts import queries as accounts
-from boucle.foundation.lifecycle.rules import NotAllowed, NotPossible
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.models import Task
 
 
-def can_follow(activation: Activation, user: accounts.Somebody) -> bool:
-    """The crisis staff of the plan, and whoever owns one of its tasks."""
+def _can_follow(activation: Activation, user: accounts_queries.AnyUser) -> bool:
+    """True for the plan's crisis staff and for owners of one of the activation's tasks."""
     if rules.is_staff(activation.scenario.plan, user):
         return True
     return user.is_authenticated and Task.objects.filter(situation=activation.situation_id, owner=user.pk).exists()
 
 
-def check_follow(activation: Activation, user: accounts.Somebody) -> None:
-    if not can_follow(activation, user):
-        raise NotAllowed(_("This board is for the crisis staff of the plan."))
+def check_follow(activation: Activation, user: accounts_queries.AnyUser) -> None:
+    if not _can_follow(activation, user):
+        raise ForbiddenError(_("This board is for the crisis staff of the plan."))
 
 
-def can_run(activation: Activation, user: accounts.Somebody) -> bool:
-    """Plays the injects, ends it, writes its debrief: whoever keeps the plan."""
-    return rules.can_keep(activation.scenario.plan, user)
+def can_run(activation: Activation, user: accounts_queries.AnyUser) -> bool:
+    """True for plan managers, who play injects, end the activation and write its debrief."""
+    return rules.can_manage(activation.scenario.plan, user)
 
 
-def check_run(activation: Activation, user: accounts.Somebody) -> None:
-    rules.check_keep(activation.scenario.plan, user)
+def check_run(activation: Activation, user: accounts_queries.AnyUser) -> None:
+    rules.check_manage(activation.scenario.plan, user)
 
 
-def check_running(activation: Activation) -> None:
+def _check_running(activation: Activation) -> None:
     if activation.ended_at is not None:
-        raise NotPossible(_("This activation has ended."))
+        raise NotAllowedError(_("This activation has ended."))
 
 
 def check_playable(activation: Activation) -> None:
-    """An inject is invented news: it is never told while something real goes on."""
+    """Injects are fictional, so they may only be played in a running exercise."""
     if activation.situation.nature != Nature.EXERCISE:
-        raise NotPossible(_("Injects are invented: they are played in an exercise only."))
-    check_running(activation)
+        raise NotAllowedError(_("Injects are invented: they are played in an exercise only."))
+    _check_running(activation)
 
 
 def is_playable(activation: Activation) -> bool:
@@ -49,22 +49,22 @@ def is_playable(activation: Activation) -> bool:
 
 def check_ended(activation: Activation) -> None:
     if activation.ended_at is None:
-        raise NotPossible(_("End the activation first: the debrief looks back on it."))
+        raise NotAllowedError(_("End the activation first: the debrief looks back on it."))
 
 
-def can_read_debrief(activation: Activation, user: accounts.Somebody) -> bool:
-    """Everybody, once it was made public."""
+def _can_read_debrief(activation: Activation, user: accounts_queries.AnyUser) -> bool:
+    """True for followers of the activation, and for everyone once the debrief is public."""
     debrief = getattr(activation, "debrief", None)
-    return (debrief is not None and debrief.is_open) or can_follow(activation, user)
+    return (debrief is not None and debrief.is_open) or _can_follow(activation, user)
 
 
-def check_read_debrief(activation: Activation, user: accounts.Somebody) -> None:
-    if not can_read_debrief(activation, user):
-        raise NotAllowed(_("This debrief is for the crisis staff of the plan."))
+def check_read_debrief(activation: Activation, user: accounts_queries.AnyUser) -> None:
+    if not _can_read_debrief(activation, user):
+        raise ForbiddenError(_("This debrief is for the crisis staff of the plan."))
 
 
-def fills_role(task: Task, user: accounts.Somebody) -> bool:
-    """Registered with the tasks: the crisis staff fills the roles of its plan, wherever its members come from."""
+def fills_role(task: Task, user: accounts_queries.AnyUser) -> bool:
+    """Task hook: crisis staff may fill any role of their plan, whatever their territory."""
     if task.situation_id is None:
         return False
     activations = Activation.objects.select_related("scenario__plan")

@@ -1,7 +1,6 @@
-"""The demo's plan: a winter of rotating cuts in Trooz, told through the actions that people use, with the clock moved.
+"""Demo plan: a winter of rolling power cuts in Trooz.
 
-Told whole or not at all, once for each territory. What the histories, the notes and the board show was lived, in the
-order of the days.
+Seeded atomically, once per territory, by calling the real actions in date order under a simulated clock.
 """
 
 from collections.abc import Callable, Iterator
@@ -10,61 +9,63 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import translation
 
-from boucle.before.plans.demo import beginning, exercise, notes, sections, ways
-from boucle.before.plans.demo.cast import Play
+from boucle.before.plans.demo import approaches, exercise, notes, sections
+from boucle.before.plans.demo import plan as demo_plan
+from boucle.before.plans.demo.context import DemoLink
 from boucle.before.plans.models import Activation, Plan
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 
-STORIES = (sections, ways, notes, exercise)
+SEED_MODULES = (sections, approaches, notes, exercise)
 
 __all__ = [
-    "Play",
+    "DemoLink",
     "find_demo_plan",
-    "is_story_told",
-    "list_plays",
-    "tell_story",
+    "is_seeded",
+    "list_demo_links",
+    "seed_demo",
 ]
 
 
 def find_demo_plan(territory: Territory) -> Plan | None:
-    """The plan of the story, once it is told."""
-    return Plan.objects.filter(territory=territory, name=beginning.name_plan()).first()
+    return Plan.objects.filter(territory=territory, name=demo_plan.get_plan_name()).first()
 
 
-def is_story_told(territory: Territory) -> bool:
+def is_seeded(territory: Territory) -> bool:
     return find_demo_plan(territory) is not None
 
 
 @transaction.atomic
-def tell_story(
+def seed_demo(
     *,
     territory: Territory,
     basin: Territory,
     users: tuple[User, User],
-    say: Callable[[str], object] = lambda sentence: None,
+    report: Callable[[str], object] = lambda sentence: None,
 ) -> Plan:
-    """`territory`: a commune of the `basin` that shares the plan. `users`: who coordinates both, and who keeps some of
-    the sections. Told already, the plan is given back."""
-    there = find_demo_plan(territory)
-    if there is not None:
-        return there
-    say(beginning.name_plan())
+    """Create the demo plan, or return it if it exists.
+
+    `territory` is a commune of `basin`, which shares the plan. `users` are the coordinator of both and a section owner.
+    """
+    existing = find_demo_plan(territory)
+    if existing is not None:
+        return existing
+    report(demo_plan.get_plan_name())
     with translation.override("fr"):
-        cast = beginning.begin_plan(territory, basin, *users)
-        moments = [moment for story in STORIES for moment in story.list_moments(cast)]
-        for moment in sorted(moments, key=lambda one: one.at):
-            with clock.at(moment.at):
-                moment.act()
+        cast = demo_plan.seed_plan(territory, basin, *users)
+        steps = [step for module in SEED_MODULES for step in module.list_moments(cast)]
+        for step in sorted(steps, key=lambda one: one.at):
+            with clock.freeze(step.at):
+                step.act()
     return Plan.objects.get(pk=cast.plan.pk)
 
 
-def list_plays(territory: Territory) -> Iterator[Play]:
-    """What a visitor opens first."""
+def list_demo_links(territory: Territory) -> Iterator[DemoLink]:
+    """Yield the pages that a visitor should open first."""
     plan = find_demo_plan(territory)
     if plan is None:
         return
-    yield Play(plan.name, reverse("plans:plan", args=[plan.slug]))
+    yield DemoLink(plan.name, reverse("plans:plan", args=[plan.slug]))
     for activation in Activation.objects.filter(scenario__plan=plan, ended_at=None).select_related("situation"):
-        yield Play(activation.situation.name, reverse("plans:board", args=[activation.pk]))
+        yield DemoLink(activation.situation.name, reverse("plans:board", args=[activation.pk]))

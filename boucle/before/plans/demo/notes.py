@@ -1,50 +1,50 @@
-"""What residents and field staff say of the sections, and what becomes of it."""
+"""Seed the notes of residents and field staff on sections, and the answers to them."""
 
 from collections.abc import Iterator
 from functools import partial
 from typing import Any
 
-from boucle.before.plans.demo.cast import Cast, Moment, find_past_day, read_data
-from boucle.before.plans.enums import NoteFate, NoteVariety
+from boucle.before.plans.demo.context import SeedContext, SeedStep, days_ago, load_data
+from boucle.before.plans.enums import NoteFate, NoteType
 from boucle.before.plans.models import Note
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.before.plans.sections.actions import reload_section
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 
-WORDS = ("speaker", "passage", "proposed")
+OPTIONAL_FIELDS = ("speaker", "passage", "proposed")
 
 
-def list_moments(cast: Cast) -> Iterator[Moment]:
-    for content in read_data("notes"):
-        kept: dict[str, Note] = {}
-        yield Moment(find_past_day(content["ago"]), partial(bring_note, cast, content, kept))
+def list_steps(context: SeedContext) -> Iterator[SeedStep]:
+    for content in load_data("notes"):
+        state: dict[str, Note] = {}
+        yield SeedStep(days_ago(content["ago"]), partial(_submit_note, context, content, state))
         if "published" in content:
-            yield Moment(find_past_day(content["published"]), partial(publish_note, cast, kept))
+            yield SeedStep(days_ago(content["published"]), partial(_publish_note, context, state))
         if "fate" in content:
-            yield Moment(find_past_day(content["answered"]), partial(answer_note, cast, content, kept))
+            yield SeedStep(days_ago(content["answered"]), partial(_answer_note, context, content, state))
 
 
-def bring_note(cast: Cast, content: dict[str, Any], kept: dict[str, Note]) -> None:
-    made = notes_actions.bring_note(
+def _submit_note(cast: SeedContext, content: dict[str, Any], kept: dict[str, Note]) -> None:
+    submitted = notes_actions.submit_note(
         section=reload_section(cast.sections[content["section"]]),
         text=content["text"],
-        variety=NoteVariety(content.get("variety", NoteVariety.REMARK)),
-        **{name: content[name] for name in WORDS if name in content},
+        variety=NoteType(content.get("variety", NoteType.REMARK)),
+        **{name: content[name] for name in OPTIONAL_FIELDS if name in content},
     )
-    kept["note"] = Note.objects.select_related("contribution").get(pk=made.contribution.pk)
+    kept["note"] = Note.objects.select_related("contribution").get(pk=submitted.contribution.pk)
 
 
-def publish_note(cast: Cast, kept: dict[str, Note]) -> None:
-    lifecycle.publish(contribution=kept["note"].contribution, by=cast.by)
+def _publish_note(cast: SeedContext, kept: dict[str, Note]) -> None:
+    lifecycle_actions.publish(contribution=kept["note"].contribution, by=cast.by)
 
 
-def answer_note(cast: Cast, content: dict[str, Any], kept: dict[str, Note]) -> None:
+def _answer_note(cast: SeedContext, content: dict[str, Any], kept: dict[str, Note]) -> None:
     if content["fate"] != NoteFate.TAKEN:
         notes_actions.answer_note(
             note=kept["note"], user=cast.coordinator, fate=NoteFate(content["fate"]), words=content["answer"]
         )
         return
-    notes_actions.take_note(
+    notes_actions.accept_note(
         note=kept["note"],
         user=cast.coordinator,
         content={"text": content["proposed"]},

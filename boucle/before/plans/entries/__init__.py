@@ -1,1 +1,1 @@
-"""What sections list: risks, stakes, directory, means, refuges, action cards, messages, reserve, return to normal."""
+"""Section entries: risks, stakes, directory, means, refuges, action cards, messages, reserve, recovery steps."""

@@ -1,4 +1,4 @@
-"""What every line asks: its own words, whether the public reads it, whom to reach."""
+"""Base form for all entry types: own fields, public flag, location and contact."""
 
 import uuid
 from collections.abc import Mapping
@@ -11,22 +11,22 @@ from django.utils.translation import gettext_lazy, pgettext
 
 from boucle.before.plans.entries import types
 from boucle.before.plans.models import Entry, Section
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories.engine import points
-from boucle.foundation.territories.forms import AddressSearch
+from boucle.foundation.territories.forms import GeocodingMixin
 
-WHERE = ("address", "place")  # the fields that say it in words
-CONTACT = ("contact_name", "contact_phone", "contact_email")
+ADDRESS_FIELDS = ("address", "place")
+CONTACT_FIELDS = ("contact_name", "contact_phone", "contact_email")
 
 
-class EntryForm(AddressSearch, forms.ModelForm):  # type: ignore[type-arg]  # no type argument at run time
-    """Labels come from the registry; `asked` says what to write in a field that is left empty."""
+class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # no type argument at run time
+    """Labels come from the entry type; `required_errors` overrides the message for empty fields."""
 
     asked: ClassVar[Mapping[str, Any]] = {}
-    hints: ClassVar[Mapping[str, Any]] = {}
-    rows: ClassVar[Mapping[str, int]] = {}  # of the texts that take more than one line
-    is_overtaken = False
+    help_texts: ClassVar[Mapping[str, Any]] = {}
+    rows: ClassVar[Mapping[str, int]] = {}  # height of multi-line fields
+    has_conflict = False
 
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False)
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
@@ -37,99 +37,101 @@ class EntryForm(AddressSearch, forms.ModelForm):  # type: ignore[type-arg]  # no
         entry = options.get("instance")
         options["initial"] = {**self.first(entry), **(options.get("initial") or {})}
         super().__init__(*args, **options)
-        if types.has_place(self.type.model):
-            self.fields["point"] = make_point_field()
+        if types.has_point(self.type.model):
+            self.fields["point"] = _build_point_field()
         if self.type.has_contact:
-            self.fields.update(make_contact_fields())
-        self.say()
-        self.prepare()
+            self.fields.update(_build_contact_fields())
+        self.apply_labels()
+        self.customize_fields()
 
     def first(self, entry: Entry | None) -> dict[str, Any]:
         if entry is None:
-            return {"form_key": uuid.uuid4(), "is_open": self.type.opens}
+            return {"form_key": uuid.uuid4(), "is_open": self.type.is_public_by_default}
         contact = getattr(entry, "contact", None)
-        people = {f"contact_{name}": getattr(contact, name) for name in ("name", "phone", "email")} if contact else {}
+        contact_initial = (
+            {f"contact_{name}": getattr(contact, name) for name in ("name", "phone", "email")} if contact else {}
+        )
         lat, lon = getattr(entry, "lat", None), getattr(entry, "lon", None)
-        return {"seen": entry.version, "point": f"{lat}, {lon}" if lat is not None else "", **people}
+        return {"seen": entry.version, "point": f"{lat}, {lon}" if lat is not None else "", **contact_initial}
 
-    def say(self) -> None:
+    def apply_labels(self) -> None:
         for name, label in self.type.labels.items():
             self.fields[name].label = label
-        for name, sentence in self.asked.items():
-            self.fields[name].error_messages["required"] = sentence
-        for name, hint in self.hints.items():
+        for name, message in self.asked.items():
+            self.fields[name].error_messages["required"] = message
+        for name, hint in self.help_texts.items():
             self.fields[name].help_text = hint
         for name, rows in self.rows.items():
             self.fields[name].widget = forms.Textarea(attrs={"rows": rows})
         for field in self.fields.values():
             if isinstance(field, forms.ChoiceField) and not isinstance(field, forms.ModelChoiceField):
-                offered: Any = field.choices  # pairs, whatever made them
+                choices: Any = field.choices  # always (value, label) pairs
                 field.choices = [
-                    (value, label if value else name_empty_choice(field.required)) for value, label in offered
+                    (value, label if value else _get_empty_label(field.required)) for value, label in choices
                 ]
         if "is_open" in self.fields:
             self.fields["is_open"].label = _("The public may read this line")
 
-    def prepare(self) -> None:
-        """What a type adds."""
+    def customize_fields(self) -> None:
+        """Hook for subclasses."""
 
-    def overtake(self, version: int) -> None:
-        """Somebody wrote the line meanwhile: sent once more, with theirs in sight, this form may take its place."""
-        self.is_overtaken = True
-        self.data = {**self.data.dict(), "seen": str(version)}  # type: ignore[attr-defined]  # what a browser sent
+    def mark_conflict(self, version: int) -> None:
+        """Flag a concurrent edit and adopt its version, so that resubmitting overwrites it."""
+        self.has_conflict = True
+        self.data = {**self.data.dict(), "seen": str(version)}  # type: ignore[attr-defined]  # data is a QueryDict
 
     def clean_point(self) -> tuple[float, float] | None:
-        typed = self.cleaned_data["point"]
-        point = points.read_point(typed) if typed else None
-        if typed and point is None:
+        data = self.cleaned_data["point"]
+        point = points.parse_point(data) if data else None
+        if data and point is None:
             raise forms.ValidationError(_("This is no point: paste a latitude and a longitude, or a map’s address."))
         return point
 
     def clean(self) -> dict[str, Any]:
-        """An address gives the point that nobody typed; the name of a depot is not taken for a street."""
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        name = next((name for name in WHERE if typed.get(name)), "")
-        is_point_old = bool(typed.get("point")) and name in self.changed_data and "point" not in self.changed_data
-        if "point" in self.fields and name and not self.errors and (not typed["point"] or is_point_old):
-            self.asks_address &= any(sign.isdigit() for sign in typed[name])
-            address = self.search_address(name, typed[name], self.section.plan.territory, self.data.get("spot", ""))
+        """Geocode the address if no point was entered, without mistaking a depot's name for a street."""
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        name = next((name for name in ADDRESS_FIELDS if data.get(name)), "")
+        is_point_old = bool(data.get("point")) and name in self.changed_data and "point" not in self.changed_data
+        if "point" in self.fields and name and not self.errors and (not data["point"] or is_point_old):
+            self.asks_address &= any(char.isdigit() for char in data[name])
+            address = self.geocode_address(name, data[name], self.section.plan.territory, self.data.get("spot", ""))
             if address is not None:
-                typed["point"] = address.lat, address.lon
-        return typed
+                data["point"] = address.lat, address.lon
+        return data
 
     def own(self) -> list[forms.BoundField]:
-        """The fields of the line itself, in the order of the registry."""
+        """Return the entry's own bound fields, in the order of its type."""
         return [self[name] for name in self.type.labels] + ([self["point"]] if "point" in self.fields else [])
 
-    def reached(self) -> list[forms.BoundField]:
-        return [self[name] for name in CONTACT if name in self.fields]
+    def contact_fields(self) -> list[forms.BoundField]:
+        return [self[name] for name in CONTACT_FIELDS if name in self.fields]
 
-    def entry_fields(self) -> dict[str, Any]:
-        """What `actions.entries` writes."""
+    def get_entry_values(self) -> dict[str, Any]:
+        """Return the cleaned values to save on the entry."""
         data = self.cleaned_data
         names = [*self.type.labels, *(["is_open"] if "is_open" in self.fields else [])]
-        fields = {name: tidy_value(data[name]) for name in names}
+        fields = {name: _clean_value(data[name]) for name in names}
         if "point" in self.fields:
             fields["lat"], fields["lon"] = data["point"] or (None, None)
         return fields
 
-    def details(self) -> ContactDetails | None:
-        """None where the type keeps nobody's details."""
+    def get_contact_details(self) -> ContactDetails | None:
+        """Return None if this entry type has no contact."""
         if not self.type.has_contact:
             return None
-        name, phone, email = (texts.clean_line(self.cleaned_data[field]) for field in CONTACT)
+        name, phone, email = (text.clean_line(self.cleaned_data[field]) for field in CONTACT_FIELDS)
         return ContactDetails(name=name, phone=phone, email=email)
 
 
-def name_empty_choice(is_required: bool) -> str:
+def _get_empty_label(is_required: bool) -> str:
     return pgettext("entry", "to be chosen") if is_required else pgettext("entry", "none")
 
 
-def tidy_value(value: Any) -> Any:
-    return texts.clean(value) if isinstance(value, str) else value
+def _clean_value(value: Any) -> Any:
+    return text.clean(value) if isinstance(value, str) else value
 
 
-def make_point_field() -> forms.CharField:
+def _build_point_field() -> forms.CharField:
     return forms.CharField(
         label=gettext_lazy("Where it is, as a point"),
         help_text=gettext_lazy("Latitude and longitude, or the address of a map, pasted."),
@@ -138,7 +140,7 @@ def make_point_field() -> forms.CharField:
     )
 
 
-def make_contact_fields() -> dict[str, forms.Field]:
+def _build_contact_fields() -> dict[str, forms.Field]:
     return {
         "contact_name": forms.CharField(label=gettext_lazy("Name of the person"), max_length=80, required=False),
         "contact_phone": forms.CharField(
@@ -151,14 +153,14 @@ def make_contact_fields() -> dict[str, forms.Field]:
     }
 
 
-def make_form(section: Section, *args: Any, **options: Any) -> EntryForm:
-    """The form of what this section lists. Raises KeyError where it is text only."""
-    made: EntryForm = import_string(types.BY_CONTENT[section.content].form_class)(*args, section=section, **options)
-    made.asks_address = True  # an import, which makes its forms itself, has nobody to ask
-    return made
+def build_entry_form(section: Section, *args: Any, **options: Any) -> EntryForm:
+    """Instantiate the form for the section's entry type. Raises KeyError for a text-only section."""
+    form: EntryForm = import_string(types.BY_CONTENT[section.content].form_class)(*args, section=section, **options)
+    form.asks_address = True  # imports build their own forms and cannot ask the user
+    return form
 
 
-def list_fields(content: str) -> tuple[str, ...]:
-    """Of the table of a content: what its form asks, besides the point and the people."""
+def list_model_fields(content: str) -> tuple[str, ...]:
+    """Return the model fields that a content type's form edits, besides the point and contact."""
     type_ = types.BY_CONTENT[content]
-    return (*type_.labels, *(() if type_.is_never_open else ("is_open",)))
+    return (*type_.labels, *(() if type_.is_never_public else ("is_open",)))

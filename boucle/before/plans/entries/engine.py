@@ -1,15 +1,15 @@
-"""What the columns of a list mean."""
+"""Match the column headers and cell values of imported files to entry fields and choices."""
 
 from collections.abc import Mapping, Sequence
 
-from boucle.foundation.files.engine.layout import fold_name
+from boucle.foundation.files.engine.layout import normalize_header
 
-NAME = "nom|name|intitule|libelle|designation|denomination"
-ADDRESS = "adresse|address|rue|lieu|emplacement"
-POINT = "coordonnees|point|gps|coordinates|geo point"
-PEOPLE = "personnes|people|effectif|capacite|nombre de personnes"
-KIND = "type|variete|categorie|nature|kind|famille"
-CONTACT = {
+NAME_HEADERS = "nom|name|intitule|libelle|designation|denomination"
+ADDRESS_HEADERS = "adresse|address|rue|lieu|emplacement"
+POINT_HEADERS = "coordonnees|point|gps|coordinates|geo point"
+PEOPLE_HEADERS = "personnes|people|effectif|capacite|nombre de personnes"
+TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
+CONTACT_HEADERS = {
     "contact_first_name": "prenom|first name|prenom du contact",
     "contact_name": "nom du contact|contact|personne|nom et prenom|titulaire|responsable|nom prenom",
     "contact_phone": "portable|mobile|telephone prive|tel portable|telephone portable|tel mobile|telephone du contact"
@@ -17,16 +17,16 @@ CONTACT = {
     "contact_email": "courriel|email|e-mail|mail|adresse mail",
 }
 
-# content → field → headers, folded, "|" between them; the first that the file has wins
+# Content type → field → folded header aliases separated by "|"; the first alias found in the file wins.
 HEADERS: Mapping[str, Mapping[str, str]] = {
     "stakes": {
-        "name": NAME,
-        "variety": KIND,
-        "address": ADDRESS,
-        "point": POINT,
-        "people": PEOPLE,
+        "name": NAME_HEADERS,
+        "variety": TYPE_HEADERS,
+        "address": ADDRESS_HEADERS,
+        "point": POINT_HEADERS,
+        "people": PEOPLE_HEADERS,
         "need": "besoin|besoins|need|priorite",
-        **CONTACT,
+        **CONTACT_HEADERS,
     },
     "directory": {
         "function": "fonction|function|role|poste|qualite|mission",
@@ -35,41 +35,41 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "rank": "ordre|rang|ordre d'alerte|ordre d'appel|priorite|rank|numero d'ordre|n°",
         "public_phone": "telephone du service|standard|telephone fixe|fixe|tel fixe|telephone|tel|phone|numero",
         "stands_in_for": "suppleant de|remplace|adjoint de|deputy of|stands in for",
-        **CONTACT,
-        "contact_name": f"{CONTACT['contact_name']}|nom|name",
+        **CONTACT_HEADERS,
+        "contact_name": f"{CONTACT_HEADERS['contact_name']}|nom|name",
     },
     "means": {
-        "name": f"materiel|moyen|equipement|{NAME}",
-        "variety": KIND,
+        "name": f"materiel|moyen|equipement|{NAME_HEADERS}",
+        "variety": TYPE_HEADERS,
         "quantity": "quantite|nombre|qte|quantity|nb",
         "ownership": "propriete|appartenance|statut|ownership",
         "holder": "detenteur|proprietaire|service|organisme|holder|fournisseur",
-        "place": f"{ADDRESS}|site|depot|place",
-        "point": POINT,
+        "place": f"{ADDRESS_HEADERS}|site|depot|place",
+        "point": POINT_HEADERS,
         "minutes": "minutes|delai|delai en minutes|delai (min)",
-        **CONTACT,
+        **CONTACT_HEADERS,
     },
     "refuges": {
-        "name": NAME,
-        "address": ADDRESS,
-        "point": POINT,
+        "name": NAME_HEADERS,
+        "address": ADDRESS_HEADERS,
+        "point": POINT_HEADERS,
         "seats": "places|places assises|seats|capacite|accueil",
         "beds": "lits|couchages|beds|lits de camp",
         "hours_without_power": "autonomie|heures|autonomie en heures|hours",
         "access": "acces|accessibilite|access",
-        **CONTACT,
+        **CONTACT_HEADERS,
     },
 }
 
 
 def guess_fields(columns: Sequence[str], content: str) -> dict[str, str]:
-    """Column → field ("" where none is recognised), in the order of the file; a field takes one column."""
-    folded = {column: fold_name(column) for column in columns}
+    """Map each column, in file order, to a field or "". A field is used at most once."""
+    folded = {column: normalize_header(column) for column in columns}
     fields_by_column: dict[str, str] = {}
     for field, headers in HEADERS[content].items():
         for header in headers.split("|"):
             column = next(
-                (each for each in columns if folded[each] == fold_name(header) and each not in fields_by_column),
+                (each for each in columns if folded[each] == normalize_header(header) and each not in fields_by_column),
                 "",
             )
             if column:
@@ -79,11 +79,11 @@ def guess_fields(columns: Sequence[str], content: str) -> dict[str, str]:
 
 
 def list_headers(content: str) -> list[str]:
-    """Every name that a column of such a list is known by."""
-    return [fold_name(header) for headers in HEADERS[content].values() for header in headers.split("|")]
+    """Return all folded header aliases for a content type."""
+    return [normalize_header(header) for headers in HEADERS[content].values() for header in headers.split("|")]
 
 
-def find_choice(said: str, choices: Mapping[str, Sequence[str]]) -> str:
-    """The value that a cell means: `choices` holds, for each value, what people call it; empty when none is meant."""
-    folded = fold_name(said)
-    return next((value for value, names in choices.items() if folded in map(fold_name, [value, *names])), "")
+def find_choice(text: str, choices: Mapping[str, Sequence[str]]) -> str:
+    """Return the choice whose value or alias matches the text, or "". `choices` maps values to aliases."""
+    folded = normalize_header(text)
+    return next((value for value, names in choices.items() if folded in map(normalize_header, [value, *names])), "")

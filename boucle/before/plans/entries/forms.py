@@ -1,4 +1,4 @@
-"""One form for each type of entry: the page's, and the one by which the rows of a file are checked."""
+"""One form per entry type, used both by pages and to validate imported rows."""
 
 from typing import Any
 
@@ -8,14 +8,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.before.plans import queries
-from boucle.before.plans.entries.base_form import EntryForm, list_fields
-from boucle.before.plans.enums import NEVER_OPEN_STAKES, Content, Ownership, StakeVariety
+from boucle.before.plans.entries.base_form import EntryForm, list_model_fields
+from boucle.before.plans.enums import NEVER_OPEN_STAKES, Content, Ownership, StakeType
 from boucle.before.plans.models import Card, Entry, Means, Message, Person, Refuge, Reserve, Return, Risk, Stake
-from boucle.foundation.core import short_messages
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import sms, text
 
-MOST_STEPS, LONGEST_STEP, LONGEST_MESSAGE = 40, 300, 2000
-PARTS: dict[str, tuple[Any, Any]] = {
+MAX_STEPS, MAX_STEP_LENGTH, MAX_MESSAGE_LENGTH = 40, 300, 2000
+MESSAGE_PARTS: dict[str, tuple[Any, Any]] = {
     "danger": (gettext_lazy("The danger"), gettext_lazy("“FLOOD”: the word first, before any explanation.")),
     "authority": (
         pgettext_lazy("message", "Who speaks"),
@@ -29,7 +28,7 @@ PARTS: dict[str, tuple[Any, Any]] = {
 
 class PersonForm(EntryForm):
     asked = {"function": gettext_lazy("Say which function it is: “mayor”, “on duty at the waterworks”.")}
-    hints = {
+    help_texts = {
         "function": gettext_lazy("The function, not the name: people change, functions stay."),
         "rank": gettext_lazy("1 is called first; whoever had this place is called next. Empty: not called first."),
         "public_phone": gettext_lazy("A switchboard or a duty number. A private number goes below."),
@@ -37,9 +36,9 @@ class PersonForm(EntryForm):
 
     class Meta:
         model = Person
-        fields = list_fields(Content.DIRECTORY)
+        fields = list_model_fields(Content.DIRECTORY)
 
-    def prepare(self) -> None:
+    def customize_fields(self) -> None:
         field = self.fields["stands_in_for"]
         assert isinstance(field, forms.ModelChoiceField)
         field.queryset = Person.objects.filter(section=self.section).exclude(pk=self.instance.pk)
@@ -53,16 +52,16 @@ class PersonForm(EntryForm):
         return rank
 
     def clean_stands_in_for(self) -> Person | None:
-        """A circle would leave nobody to call in the end."""
+        """Reject a cycle of deputies."""
         chosen: Person | None = self.cleaned_data["stands_in_for"]
-        above = chosen
+        current = chosen
         seen: set[Any] = set()
-        while above is not None and above.pk not in seen:
-            seen.add(above.pk)
-            if above.pk == self.instance.pk:
-                sentence = _("%(name)s already stands in for this line: choose somebody else.")
-                raise forms.ValidationError(sentence % {"name": chosen})
-            above = above.stands_in_for
+        while current is not None and current.pk not in seen:
+            seen.add(current.pk)
+            if current.pk == self.instance.pk:
+                message = _("%(name)s already stands in for this line: choose somebody else.")
+                raise forms.ValidationError(message % {"name": chosen})
+            current = current.stands_in_for
         return chosen
 
 
@@ -72,12 +71,12 @@ class ReserveForm(EntryForm):
 
     class Meta:
         model = Reserve
-        fields = list_fields(Content.RESERVE)
+        fields = list_model_fields(Content.RESERVE)
 
 
 class RiskForm(EntryForm):
     asked = {"label": gettext_lazy("Say what the risk is.")}
-    hints = {
+    help_texts = {
         "label": gettext_lazy("As people say it: “the stream overflows into rue du Thier”."),
         "code": gettext_lazy("In France the GASPAR code; leave it empty if you do not know it."),
         "territory": gettext_lazy("Leave it empty for the whole plan."),
@@ -86,9 +85,9 @@ class RiskForm(EntryForm):
 
     class Meta:
         model = Risk
-        fields = list_fields(Content.RISKS)
+        fields = list_model_fields(Content.RISKS)
 
-    def prepare(self) -> None:
+    def customize_fields(self) -> None:
         field = self.fields["territory"]
         assert isinstance(field, forms.ModelChoiceField)
         field.queryset = queries.list_communes(self.section.plan)
@@ -97,7 +96,7 @@ class RiskForm(EntryForm):
 
 class StakeForm(EntryForm):
     asked = {"name": gettext_lazy("Give it a name."), "variety": gettext_lazy("Choose a kind.")}
-    hints = {
+    help_texts = {
         "name": gettext_lazy(
             "For vulnerable people, write no name here: “three homes with a device, rue du Thier”."
             " The person goes below."
@@ -108,14 +107,14 @@ class StakeForm(EntryForm):
 
     class Meta:
         model = Stake
-        fields = list_fields(Content.STAKES)
+        fields = list_model_fields(Content.STAKES)
 
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         variety = data.get("variety")
         if data.get("is_open") and variety in NEVER_OPEN_STAKES:
-            sentence = _("“%(kind)s” is never shown to the public: the law closes it. Take the tick away.")
-            self.add_error("is_open", sentence % {"kind": StakeVariety(variety).label})
+            message = _("“%(kind)s” is never shown to the public: the law closes it. Take the tick away.")
+            self.add_error("is_open", message % {"kind": StakeType(variety).label})
         return data
 
 
@@ -124,16 +123,16 @@ class MeansForm(EntryForm):
         "name": gettext_lazy("Say what it is: “15 kVA generator on a trailer”."),
         "variety": gettext_lazy("Choose a kind."),
     }
-    hints = {
+    help_texts = {
         "quantity": gettext_lazy("Empty: not known."),
         "ownership": gettext_lazy("What is pooled is read by the crisis staff of the neighbouring plans too."),
     }
 
     class Meta:
         model = Means
-        fields = list_fields(Content.MEANS)
+        fields = list_model_fields(Content.MEANS)
 
-    def prepare(self) -> None:
+    def customize_fields(self) -> None:
         quantity = self.fields["quantity"]
         assert isinstance(quantity, forms.IntegerField)
         quantity.widget.attrs["min"] = 1
@@ -153,12 +152,14 @@ class MeansForm(EntryForm):
 
 class RefugeForm(EntryForm):
     asked = {"name": gettext_lazy("Give the place a name.")}
-    hints = {"hours_without_power": gettext_lazy("With its own generator or stove; 0 if it goes dark with the street.")}
+    help_texts = {
+        "hours_without_power": gettext_lazy("With its own generator or stove; 0 if it goes dark with the street.")
+    }
     rows = {"access": 2}
 
     class Meta:
         model = Refuge
-        fields = list_fields(Content.REFUGES)
+        fields = list_model_fields(Content.REFUGES)
 
     def clean_hours_without_power(self) -> float | None:
         hours: float | None = self.cleaned_data["hours_without_power"]
@@ -172,7 +173,7 @@ class CardForm(EntryForm):
         "title": gettext_lazy("Give the card a title."),
         "role": gettext_lazy("Say whose card it is."),
     }
-    hints = {"trigger": gettext_lazy("“As soon as the prefecture announces the cut.”")}
+    help_texts = {"trigger": gettext_lazy("“As soon as the prefecture announces the cut.”")}
     steps = forms.CharField(
         widget=forms.Textarea(attrs={"rows": 10}),
         help_text=gettext_lazy("Begin each line with a verb: “Open the hall”, “Call the care home”."),
@@ -181,65 +182,65 @@ class CardForm(EntryForm):
 
     class Meta:
         model = Card
-        fields = list_fields(Content.CARDS)
+        fields = list_model_fields(Content.CARDS)
 
     def first(self, entry: Entry | None) -> dict[str, Any]:
-        known = {"steps": "\n".join(map(str, entry.steps))} if isinstance(entry, Card) else {}
-        return {**super().first(entry), **known}
+        initial = {"steps": "\n".join(map(str, entry.steps))} if isinstance(entry, Card) else {}
+        return {**super().first(entry), **initial}
 
     def clean_steps(self) -> list[str]:
-        found = [line for line in map(texts.clean_line, self.cleaned_data["steps"].splitlines()) if line]
-        if len(found) > MOST_STEPS:
-            raise forms.ValidationError(_("At most %(count)d steps: make two cards.") % {"count": MOST_STEPS})
-        long = next((line for line in found if len(line) > LONGEST_STEP), None)
-        if long:
+        steps = [line for line in map(text.clean_line, self.cleaned_data["steps"].splitlines()) if line]
+        if len(steps) > MAX_STEPS:
+            raise forms.ValidationError(_("At most %(count)d steps: make two cards.") % {"count": MAX_STEPS})
+        too_long = next((line for line in steps if len(line) > MAX_STEP_LENGTH), None)
+        if too_long:
             raise forms.ValidationError(
-                _("“%(line)s…” is too long: %(most)d signs at most.") % {"line": long[:40], "most": LONGEST_STEP}
+                _("“%(line)s…” is too long: %(most)d signs at most.") % {"line": too_long[:40], "most": MAX_STEP_LENGTH}
             )
-        return found
+        return steps
 
 
 class MessageForm(EntryForm):
-    """Five parts help to write; the text is what is kept."""
+    """The five parts only help to compose the message; only the text is saved."""
 
     asked = {"title": gettext_lazy("Give the message a title."), "channel": gettext_lazy("Say how it goes out.")}
     language = forms.ChoiceField(choices=settings.LANGUAGES)
 
     class Meta:
         model = Message
-        fields = list_fields(Content.MESSAGES)
+        fields = list_model_fields(Content.MESSAGES)
 
-    def prepare(self) -> None:
-        for name, (label, hint) in PARTS.items():
+    def customize_fields(self) -> None:
+        for name, (label, hint) in MESSAGE_PARTS.items():
             self.fields[name] = forms.CharField(label=label, help_text=hint, max_length=300, required=False)
         self.fields["text"] = forms.CharField(
             label=self.fields["text"].label,
             help_text=_("Left empty, it is made from the five parts."),
-            max_length=LONGEST_MESSAGE,
+            max_length=MAX_MESSAGE_LENGTH,
             required=False,
             widget=forms.Textarea(attrs={"rows": 6, "data-count": "nombre"}),
         )
         self.fields["language"].initial = self.instance.language
 
     def parts(self) -> list[forms.BoundField]:
-        return [self[name] for name in PARTS]
+        return [self[name] for name in MESSAGE_PARTS]
 
-    def composed(self) -> str:
-        """The text that the five parts make, as they were sent."""
-        return short_messages.compose_message([texts.clean_line(str(self.data.get(name, ""))) for name in PARTS])
+    def compose_text(self) -> str:
+        """Join the five submitted parts into a message."""
+        return sms.compose_message([text.clean_line(str(self.data.get(name, ""))) for name in MESSAGE_PARTS])
 
     def clean_text(self) -> str:
-        typed: str = texts.clean(self.cleaned_data["text"]) or self.composed()
+        typed: str = text.clean(self.cleaned_data["text"]) or self.compose_text()
         if not typed:
             raise forms.ValidationError(_("Write the message, or fill in its five parts."))
-        return typed[:LONGEST_MESSAGE]
+        return typed[:MAX_MESSAGE_LENGTH]
 
 
 class ReturnForm(EntryForm):
     asked = {"title": gettext_lazy("Say what is done.")}
-    hints = {"delay": gettext_lazy("As people say it: “within two days”.")}
+    help_texts = {"delay": gettext_lazy("As people say it: “within two days”.")}
     rows = {"detail": 3}
 
     class Meta:
         model = Return
-        fields = list_fields(Content.RETURN)
+        fields = list_model_fields(Content.RETURN)

@@ -1,4 +1,4 @@
-"""Lines come in from a file: each is taken, already there, or set aside with its reason. A trial writes nothing."""
+"""Import entries from a file, with dry runs. Each row is imported, a duplicate, or rejected with a reason."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
@@ -11,46 +11,45 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 from django.utils.translation import override
 
-from boucle.before.plans.entries import actions as entries_actions
-from boucle.before.plans.entries import engine, types
-from boucle.before.plans.entries.rows import CellReader
+from boucle.before.plans.entries import actions, engine, types
+from boucle.before.plans.entries.row_parser import RowParser
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.enums import NEVER_OPEN_STAKES
 from boucle.before.plans.models import Entry, Section
-from boucle.commons.opendata.actions import row as opendata
+from boucle.commons.opendata.actions import rows as opendata_rows
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text as texts
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.core import text
+from boucle.foundation.lifecycle.rules import NotAllowedError
 
-MOST_ROWS = 2000
-LANGUAGES = ("fr", "en")  # in which files name a choice
+MAX_ROWS = 2000
+CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
 
 
 @dataclass(frozen=True)
 class ImportedRow:
-    """What became of a line of the file."""
+    """The outcome of one row of the file."""
 
     line: int
     title: str
     outcome: Outcome
     sentence: str = ""
-    is_elsewhere: bool = False  # of a national file: a commune that is not the plan's
+    is_outside_plan: bool = False  # national files: the commune is not in the plan
 
 
 @dataclass
 class ImportReport:
-    is_trial: bool
-    columns: dict[str, str] = field(default_factory=dict)  # column → field, "" for those left out
+    is_dry_run: bool
+    columns: dict[str, str] = field(default_factory=dict)  # column → field, "" if ignored
     samples: dict[str, list[str]] = field(default_factory=dict)
     rows: list[ImportedRow] = field(default_factory=list)
-    notes: list[str] = field(default_factory=list)  # what was understood of the file as a whole
-    variety: str = ""  # the kind of the rows that name none
+    notes: list[str] = field(default_factory=list)  # notes on the file as a whole
+    variety: str = ""  # for rows that give none
 
     def counts(self) -> list[tuple[Outcome, int]]:
-        found = Counter(row.outcome for row in self.rows)
-        return [(outcome, found[outcome]) for outcome in (Outcome.TAKEN, Outcome.KNOWN, Outcome.ASIDE)]
+        counts = Counter(row.outcome for row in self.rows)
+        return [(outcome, counts[outcome]) for outcome in (Outcome.IMPORTED, Outcome.KNOWN, Outcome.SKIPPED)]
 
     def count(self, outcome: Outcome) -> int:
         return dict(self.counts())[outcome]
@@ -66,57 +65,57 @@ def import_entries(
     variety: str = "",
     is_trial: bool,
 ) -> ImportReport:
-    """Reads a directory, an inventory, a list of places. `columns`: what each means; guessed where none is chosen.
-    `variety`: the kind of the rows that name none; guessed from their words too.
+    """Import a directory, inventory or list of places.
 
-    Raises NotAllowed, and NotPossible with a sentence for a file that is no table or whose columns say too little.
+    `columns` maps columns to fields, and `variety` is the type of rows that give none; both are guessed if omitted.
+    Raises if the user cannot edit the section, the file is not a table, or the key column is missing.
     """
-    entries_actions.check_entry_writer(section, user)
+    actions.check_can_edit(section, user)
     type_ = types.BY_CONTENT[section.content]
-    rows, header, notes = read_file(file, section.content)
-    chosen = dict(columns) if columns else engine.guess_fields(header, section.content)
-    check_columns(type_, chosen)
-    report = ImportReport(is_trial, chosen, list_samples(rows, header), notes=notes)
-    reader = RowReader(section, type_, chosen, rows, variety)
-    report.variety = reader.cells.variety
-    drafts = [draft for row in rows if (draft := reader.take(row, report)) is not None]
+    rows, header, notes = parse_file(file, section.content)
+    mapping = dict(columns) if columns else engine.guess_fields(header, section.content)
+    _validate_columns(type_, mapping)
+    report = ImportReport(is_trial, mapping, _list_samples(rows, header), notes=notes)
+    row_importer = RowImporter(section, type_, mapping, rows, variety)
+    report.variety = row_importer.cells.variety
+    drafts = [draft for row in rows if (draft := row_importer.process_row(row, report)) is not None]
     if not is_trial:
-        made = entries_actions.add_entries(section=section, user=user, model=type_.model, drafts=drafts)
-        if any(reader.deputies):
-            functions = {entry.pk: said for entry, said in zip(made, reader.deputies, strict=True) if said}
-            entries_actions.join_deputies(section, functions)
+        created = actions.add_entries(section=section, user=user, model=type_.model, drafts=drafts)
+        if any(row_importer.deputies):
+            functions = {entry.pk: title for entry, title in zip(created, row_importer.deputies, strict=True) if title}
+            actions.link_deputies(section, functions)
     return report
 
 
-def read_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str], list[str]]:
-    """The rows, the names of the columns, and what was understood."""
+def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str], list[str]]:
+    """Return the rows, the column names and the parser's notes."""
     try:
         table = files.read_table(file, known=engine.list_headers(content))
         rows = list(table.rows)
-    except files.Unreadable as error:
-        raise NotPossible(_(error.sentence) % error.values) from error
-    if len(rows) > MOST_ROWS:
-        raise NotPossible(_("This list has more than %(most)s rows: cut it in two.") % {"most": MOST_ROWS})
+    except files.UnreadableFileError as error:
+        raise NotAllowedError(_(error.message) % error.values) from error
+    if len(rows) > MAX_ROWS:
+        raise NotAllowedError(_("This list has more than %(most)s rows: cut it in two.") % {"most": MAX_ROWS})
     if not rows:
-        raise NotPossible(_("The list has a first line and nothing under it."))
-    return rows, table.columns, [_(note.sentence) % note.values for note in table.notes]
+        raise NotAllowedError(_("The list has a first line and nothing under it."))
+    return rows, table.columns, [_(note.message) % note.values for note in table.notes]
 
 
-def check_columns(type_: EntryType, chosen: Mapping[str, str]) -> None:
+def _validate_columns(type_: EntryType, mapping: Mapping[str, str]) -> None:
     first = type_.key[0]
-    if first not in chosen.values():
-        raise NotPossible(
+    if first not in mapping.values():
+        raise NotAllowedError(
             _("Say which column holds “%(field)s”: name it so in the first line, or choose it.")
             % {"field": type_.labels[first]}
         )
 
 
-def list_samples(rows: Iterable[files.Row], header: Iterable[str]) -> dict[str, list[str]]:
+def _list_samples(rows: Iterable[files.Row], header: Iterable[str]) -> dict[str, list[str]]:
     return {name: [row.cells[name][:60] for row in rows if row.cells.get(name)][:3] for name in header}
 
 
-class RowReader:
-    """Looks at the rows of one file: what is there already is read once."""
+class RowImporter:
+    """Validate and deduplicate the rows of one file; existing entries are loaded once."""
 
     def __init__(
         self, section: Section, type_: EntryType, columns: Mapping[str, str], rows: Sequence[files.Row], variety: str
@@ -124,72 +123,74 @@ class RowReader:
         self.section, self.type = section, type_
         self.form_class: Any = import_string(type_.form_class)
         choices = {
-            name: list_choices(base_field)
+            name: _get_choice_labels(base_field)
             for name, base_field in self.form_class.base_fields.items()
-            if has_choices(base_field)
+            if _has_choices(base_field)
         }
-        self.cells = CellReader(section.content, columns, rows, choices, variety)
-        self.deputies: list[str] = []  # whom each row that is taken stands in for
+        self.cells = RowParser(section.content, columns, rows, choices, variety)
+        self.deputies: list[str] = []  # job title that each imported row stands in for
         entries = type_.model._default_manager.filter(section=section)
-        beside = ("contact",) if type_.has_contact else ()
-        self.seen = {self.key_of(entry) for entry in entries.select_related(*beside)}
+        related = ("contact",) if type_.has_contact else ()
+        self.seen = {self.get_key(entry) for entry in entries.select_related(*related)}
 
-    def key_of(self, entry: Entry) -> tuple[str, ...]:
+    def get_key(self, entry: Entry) -> tuple[str, ...]:
         contact = getattr(entry, "contact", None)
-        return fold_values(
+        return _fold_values(
             (getattr(contact, "name", "") if name == "contact_name" else getattr(entry, name)) for name in self.type.key
         )
 
-    def take(self, row: files.Row, report: ImportReport) -> entries_actions.EntryDraft | None:
-        """The line to write, or None; either way the report says so."""
+    def process_row(self, row: files.Row, report: ImportReport) -> actions.EntryDraft | None:
+        """Add the row's outcome to the report and return its draft, or None if it is not imported."""
         if row.problem:
-            report.rows.append(ImportedRow(row.line, "", Outcome.ASIDE, opendata.broken(row.problem)))
+            report.rows.append(
+                ImportedRow(row.line, "", Outcome.SKIPPED, opendata_rows.format_parse_error(row.problem))
+            )
             return None
-        told = self.cells.read(row)
-        data = self.complete(told.data)
+        parsed = self.cells.parse(row)
+        data = self.apply_visibility(parsed.data)
         form = self.form_class(data, section=self.section)
         title = data.get(self.type.key[0], "")[:120]
         if form.errors:
-            report.rows.append(ImportedRow(row.line, title, Outcome.ASIDE, say_refusal(form)))
+            report.rows.append(ImportedRow(row.line, title, Outcome.SKIPPED, _format_form_errors(form)))
             return None
-        key = fold_values(form.cleaned_data[name] for name in self.type.key)
-        is_known = key in self.seen
+        key = _fold_values(form.cleaned_data[name] for name in self.type.key)
+        is_duplicate = key in self.seen
         self.seen.add(key)
-        outcome = Outcome.KNOWN if is_known else Outcome.TAKEN
-        report.rows.append(ImportedRow(row.line, title, outcome, "" if is_known else " ".join(told.notes)))
-        if is_known:
+        outcome = Outcome.KNOWN if is_duplicate else Outcome.IMPORTED
+        report.rows.append(ImportedRow(row.line, title, outcome, "" if is_duplicate else " ".join(parsed.notes)))
+        if is_duplicate:
             return None
-        self.deputies.append(told.deputy_of)
-        return entries_actions.EntryDraft(form.entry_fields(), form.details())
+        self.deputies.append(parsed.deputy_of)
+        return actions.EntryDraft(form.get_entry_values(), form.get_contact_details())
 
-    def complete(self, data: dict[str, str]) -> dict[str, str]:
-        """What the law closes comes in closed."""
-        return {**data, "is_open": "on"} if self.type.opens and not self.is_closed(data) else data
+    def apply_visibility(self, data: dict[str, str]) -> dict[str, str]:
+        """Make the entry public by default, unless its type or the law forbids it."""
+        return {**data, "is_open": "on"} if self.type.is_public_by_default and not self.is_confidential(data) else data
 
-    def is_closed(self, data: Mapping[str, str]) -> bool:
+    def is_confidential(self, data: Mapping[str, str]) -> bool:
         return data.get("variety") in NEVER_OPEN_STAKES
 
 
-def fold_values(values: Iterable[Any]) -> tuple[str, ...]:
-    return tuple(" ".join(texts.words(str(value or ""))) for value in values)
+def _fold_values(values: Iterable[Any]) -> tuple[str, ...]:
+    return tuple(" ".join(text.tokenize(str(value or ""))) for value in values)
 
 
-def has_choices(each: Any) -> bool:
-    return isinstance(each, ChoiceField) and not hasattr(each, "queryset")
+def _has_choices(form_field: Any) -> bool:
+    return isinstance(form_field, ChoiceField) and not hasattr(form_field, "queryset")
 
 
-def list_choices(each: Any) -> dict[str, list[str]]:
-    """Value → what it is called, in both languages."""
+def _get_choice_labels(form_field: Any) -> dict[str, list[str]]:
+    """Map each choice value to its labels in both languages."""
     choices: dict[str, list[str]] = {}
-    for language in LANGUAGES:
+    for language in CHOICE_LANGUAGES:
         with override(language):
-            for value, label in each.choices:
+            for value, label in form_field.choices:
                 if value:
                     choices.setdefault(str(value), []).append(str(label))
     return choices
 
 
-def say_refusal(form: Any) -> str:
+def _format_form_errors(form: Any) -> str:
     parts = []
     for name, errors in form.errors.items():
         label = f"{form.fields[name].label} : " if name in form.fields else ""

@@ -1,4 +1,4 @@
-"""The nine types of entries, as one table: every page, form, import and export of entries follows from it."""
+"""Registry of the nine entry types, which drives their pages, forms, imports and exports."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -10,8 +10,8 @@ from django.utils.translation import pgettext_lazy
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Card, Entry, Means, Message, Person, Refuge, Reserve, Return, Risk, Stake
 
-FORMS = "boucle.before.plans.entries.forms"
-PLACE = ("lat", "lon")
+FORMS_MODULE = "boucle.before.plans.entries.forms"
+POINT_FIELDS = ("lat", "lon")
 
 
 @dataclass(frozen=True)
@@ -19,25 +19,25 @@ class EntryType:
     content: Content
     model: type[Entry]
     form_class: str
-    labels: Mapping[str, Any]  # what people write, in the order of the form; lazy words
-    columns: tuple[str, ...]  # shown in a list after its first words
-    key: tuple[str, ...]  # an import takes two lines with the same words there for one
-    adds: Any  # lazy, on the button
-    empty: Any  # lazy: what belongs there, and why
-    opens: bool = True  # to the public, unless somebody says otherwise
-    is_never_open: bool = False
+    labels: Mapping[str, Any]  # editable field → lazy label, in form order
+    columns: tuple[str, ...]  # shown in lists after the entry's name
+    key: tuple[str, ...]  # fields that identify duplicates on import
+    add_label: Any  # lazy
+    empty: Any  # lazy: what belongs in an empty list, and why
+    is_public_by_default: bool = True
+    is_never_public: bool = False
     has_contact: bool = False
-    totals: tuple[str, ...] = ()  # columns that add up
-    groups: str = ""  # the field by which a list is cut
-    body: str = "plans/entries/table.html"  # how its lines are shown
+    totals: tuple[str, ...] = ()  # columns to sum
+    groups: str = ""  # field name
+    body: str = "plans/entries/table.html"
 
     @property
     def fields(self) -> tuple[str, ...]:
-        """Columns of the table that people write."""
-        return tuple(self.labels) + (PLACE if has_place(self.model) else ())
+        """The editable model fields."""
+        return tuple(self.labels) + (POINT_FIELDS if has_point(self.model) else ())
 
 
-def has_place(model: type[Entry]) -> bool:
+def has_point(model: type[Entry]) -> bool:
     return any(field.name == "lat" for field in model._meta.get_fields())
 
 
@@ -45,7 +45,7 @@ TYPES: tuple[EntryType, ...] = (
     EntryType(
         Content.RISKS,
         Risk,
-        f"{FORMS}.RiskForm",
+        f"{FORMS_MODULE}.RiskForm",
         {
             "hazard": _("Hazard"),
             "label": _("What it is, in the words of the place"),
@@ -65,7 +65,7 @@ TYPES: tuple[EntryType, ...] = (
     EntryType(
         Content.STAKES,
         Stake,
-        f"{FORMS}.StakeForm",
+        f"{FORMS_MODULE}.StakeForm",
         {
             "variety": pgettext_lazy("entry", "Kind"),
             "name": pgettext_lazy("entry", "Name"),
@@ -87,7 +87,7 @@ TYPES: tuple[EntryType, ...] = (
     EntryType(
         Content.DIRECTORY,
         Person,
-        f"{FORMS}.PersonForm",
+        f"{FORMS_MODULE}.PersonForm",
         {
             "function": _("Function"),
             "organisation": _("Organisation"),
@@ -103,15 +103,15 @@ TYPES: tuple[EntryType, ...] = (
             "Here stands who is called, in which order, and who stands in for whom. Numbers that were not dialled for"
             " six months are numbers that do not answer: check them twice a year."
         ),
-        opens=False,
-        is_never_open=True,
+        is_public_by_default=False,
+        is_never_public=True,
         has_contact=True,
         body="plans/entries/directory.html",
     ),
     EntryType(
         Content.MEANS,
         Means,
-        f"{FORMS}.MeansForm",
+        f"{FORMS_MODULE}.MeansForm",
         {
             "name": _("What it is"),
             "variety": pgettext_lazy("entry", "Kind"),
@@ -129,7 +129,7 @@ TYPES: tuple[EntryType, ...] = (
             "Here stands what can be used, and how fast it is there: your own generators and barriers, what a farm or a"
             " shop lends by agreement, what neighbours share."
         ),
-        opens=False,
+        is_public_by_default=False,
         has_contact=True,
         groups="ownership",
         body="plans/entries/means.html",
@@ -137,7 +137,7 @@ TYPES: tuple[EntryType, ...] = (
     EntryType(
         Content.REFUGES,
         Refuge,
-        f"{FORMS}.RefugeForm",
+        f"{FORMS_MODULE}.RefugeForm",
         {
             "name": pgettext_lazy("entry", "Name"),
             "address": _("Address"),
@@ -159,7 +159,7 @@ TYPES: tuple[EntryType, ...] = (
     EntryType(
         Content.CARDS,
         Card,
-        f"{FORMS}.CardForm",
+        f"{FORMS_MODULE}.CardForm",
         {
             "title": _("Title"),
             "role": _("Role"),
@@ -174,13 +174,13 @@ TYPES: tuple[EntryType, ...] = (
             "Here stand the action cards: what one role does, in order, on one page. Whoever reads it at three in the"
             " morning for the first time must be able to do it."
         ),
-        opens=False,
+        is_public_by_default=False,
         body="plans/entries/cards.html",
     ),
     EntryType(
         Content.MESSAGES,
         Message,
-        f"{FORMS}.MessageForm",
+        f"{FORMS_MODULE}.MessageForm",
         {
             "title": _("Title"),
             "channel": _("How it goes out"),
@@ -195,13 +195,13 @@ TYPES: tuple[EntryType, ...] = (
             "Here stand the messages, written while there is time: the danger, who speaks, where, what to do, where to"
             " read more. Boucle sends none of them: you paste them where alerts are sent."
         ),
-        opens=False,
+        is_public_by_default=False,
         body="plans/entries/messages.html",
     ),
     EntryType(
         Content.RESERVE,
         Reserve,
-        f"{FORMS}.ReserveForm",
+        f"{FORMS_MODULE}.ReserveForm",
         {
             "name": _("Name of the group"),
             "people": _("People"),
@@ -216,14 +216,14 @@ TYPES: tuple[EntryType, ...] = (
             "Here stands who comes to help: the communal reserve, associations, neighbours who offer themselves. A"
             " meeting point and a task are worth more than a long list of names."
         ),
-        opens=False,
+        is_public_by_default=False,
         has_contact=True,
         totals=("people",),
     ),
     EntryType(
         Content.RETURN,
         Return,
-        f"{FORMS}.ReturnForm",
+        f"{FORMS_MODULE}.ReturnForm",
         {
             "title": _("Title"),
             "service": _("Which service"),
@@ -243,5 +243,5 @@ BY_CONTENT: Mapping[str, EntryType] = {entry_type.content.value: entry_type for 
 BY_MODEL: Mapping[type[Entry], EntryType] = {entry_type.model: entry_type for entry_type in TYPES}
 
 
-def find_type(entry: Entry) -> EntryType:
+def get_entry_type(entry: Entry) -> EntryType:
     return BY_MODEL[type(entry)]

@@ -1,1 +1,1 @@
-"""What the law asks of a plan: lists of points, the sections that answer them, deadlines."""
+"""Legal requirements of a plan: checklists, the sections that cover them, and deadlines."""

@@ -1,4 +1,4 @@
-"""What the law asks of a plan, and which sections answer it. Three queries, however many points there are."""
+"""Compute which legal requirements a plan's sections cover, in three queries."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -12,22 +12,20 @@ from django.db.models.expressions import Combinable
 from boucle.before.plans import queries
 from boucle.before.plans.entries import types
 from boucle.before.plans.enums import Content, MilestoneType
-from boucle.before.plans.law import engine, pictures
-from boucle.before.plans.law import lists as law_lists
-from boucle.before.plans.law import regimes as law_regimes
-from boucle.before.plans.law.engine import Answer, Coverage, Fact, Verdict
-from boucle.before.plans.law.regimes import Difference, Version
+from boucle.before.plans.law import charts, checklists, engine, regimes
+from boucle.before.plans.law.engine import Answer, Coverage, DatedMilestone, Verdict
+from boucle.before.plans.law.regimes import ChecklistDiff, Version
 from boucle.before.plans.models import Measure, Plan, Point, Regime, Section, StaffText
 from boucle.foundation.core import clock
 from boucle.foundation.figures.engine.figure import Figure
 from boucle.foundation.lifecycle.enums import State
 
-DRAFTS = frozenset({State.PROPOSED, State.RETURNED})
+DRAFT_STATES = frozenset({State.PROPOSED, State.RETURNED})
 
 
 @dataclass(frozen=True)
-class CitedText:
-    """A section that answers a point. The public learns that a draft exists, not what it is called."""
+class CoveringSection:
+    """A section that covers a point. The public sees that a draft exists, but not its title."""
 
     reference: str
     title: str
@@ -42,12 +40,12 @@ class CitedText:
 class CoveredPoint:
     code: str
     title: str
-    article: str  # empty where the whole text says it
+    article: str  # empty if the whole legal text applies
     is_certain: bool
     verdict: Verdict
-    sections: Sequence[CitedText]
+    sections: Sequence[CoveringSection]
     discipline: str
-    lacks: str  # what is still to be dated, in words
+    missing_milestones: str  # labels of the milestones still to record
 
 
 @dataclass(frozen=True)
@@ -63,16 +61,16 @@ class CoveredChapter:
 
 
 @dataclass(frozen=True)
-class ListCoverage:
-    """A list that the plan answers to. With a `problem` the rest is empty: the list, or its version, is not known."""
+class ChecklistCoverage:
+    """Coverage of one checklist. If `problem` is set, the checklist or its version is unknown and the rest is empty."""
 
     code: str
     version: date
     problem: str = ""
     name: str = ""
-    is_certain: bool = True  # False: the day of the version is to be confirmed
-    newer: Version | None = None  # in force today, when it is not this one
-    changes: Difference | None = None  # what it would change
+    is_certain: bool = True  # False: the version's date is unconfirmed
+    newer: Version | None = None  # the version in force today, if different
+    changes: ChecklistDiff | None = None  # differences with that version
     figure: Figure | None = None
     counts: dict[Verdict, int] = field(default_factory=dict)
     chapters: Sequence[CoveredChapter] = ()
@@ -86,32 +84,33 @@ class ListCoverage:
         return sum(self.counts.values())
 
     @property
-    def uncertain(self) -> int:
+    def uncertain_count(self) -> int:
         return sum(not line.is_certain for chapter in self.chapters for line in chapter.lines)
 
 
-def find_coverage(plan: Plan) -> list[ListCoverage]:
-    """The lists of a plan, in the order in which it chose them."""
+def list_coverage(plan: Plan) -> list[ChecklistCoverage]:
+    """Return the coverage of each of the plan's checklists, in the order they were chosen."""
     chosen = list(plan.regimes.all())
     if not chosen:
         return []
     given: defaultdict[str, list[Answer]] = defaultdict(list)
-    for point in list_points(plan):
-        given[point.regime].append(read_answer(plan, point))
-    facts = [Fact(milestone.type, milestone.on) for milestone in plan.milestones.all()]
-    return [compute_coverage(regime, given[regime.code], facts) for regime in chosen]
+    for point in _list_points(plan):
+        given[point.regime].append(_build_answer(plan, point))
+    facts = [DatedMilestone(milestone.type, milestone.on) for milestone in plan.milestones.all()]
+    return [_compute_coverage(regime, given[regime.code], facts) for regime in chosen]
 
 
-def list_points(plan: Plan) -> Iterable[Point]:
-    """The points that its sections answer; what is archived, rejected or withdrawn answers nothing. Each says whether
-    its section lists something (`is_listing`), or holds something else than its own text (`is_filled`)."""
-    points = Point.objects.filter(section__plan=plan, section__contribution__state__in=[State.PUBLISHED, *DRAFTS])
-    points = points.annotate(is_listing=make_listing_case(), is_filled=make_filled_case())
+def _list_points(plan: Plan) -> Iterable[Point]:
+    """Return the points tagged on the plan's published and draft sections.
+
+    Annotated with `is_listing` (the section has entries) and `is_filled` (it has content besides its own text).
+    """
+    points = Point.objects.filter(section__plan=plan, section__contribution__state__in=[State.PUBLISHED, *DRAFT_STATES])
+    points = points.annotate(is_listing=_build_has_entries_expression(), is_filled=_build_has_content_expression())
     return points.select_related("section__contribution").order_by("section__position", "section", "regime", "code")
 
 
-def make_listing_case() -> Case:
-    """Whether a section holds a line at least of the list that it is for."""
+def _build_has_entries_expression() -> Case:
     lists = (
         When(
             section__content=type_.content,
@@ -122,25 +121,25 @@ def make_listing_case() -> Case:
     return Case(*lists, default=Value(False), output_field=BooleanField())
 
 
-def make_filled_case() -> Combinable:
-    """Measures, words for the crisis staff alone, or a text below it: a chapter is said by its sections."""
+def _build_has_content_expression() -> Combinable:
+    """True if the section has measures, staff-only text, or a published subsection with text."""
     measures = Measure.objects.filter(section=OuterRef("section"), is_retired=False)
     texts = StaffText.objects.filter(section=OuterRef("section")).exclude(text="")
-    below = Section.objects.filter(parent=OuterRef("section"), contribution__state=State.PUBLISHED)
-    return Exists(measures) | Exists(texts) | Exists(below.exclude(contribution__text=""))
+    subsections = Section.objects.filter(parent=OuterRef("section"), contribution__state=State.PUBLISHED)
+    return Exists(measures) | Exists(texts) | Exists(subsections.exclude(contribution__text=""))
 
 
-def read_answer(plan: Plan, point: Any) -> Answer:
-    """`point`: a row of `list_points`. A list without a line answers in part at most, whatever stands above it."""
+def _build_answer(plan: Plan, point: Any) -> Answer:
+    """Build an Answer from a row of `list_points`. A list section with no entries covers a point partly at most."""
     contribution = point.section.contribution
-    is_draft = contribution.state in DRAFTS
+    is_draft = contribution.state in DRAFT_STATES
     is_text = point.section.content == Content.TEXT
     is_empty = not (contribution.text.strip() or point.is_listing or point.is_filled)
     is_whole = not point.is_partial and (is_text or point.is_listing)
-    cited = CitedText(
+    cited = CoveringSection(
         reference=contribution.reference,
         title=contribution.title,
-        url=queries.find_section_url(plan, contribution.reference),
+        url=queries.build_section_url(plan, contribution.reference),
         is_whole=is_whole,
         is_draft=is_draft,
         is_empty=is_empty,
@@ -150,62 +149,64 @@ def read_answer(plan: Plan, point: Any) -> Answer:
     return Answer(point.code, cited, is_whole and not is_draft, review_on, is_empty)
 
 
-def compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable[Fact]) -> ListCoverage:
-    checklist = law_lists.find_checklist(chosen.code, chosen.version)
+def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable[DatedMilestone]) -> ChecklistCoverage:
+    checklist = checklists.find_checklist(chosen.code, chosen.version)
     if checklist is None:
-        return ListCoverage(chosen.code, chosen.version, law_lists.explain_missing_list(chosen.code, chosen.version))
-    coverage = engine.cover_checklist(checklist, answers, clock.today(), facts)
-    newer = law_lists.find_newer_version(checklist.regime, chosen.version)
-    return ListCoverage(
+        return ChecklistCoverage(
+            chosen.code, chosen.version, checklists.get_checklist_error(chosen.code, chosen.version)
+        )
+    coverage = engine.evaluate_checklist(checklist, answers, clock.today(), facts)
+    newer = checklists.find_newer_version(checklist.regime, chosen.version)
+    return ChecklistCoverage(
         code=chosen.code,
         version=chosen.version,
-        name=law_lists.say_words(checklist.regime.name),
+        name=checklists.localize(checklist.regime.name),
         is_certain=checklist.version.certain,
         newer=newer,
-        changes=law_regimes.compare_checklists(checklist, checklist.regime.at(newer)) if newer else None,
-        figure=pictures.draw_coverage(checklist, coverage),
+        changes=regimes.compare_checklists(checklist, checklist.regime.at(newer)) if newer else None,
+        figure=charts.build_coverage_chart(checklist, coverage),
         counts=dict(coverage.counts),
-        chapters=list_chapters(coverage),
+        chapters=_list_chapters(coverage),
     )
 
 
-def list_chapters(coverage: Coverage) -> list[CoveredChapter]:
+def _list_chapters(coverage: Coverage) -> list[CoveredChapter]:
     return [
         CoveredChapter(
             chapter.code,
-            law_lists.say_words(chapter.title),
-            pictures.label_chapter(chapter),
-            [describe_point(line) for line in chapter.lines],
+            checklists.localize(chapter.title),
+            charts.format_chapter_label(chapter),
+            [_build_covered_point(line) for line in chapter.lines],
         )
         for chapter in coverage.chapters
     ]
 
 
-def describe_point(line: engine.JudgedPoint) -> CoveredPoint:
+def _build_covered_point(line: engine.EvaluatedPoint) -> CoveredPoint:
     return CoveredPoint(
         code=line.point.code,
-        title=law_lists.say_words(line.point.title),
+        title=checklists.localize(line.point.title),
         article=line.point.article if line.point.is_numbered else "",
         is_certain=line.point.certain,
         verdict=line.verdict,
         sections=[given.section for given in line.answers],
         discipline=line.point.discipline,
-        lacks=", ".join(str(MilestoneType(name).label) for name in line.lacks),
+        missing_milestones=", ".join(str(MilestoneType(name).label) for name in line.missing_milestones),
     )
 
 
-def narrow_chapters(covered_list: ListCoverage, verdicts: frozenset[Verdict]) -> list[CoveredChapter]:
-    """Its chapters with the points of these verdicts only; chapters without any are left out."""
-    kept = (
+def filter_chapters(covered_list: ChecklistCoverage, verdicts: frozenset[Verdict]) -> list[CoveredChapter]:
+    """Keep only the points with these verdicts, and drop empty chapters."""
+    filtered = (
         replace(chapter, lines=[line for line in chapter.lines if line.verdict in verdicts])
         for chapter in covered_list.chapters
     )
-    return [chapter for chapter in kept if chapter.lines]
+    return [chapter for chapter in filtered if chapter.lines]
 
 
 @dataclass(frozen=True)
-class AnsweredPoint:
-    """A point that a section answers."""
+class SectionPoint:
+    """A checklist point that a section covers."""
 
     regime: str
     title: str
@@ -213,15 +214,15 @@ class AnsweredPoint:
     is_partial: bool
 
 
-def list_section_points(section: Section) -> list[AnsweredPoint]:
-    """What a section answers in the lists that its plan chose, in the order of the lists; two queries."""
+def list_section_points(section: Section) -> list[SectionPoint]:
+    """Return the points that a section covers in its plan's checklists, in order, in two queries."""
     tagged = {(point.regime, point.code): point for point in section.points.all()}
     answered_points = []
     for chosen in section.plan.regimes.all():
-        checklist = law_lists.find_checklist(chosen.code, chosen.version)
+        checklist = checklists.find_checklist(chosen.code, chosen.version)
         for point in checklist.points if checklist else ():
             if row := tagged.get((chosen.code, point.code)):
-                sentence = law_lists.say_words(point.title)
+                title = checklists.localize(point.title)
                 article = point.article if point.is_numbered else ""
-                answered_points.append(AnsweredPoint(chosen.code.upper(), sentence, article, row.is_partial))
+                answered_points.append(SectionPoint(chosen.code.upper(), title, article, row.is_partial))
     return answered_points

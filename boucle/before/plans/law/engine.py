@@ -1,4 +1,4 @@
-"""Legal clocks, the points of a checklist that a plan answers, and the squares that show them."""
+"""Evaluate legal clocks and checklist coverage, and draw the coverage as a waffle chart."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -10,17 +10,17 @@ from xml.etree.ElementTree import Element
 
 from dateutil.relativedelta import relativedelta
 
-from boucle.before.plans.law.regimes import Checklist, Clock, Point, Words
+from boucle.before.plans.law.regimes import BilingualText, Checklist, Clock, Point
 from boucle.foundation.figures.engine import shapes
 
-SOON = 60  # days: from then on a deadline is near
-ACROSS = 10  # squares on a line
-STEP, WIDTH = 0.1, 0.09  # shares of the column
-FIRST_NAME, SQUARE_TOP, SQUARE, LINE, BETWEEN = 12, 8, 12, 18, 28  # pixels
+SOON_DAYS = 60
+SQUARES_PER_LINE = 10
+SQUARE_PITCH, SQUARE_WIDTH = 0.1, 0.09  # fractions of the chart width
+FIRST_LABEL_Y, SQUARE_TOP, SQUARE_HEIGHT, LINE_HEIGHT, ROW_GAP = 12, 8, 12, 18, 28  # pixels
 
 
 class Status(StrEnum):
-    IDLE = "idle"  # nothing is written from which it could count
+    IDLE = "idle"  # no starting milestone recorded
     DONE = "done"
     AHEAD = "ahead"
     SOON = "soon"
@@ -28,15 +28,18 @@ class Status(StrEnum):
 
 
 @dataclass(frozen=True)
-class Fact:
-    type: str  # of a milestone
+class DatedMilestone:
+    type: str  # a MilestoneType value
     on: date
 
 
 @dataclass(frozen=True)
-class ClockReading:
-    """What a clock shows on a day. `due_on`: the next deadline, if there is one; `days`: until it, negative when late;
-    `from_on`: the fact that it counts from; `done_on`: when it was last answered."""
+class ClockState:
+    """A clock's state on a given day.
+
+    `due_on` is the next deadline and `days` the days until it, negative when late. `from_on` is the starting
+    milestone's date, `done_on` the date it was last satisfied.
+    """
 
     clock: Clock
     status: Status
@@ -46,45 +49,47 @@ class ClockReading:
     done_on: date | None = None
 
 
-def read_clock(clock: Clock, facts: Iterable[Fact], today: date) -> ClockReading:
-    """The order of facts does not matter. A deadline of so many months falls on the same day of that month, or on its
-    last day."""
-    known = list(facts)
-    begins, done = list_days(known, clock.counts_from), max(list_days(known, clock.done_by), default=None)
+def evaluate_clock(clock: Clock, facts: Iterable[DatedMilestone], today: date) -> ClockState:
+    """Evaluate a clock from milestones in any order. Adding months clamps to the last day of the month."""
+    milestones = list(facts)
+    start_dates, done = (
+        _list_milestone_dates(milestones, clock.counts_from),
+        max(_list_milestone_dates(milestones, clock.done_by), default=None),
+    )
     if clock.kind == "stay":
-        return read_staying_clock(clock, max(begins, default=None), today)
+        return _evaluate_waiting_period(clock, max(start_dates, default=None), today)
     if clock.kind == "again":
-        return read_running_clock(clock, done or min(begins, default=None), done, today)
-    begun = (max if clock.kind == "after" else min)(begins, default=None)
-    if done is not None and (clock.kind != "after" or begun is None or done >= begun):
-        return ClockReading(clock, Status.DONE, from_on=begun, done_on=done)
-    return read_running_clock(clock, begun, None, today)
+        return _evaluate_deadline_clock(clock, done or min(start_dates, default=None), done, today)
+    started_on = (max if clock.kind == "after" else min)(start_dates, default=None)
+    if done is not None and (clock.kind != "after" or started_on is None or done >= started_on):
+        return ClockState(clock, Status.DONE, from_on=started_on, done_on=done)
+    return _evaluate_deadline_clock(clock, started_on, None, today)
 
 
-def read_running_clock(clock: Clock, begun: date | None, done: date | None, today: date) -> ClockReading:
-    due = clock.due_on or (begun and add_months(begun, clock.months))
+def _evaluate_deadline_clock(clock: Clock, started_on: date | None, done: date | None, today: date) -> ClockState:
+    due = clock.due_on or (started_on and add_months(started_on, clock.months))
     if due is None:
-        return ClockReading(clock, Status.IDLE)
+        return ClockState(clock, Status.IDLE)
     days = (due - today).days
-    status = Status.LATE if days < 0 else Status.SOON if days <= SOON else Status.DONE if done else Status.AHEAD
-    return ClockReading(clock, status, due, days, begun, done)
+    status = Status.LATE if days < 0 else Status.SOON if days <= SOON_DAYS else Status.DONE if done else Status.AHEAD
+    return ClockState(clock, status, due, days, started_on, done)
 
 
-def read_staying_clock(clock: Clock, begun: date | None, today: date) -> ClockReading:
-    """It runs until its day, then it is done: nobody is ever late."""
-    if begun is None:
-        return ClockReading(clock, Status.IDLE)
-    due = add_months(begun, clock.months)
+def _evaluate_waiting_period(clock: Clock, started_on: date | None, today: date) -> ClockState:
+    """Evaluate a "stay" clock, which is done once its period has elapsed and is never late."""
+    if started_on is None:
+        return ClockState(clock, Status.IDLE)
+    due = add_months(started_on, clock.months)
     if due <= today:
-        return ClockReading(clock, Status.DONE, from_on=begun, done_on=due)
-    return ClockReading(clock, Status.AHEAD, due, (due - today).days, begun)
+        return ClockState(clock, Status.DONE, from_on=started_on, done_on=due)
+    return ClockState(clock, Status.AHEAD, due, (due - today).days, started_on)
 
 
 def add_months(day: date, months: int) -> date:
     return day + relativedelta(months=months)
 
 
-def list_days(facts: Iterable[Fact], types: Sequence[str]) -> list[date]:
+def _list_milestone_dates(facts: Iterable[DatedMilestone], types: Sequence[str]) -> list[date]:
     return [fact.on for fact in facts if fact.type in types]
 
 
@@ -97,31 +102,31 @@ class Verdict(StrEnum):
 
 @dataclass(frozen=True)
 class Answer:
-    """A section answers a point. `section` is anything: it is given back with the point."""
+    """A section's claim to cover a point. `section` is opaque, and returned with the point."""
 
     code: str
     section: Any
-    is_whole: bool  # a draft answers nothing wholly, whatever its writer ticked
+    is_whole: bool  # always False for a draft
     review_on: date | None = None  # None: no review is due
-    is_empty: bool = False  # neither text nor list: it answers nothing, whatever its writer ticked
+    is_empty: bool = False  # no text or entries: covers nothing
 
     def is_late(self, today: date) -> bool:
         return self.review_on is not None and self.review_on < today
 
 
 @dataclass(frozen=True)
-class JudgedPoint:
+class EvaluatedPoint:
     point: Point
     verdict: Verdict
     answers: Sequence[Answer]
-    lacks: Sequence[str] = ()  # milestones: the day of one of them is still to be written
+    missing_milestones: Sequence[str] = ()  # one of these must still be recorded
 
 
 @dataclass(frozen=True)
-class JudgedChapter:
+class EvaluatedChapter:
     code: str
-    title: Words
-    lines: Sequence[JudgedPoint]
+    title: BilingualText
+    lines: Sequence[EvaluatedPoint]
 
     def count(self, verdict: Verdict) -> int:
         return sum(line.verdict == verdict for line in self.lines)
@@ -129,68 +134,75 @@ class JudgedChapter:
 
 @dataclass(frozen=True)
 class Coverage:
-    chapters: Sequence[JudgedChapter]
+    chapters: Sequence[EvaluatedChapter]
 
     @property
-    def lines(self) -> list[JudgedPoint]:
+    def lines(self) -> list[EvaluatedPoint]:
         return [line for chapter in self.chapters for line in chapter.lines]
 
     @property
     def counts(self) -> Mapping[Verdict, int]:
-        found = Counter(line.verdict for line in self.lines)
-        return {verdict: found[verdict] for verdict in Verdict}
+        counts = Counter(line.verdict for line in self.lines)
+        return {verdict: counts[verdict] for verdict in Verdict}
 
 
-def cover_checklist(
-    checklist: Checklist, answers: Iterable[Answer], today: date, facts: Iterable[Fact] = ()
+def evaluate_checklist(
+    checklist: Checklist, answers: Iterable[Answer], today: date, facts: Iterable[DatedMilestone] = ()
 ) -> Coverage:
-    """One verdict per point of the checklist; answers to points that it does not have are left out. `facts`: the dated
-    ones of the plan, which prove some points."""
-    known = list(facts)
-    given: defaultdict[str, list[Answer]] = defaultdict(list)
+    """Return a verdict per point, ignoring answers to unknown points.
+
+    `facts` are the milestones that prove some points.
+    """
+    milestones = list(facts)
+    answers_by_code: defaultdict[str, list[Answer]] = defaultdict(list)
     for answer in answers:
-        given[answer.code].append(answer)
+        answers_by_code[answer.code].append(answer)
     return Coverage(
         [
-            JudgedChapter(
+            EvaluatedChapter(
                 chapter.code,
                 chapter.title,
-                [judge_point(checklist, point, given[point.code], today, known) for point in chapter.points],
+                [
+                    _evaluate_point(checklist, point, answers_by_code[point.code], today, milestones)
+                    for point in chapter.points
+                ],
             )
             for chapter in checklist.chapters
         ]
     )
 
 
-def judge_point(
-    checklist: Checklist, point: Point, answers: Sequence[Answer], today: date, facts: Sequence[Fact]
-) -> JudgedPoint:
-    """What is proved by a day is covered in part without it, and late once the clock of the law says so."""
-    verdict = find_verdict(answers, today)
+def _evaluate_point(
+    checklist: Checklist, point: Point, answers: Sequence[Answer], today: date, facts: Sequence[DatedMilestone]
+) -> EvaluatedPoint:
+    """A point that needs a milestone is partial without it, and late once its legal clock is."""
+    verdict = compute_verdict(answers, today)
     if verdict != Verdict.COVERED or not point.proved_by:
-        return JudgedPoint(point, verdict, answers)
-    if not list_days(facts, point.proved_by):
-        return JudgedPoint(point, Verdict.PARTIAL, answers, point.proved_by)
+        return EvaluatedPoint(point, verdict, answers)
+    if not _list_milestone_dates(facts, point.proved_by):
+        return EvaluatedPoint(point, Verdict.PARTIAL, answers, point.proved_by)
     clocks = [clock for clock in checklist.clocks if clock.basis == "law" and set(clock.done_by) & set(point.proved_by)]
-    is_late = any(read_clock(clock, facts, today).status == Status.LATE for clock in clocks)
-    return JudgedPoint(point, Verdict.LATE if is_late else verdict, answers)
+    is_late = any(evaluate_clock(clock, facts, today).status == Status.LATE for clock in clocks)
+    return EvaluatedPoint(point, Verdict.LATE if is_late else verdict, answers)
 
 
-def find_verdict(answers: Sequence[Answer], today: date) -> Verdict:
-    """That of the best answer: a whole one before a part, then a fresh one before a late one. Two parts do not make a
-    whole: only somebody who has read them may say so."""
-    said = [answer for answer in answers if not answer.is_empty]
-    if not said:
+def compute_verdict(answers: Sequence[Answer], today: date) -> Verdict:
+    """Return the verdict of the best answer: complete before partial, then current before late.
+
+    Two partial answers do not make a complete one: only a reader can judge that.
+    """
+    non_empty = [answer for answer in answers if not answer.is_empty]
+    if not non_empty:
         return Verdict.MISSING
-    best = max(said, key=lambda answer: (answer.is_whole, not answer.is_late(today)))
+    best = max(non_empty, key=lambda answer: (answer.is_whole, not answer.is_late(today)))
     if best.is_late(today):
         return Verdict.LATE
     return Verdict.COVERED if best.is_whole else Verdict.PARTIAL
 
 
 @dataclass(frozen=True)
-class SquaresRow:
-    """A chapter: its name, what is said of it at the right, the verdict of each of its points in order."""
+class WaffleRow:
+    """One chapter: its name, its right-hand label and the verdict of each point."""
 
     name: str
     label: str
@@ -198,62 +210,64 @@ class SquaresRow:
 
     @property
     def lines(self) -> int:
-        return max(1, -(-len(self.verdicts) // ACROSS))
+        return max(1, -(-len(self.verdicts) // SQUARES_PER_LINE))
 
 
 @dataclass(frozen=True)
-class Squares:
-    rows: Sequence[SquaresRow]
-    words: Mapping[Verdict, str]  # for the legend
+class WaffleChart:
+    rows: Sequence[WaffleRow]
+    labels: Mapping[Verdict, str]  # for the legend
 
     @property
     def height(self) -> int:
-        return sum(self.step(row) for row in self.rows) - BETWEEN + SQUARE_TOP
+        return sum(self.row_height(row) for row in self.rows) - ROW_GAP + SQUARE_TOP
 
-    def step(self, row: SquaresRow) -> int:
-        return SQUARE_TOP + LINE * row.lines - (LINE - SQUARE) + BETWEEN
+    def row_height(self, row: WaffleRow) -> int:
+        return SQUARE_TOP + LINE_HEIGHT * row.lines - (LINE_HEIGHT - SQUARE_HEIGHT) + ROW_GAP
 
     @property
     def legend(self) -> list[tuple[str, str]]:
-        return [(draw_swatch(verdict), word) for verdict, word in self.words.items()]
+        return [(_draw_swatch(verdict), label) for verdict, label in self.labels.items()]
 
     def draw(self, svg: Element) -> None:
-        top = FIRST_NAME
+        top = FIRST_LABEL_Y
         for row in self.rows:
-            shapes.write(svg, "b", row.name, x="0", y=top)
-            shapes.write(svg, "e s", row.label, x="100%", y=top)
+            shapes.add_text(svg, "b", row.name, x="0", y=top)
+            shapes.add_text(svg, "e s", row.label, x="100%", y=top)
             for index, verdict in enumerate(row.verdicts):
-                line, column = divmod(index, ACROSS)
-                draw_square(svg, verdict, STEP * column, top + SQUARE_TOP + LINE * line)
-            top += self.step(row)
+                line, column = divmod(index, SQUARES_PER_LINE)
+                _draw_square(svg, verdict, SQUARE_PITCH * column, top + SQUARE_TOP + LINE_HEIGHT * line)
+            top += self.row_height(row)
 
 
-def draw_square(svg: Element, verdict: Verdict, left: float, top: int) -> None:
-    x, width, bottom = shapes.percent(left), shapes.percent(WIDTH), top + SQUARE
+def _draw_square(svg: Element, verdict: Verdict, left: float, top: int) -> None:
+    x, width, bottom = shapes.format_percent(left), shapes.format_percent(SQUARE_WIDTH), top + SQUARE_HEIGHT
     if verdict == Verdict.COVERED:
-        shapes.add(svg, "rect", "f-loop", x=x, width=width, y=top, height=SQUARE)
+        shapes.add_element(svg, "rect", "f-loop", x=x, width=width, y=top, height=SQUARE_HEIGHT)
         return
     style = "o-loop" if verdict == Verdict.PARTIAL else "o-clay"
-    shapes.add(svg, "rect", style, x=x, width=width, y=top, height=SQUARE)
+    shapes.add_element(svg, "rect", style, x=x, width=width, y=top, height=SQUARE_HEIGHT)
     if verdict == Verdict.PARTIAL:
-        shapes.add(svg, "rect", "f-loop", x=x, width=shapes.percent(WIDTH / 2), y=top, height=SQUARE)
+        shapes.add_element(
+            svg, "rect", "f-loop", x=x, width=shapes.format_percent(SQUARE_WIDTH / 2), y=top, height=SQUARE_HEIGHT
+        )
     elif verdict == Verdict.MISSING:
-        end = shapes.percent(left + WIDTH)
-        shapes.add(svg, "line", "l-clay", x1=x, x2=end, y1=bottom, y2=top)
+        end = shapes.format_percent(left + SQUARE_WIDTH)
+        shapes.add_element(svg, "line", "l-clay", x1=x, x2=end, y1=bottom, y2=top)
     else:
-        middle = shapes.at(svg, left + WIDTH / 2, top)
-        shapes.add(middle, "path", "f-clay", d="M0 2 6 10H-6z")
+        middle = shapes.add_origin(svg, left + SQUARE_WIDTH / 2, top)
+        shapes.add_element(middle, "path", "f-clay", d="M0 2 6 10H-6z")
 
 
-def draw_swatch(verdict: Verdict) -> str:
+def _draw_swatch(verdict: Verdict) -> str:
     svg = Element("svg", {"width": "16", "height": "14", "aria-hidden": "true"})
     if verdict == Verdict.COVERED:
-        shapes.add(svg, "rect", "f-loop", x=1, y=1, width=14, height=12)
-        return shapes.text_of(svg)
-    shapes.add(svg, "rect", "o-loop" if verdict == Verdict.PARTIAL else "o-clay", x=1, y=1, width=14, height=12)
+        shapes.add_element(svg, "rect", "f-loop", x=1, y=1, width=14, height=12)
+        return shapes.serialize(svg)
+    shapes.add_element(svg, "rect", "o-loop" if verdict == Verdict.PARTIAL else "o-clay", x=1, y=1, width=14, height=12)
     if verdict == Verdict.PARTIAL:
-        shapes.add(svg, "rect", "f-loop", x=1, y=1, width=7, height=12)
+        shapes.add_element(svg, "rect", "f-loop", x=1, y=1, width=7, height=12)
     else:
-        drawn = "M8 3 14 11H2z" if verdict == Verdict.LATE else "M1 13 15 1"
-        shapes.add(svg, "path", "f-clay" if verdict == Verdict.LATE else "l-clay", d=drawn)
-    return shapes.text_of(svg)
+        path = "M8 3 14 11H2z" if verdict == Verdict.LATE else "M1 13 15 1"
+        shapes.add_element(svg, "path", "f-clay" if verdict == Verdict.LATE else "l-clay", d=path)
+    return shapes.serialize(svg)

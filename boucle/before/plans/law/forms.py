@@ -1,4 +1,4 @@
-"""Which list a plan answers to, which points a section answers, which dated facts are known."""
+"""Forms to choose a plan's checklists, tag a section's points and record milestones."""
 
 from collections.abc import Iterator, Mapping
 from datetime import date
@@ -10,20 +10,20 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.law import lists as law_lists
+from boucle.before.plans.law import checklists
 from boucle.before.plans.law.regimes import Checklist
 from boucle.before.plans.models import Plan, Section
 
-Chosen = tuple[str, date]
+ChecklistKey = tuple[str, date]
 WHOLE, PART, NO = "whole", "part", ""
-ANSWERS = (
+COVERAGE_CHOICES = (
     (NO, pgettext_lazy("point of the law", "no")),
     (PART, pgettext_lazy("point of the law", "in part")),
     (WHOLE, pgettext_lazy("point of the law", "yes")),
 )
 
 
-class ListForm(forms.Form):
+class ChecklistForm(forms.Form):
     chosen = forms.CharField(
         label=gettext_lazy("List and version"),
         help_text=gettext_lazy("Each version is named by the day from which it holds."),
@@ -35,27 +35,27 @@ class ListForm(forms.Form):
         super().__init__(*args, **options)
         widget = self.fields["chosen"].widget
         assert isinstance(widget, forms.Select)
-        widget.choices = [("", ""), *list_offered_versions(plan)]
+        widget.choices = [("", ""), *_list_version_choices(plan)]
 
-    def clean_chosen(self) -> Chosen:
-        """`pcs:2022-12-10` as a code and a day."""
+    def clean_chosen(self) -> ChecklistKey:
+        """Parse `pcs:2022-12-10` into (code, date)."""
         code, _sign, day = self.cleaned_data["chosen"].partition(":")
         try:
             since = date.fromisoformat(day)
         except ValueError:
             raise ValidationError(_("Choose a list with the day of its version.")) from None
-        if problem := law_lists.explain_missing_list(code, since):
+        if problem := checklists.get_checklist_error(code, since):
             raise ValidationError(problem)
         return code, since
 
 
-def list_offered_versions(plan: Plan) -> Iterator[tuple[str, list[tuple[str, str]]]]:
-    """Those of the plan's country first; in each, the newest version first."""
-    ordered = sorted(law_lists.read_regimes().values(), key=lambda regime: regime.country != plan.territory.country)
+def _list_version_choices(plan: Plan) -> Iterator[tuple[str, list[tuple[str, str]]]]:
+    """Yield grouped choices: the plan's country first, and newest versions first."""
+    ordered = sorted(checklists.load_regimes().values(), key=lambda regime: regime.country != plan.territory.country)
     for regime in ordered:
-        name = f"{regime.code.upper()} · {law_lists.say_words(regime.name)} ({regime.country})"
+        name = f"{regime.code.upper()} · {checklists.localize(regime.name)} ({regime.country})"
         versions = [
-            (f"{regime.code}:{version.since}", f"{regime.code.upper()}, {law_lists.write_day(version.since)}")
+            (f"{regime.code}:{version.since}", f"{regime.code.upper()}, {checklists.format_date(version.since)}")
             for version in reversed(regime.versions)
         ]
         yield name, versions
@@ -80,54 +80,54 @@ class MilestoneForm(forms.Form):
 
 
 class PointsForm(forms.Form):
-    """One choice per point of the lists of the plan: not answered, in part, wholly."""
+    """One choice per point of the plan's checklists: not covered, partly or fully."""
 
     def __init__(self, *args: Any, section: Section, **options: Any) -> None:
         super().__init__(*args, **options)
         self.section = section
-        self.lists = list(list_chosen_checklists(section.plan))
+        self.lists = list(_list_chosen_checklists(section.plan))
         answered = {(point.regime, point.code): PART if point.is_partial else WHOLE for point in section.points.all()}
         for code, checklist in self.lists:
             for point in checklist.points:
-                self.fields[name_point_field(code, point.code)] = forms.ChoiceField(
-                    label=law_lists.say_words(point.title),
-                    choices=ANSWERS,
+                self.fields[_get_point_field_name(code, point.code)] = forms.ChoiceField(
+                    label=checklists.localize(point.title),
+                    choices=COVERAGE_CHOICES,
                     required=False,
                     initial=answered.get((code, point.code), NO),
                 )
 
     def shown(self) -> Iterator[tuple[str, list[tuple[str, bool, list[tuple[forms.BoundField, str]]]]]]:
-        """Each list by its name; in it each chapter, whether it opens, and its fields with their articles."""
+        """Yield (checklist name, chapters), each chapter being (title, is expanded, [(field, article)])."""
         for code, checklist in self.lists:
             chapters = []
             for chapter in checklist.chapters:
                 rows = [
-                    (self[name_point_field(code, point.code)], point.article if point.is_numbered else "")
+                    (self[_get_point_field_name(code, point.code)], point.article if point.is_numbered else "")
                     for point in chapter.points
                 ]
                 likely = any(point.content and point.content == self.section.content for point in chapter.points)
-                opens = likely or any(bound.value() or bound.errors for bound, _article in rows)
-                chapters.append((law_lists.say_words(chapter.title), opens, rows))
-            yield law_lists.say_words(checklist.regime.name), chapters
+                is_expanded = likely or any(bound.value() or bound.errors for bound, _article in rows)
+                chapters.append((checklists.localize(chapter.title), is_expanded, rows))
+            yield checklists.localize(checklist.regime.name), chapters
 
-    def answers(self) -> Mapping[str, dict[str, bool]]:
-        """By list, the points that are answered; the value says whether in part only."""
+    def get_points(self) -> Mapping[str, dict[str, bool]]:
+        """Map each checklist code to {point code: is partial} for the covered points."""
         return {
             code: {
                 point.code: value == PART
                 for point in checklist.points
-                if (value := self.cleaned_data.get(name_point_field(code, point.code)))
+                if (value := self.cleaned_data.get(_get_point_field_name(code, point.code)))
             }
             for code, checklist in self.lists
         }
 
 
-def list_chosen_checklists(plan: Plan) -> Iterator[tuple[str, Checklist]]:
+def _list_chosen_checklists(plan: Plan) -> Iterator[tuple[str, Checklist]]:
     for chosen in plan.regimes.all():
-        checklist = law_lists.find_checklist(chosen.code, chosen.version)
+        checklist = checklists.find_checklist(chosen.code, chosen.version)
         if checklist is not None:
             yield chosen.code, checklist
 
 
-def name_point_field(regime: str, point: str) -> str:
+def _get_point_field_name(regime: str, point: str) -> str:
     return f"{regime}-{point}"

@@ -1,4 +1,4 @@
-"""A legal checklist as data: its points and clocks, each with its dates; how it is read from its file."""
+"""Versioned legal checklists: data classes, JSON parsing and validation."""
 
 import re
 from collections import defaultdict
@@ -8,68 +8,69 @@ from datetime import date
 from itertools import pairwise
 from typing import Any, Protocol
 
-NAME_OF_A_TEXT = re.compile(r"(arrêté royal|loi|décret|circulaire) du [^,]*")
-CODE = re.compile(r"[a-z][a-z0-9-]*")
-LONGEST_REGIME, LONGEST_POINT, LONGEST_CLOCK = 12, 30, 20  # signs, as the tables have room for
-KINDS = frozenset({"once", "again", "after", "fixed", "stay"})
-BASES = frozenset({"law", "recommendation"})
+UNNUMBERED_ARTICLE_PATTERN = re.compile(r"(arrêté royal|loi|décret|circulaire) du [^,]*")
+CODE_PATTERN = re.compile(r"[a-z][a-z0-9-]*")
+MAX_REGIME_CODE_LENGTH, MAX_POINT_CODE_LENGTH, MAX_CLOCK_CODE_LENGTH = 12, 30, 20  # database column sizes
+CLOCK_KINDS = frozenset({"once", "again", "after", "fixed", "stay"})
+CLOCK_BASES = frozenset({"law", "recommendation"})
 
 
 @dataclass(frozen=True)
-class Words:
+class BilingualText:
     fr: str
     en: str
 
-    def say(self, language: str) -> str:
+    def in_language(self, language: str) -> str:
         return self.fr if language.startswith("fr") else self.en
 
 
 @dataclass(frozen=True)
-class Text:
-    """A law, a decree, a circular that a version rests on."""
+class LegalText:
+    """A law, decree or circular on which a version is based."""
 
-    name: Words
+    name: BilingualText
     date: date
-    articles: str  # as the text numbers them; empty where the whole text counts
+    articles: str  # empty if the whole text applies
 
 
 @dataclass(frozen=True)
 class Version:
-    since: date  # the first day on which it holds
-    texts: Sequence[Text]
-    certain: bool = True  # False: the day is to be confirmed
+    since: date  # first day in force
+    texts: Sequence[LegalText]
+    certain: bool = True  # False: the date is unconfirmed
 
 
 @dataclass(frozen=True)
 class Point:
-    """What the law asks a plan to say, in our own words."""
+    """One legal requirement on a plan, paraphrased."""
 
-    code: str  # the same through all versions
-    title: Words
+    code: str  # stable across versions
+    title: BilingualText
     article: str
     since: date
-    until: date | None = None  # the first day on which it no longer holds
-    certain: bool = True  # False: the article or its reading is to be confirmed
+    until: date | None = None  # first day no longer in force
+    certain: bool = True  # False: the article or its interpretation is unconfirmed
     phase: str = ""
     discipline: str = ""  # where the law names one
-    content: str = ""  # of the sections that usually answer it
-    proved_by: Sequence[str] = ()  # milestones: without the day of one, words alone do not answer it wholly
+    content: str = ""  # content type of the sections that usually cover it
+    proved_by: Sequence[str] = ()  # milestone types, one of which is needed for full coverage
 
     @property
     def is_numbered(self) -> bool:
-        """Whether its article says more than the name and the day of a text."""
-        return not NAME_OF_A_TEXT.fullmatch(self.article)
+        """True if `article` gives more than the name and date of a legal text."""
+        return not UNNUMBERED_ARTICLE_PATTERN.fullmatch(self.article)
 
 
 @dataclass(frozen=True)
 class Clock:
-    """A deadline of the law, or one that is recommended.
+    """A legal or recommended deadline.
 
-    `kind`: *once* (months after the first fact, until it is done), *again* (months after it was last done), *after*
-    (months after each fact), *fixed* (on a day of the calendar), *stay* (something stays so many months)."""
+    `kind` is "once" (months after the first milestone, until done), "again" (months after it was last done), "after"
+    (months after each milestone), "fixed" (a calendar date) or "stay" (a waiting period in months).
+    """
 
     code: str
-    title: Words
+    title: BilingualText
     kind: str
     basis: str  # law or recommendation
     article: str
@@ -77,24 +78,24 @@ class Clock:
     until: date | None = None
     months: int = 0
     due_on: date | None = None  # of a fixed one
-    counts_from: Sequence[str] = ()  # milestones that set it going
-    done_by: Sequence[str] = ()  # milestones that answer it
-    note: Words | None = None
+    counts_from: Sequence[str] = ()  # milestone types that start it
+    done_by: Sequence[str] = ()  # milestone types that satisfy it
+    note: BilingualText | None = None
     certain: bool = True
 
 
 @dataclass(frozen=True)
 class Chapter:
     code: str
-    title: Words
+    title: BilingualText
     points: Sequence[Point]
 
 
 @dataclass(frozen=True)
-class LegalList:
+class LegalRegime:
     code: str
     country: str  # ISO 3166-1
-    name: Words
+    name: BilingualText
     versions: Sequence[Version]  # oldest first
     chapters: Sequence[Chapter]  # every wording of every version
     clocks: Sequence[Clock]
@@ -102,24 +103,24 @@ class LegalList:
     def version(self, since: date) -> Version | None:
         return next((version for version in self.versions if version.since == since), None)
 
-    def in_force(self, on: date) -> Version | None:
-        """The newest version that already holds on that day; None before the first one."""
+    def find_version_in_force(self, on: date) -> Version | None:
+        """Return the newest version in force on a date, or None before the first one."""
         return next((version for version in reversed(self.versions) if version.since <= on), None)
 
     def at(self, version: Version) -> "Checklist":
         chapters = (
-            Chapter(chapter.code, chapter.title, [point for point in chapter.points if is_in_force(point, version)])
+            Chapter(chapter.code, chapter.title, [point for point in chapter.points if _is_in_force(point, version)])
             for chapter in self.chapters
         )
-        clocks = [clock for clock in self.clocks if is_in_force(clock, version)]
+        clocks = [clock for clock in self.clocks if _is_in_force(clock, version)]
         return Checklist(self, version, [chapter for chapter in chapters if chapter.points], clocks)
 
 
 @dataclass(frozen=True)
 class Checklist:
-    """What one version of a regime asks."""
+    """The points and clocks of one version of a regime."""
 
-    regime: LegalList
+    regime: LegalRegime
     version: Version
     chapters: Sequence[Chapter]
     clocks: Sequence[Clock]
@@ -142,47 +143,51 @@ class Dated(Protocol):
     def until(self) -> date | None: ...
 
 
-def is_in_force(dated: Dated, version: Version) -> bool:
+def _is_in_force(dated: Dated, version: Version) -> bool:
     return dated.since <= version.since and (dated.until is None or version.since < dated.until)
 
 
 @dataclass(frozen=True)
-class Reworded:
+class RewordedPoint:
     before: Point
     now: Point
 
 
 @dataclass(frozen=True)
-class Difference:
-    """What a version asks that another did not, no longer asks, or asks in other words."""
+class ChecklistDiff:
+    """Points added, removed or reworded between two versions."""
 
     added: Sequence[Point] = field(default_factory=list)
     removed: Sequence[Point] = field(default_factory=list)
-    reworded: Sequence[Reworded] = field(default_factory=list)
+    reworded: Sequence[RewordedPoint] = field(default_factory=list)
 
 
-def compare_checklists(old: Checklist, new: Checklist) -> Difference:
-    """From one version to another; an article that is only numbered anew is no other wording."""
+def compare_checklists(old: Checklist, new: Checklist) -> ChecklistDiff:
+    """Diff two versions; a renumbered article does not count as reworded."""
     before: Mapping[str, Point] = {point.code: point for point in old.points}
     now: Mapping[str, Point] = {point.code: point for point in new.points}
-    return Difference(
+    return ChecklistDiff(
         [point for code, point in now.items() if code not in before],
         [point for code, point in before.items() if code not in now],
-        [Reworded(before[code], point) for code, point in now.items() if code in before and is_reworded(before, point)],
+        [
+            RewordedPoint(before[code], point)
+            for code, point in now.items()
+            if code in before and _is_reworded(before, point)
+        ],
     )
 
 
-def is_reworded(before: Mapping[str, Point], point: Point) -> bool:
+def _is_reworded(before: Mapping[str, Point], point: Point) -> bool:
     return before[point.code].title != point.title
 
 
-class WrongRegime(ValueError):
-    """A file of a regime does not hold together; the message says where."""
+class InvalidRegimeError(ValueError):
+    """A regime file is inconsistent; the message says where."""
 
 
 @dataclass(frozen=True)
-class Known:
-    """Words of the plans that a file may use."""
+class Vocabulary:
+    """The enum values that a regime file may use."""
 
     milestones: Collection[str]
     phases: Collection[str]
@@ -190,93 +195,98 @@ class Known:
     contents: Collection[str]
 
 
-def read_regime(data: Mapping[str, Any], vocabulary: Known) -> LegalList:
-    """A regime from the content of its file. Raises WrongRegime."""
+def load_regime(data: Mapping[str, Any], vocabulary: Vocabulary) -> LegalRegime:
+    """Parse and validate the content of a regime file. Raises InvalidRegimeError."""
     try:
-        regime = parse_regime(data)
+        regime = _parse_regime(data)
     except (KeyError, TypeError, AttributeError, ValueError) as error:
-        raise WrongRegime(f"{data.get('code', '?')}: {type(error).__name__}: {error}") from None
-    wrong = list(list_mistakes(regime, vocabulary))
-    if wrong:
-        raise WrongRegime("; ".join(f"{regime.code}: {each}" for each in wrong))
+        raise InvalidRegimeError(f"{data.get('code', '?')}: {type(error).__name__}: {error}") from None
+    errors = list(_list_errors(regime, vocabulary))
+    if errors:
+        raise InvalidRegimeError("; ".join(f"{regime.code}: {each}" for each in errors))
     return regime
 
 
-def parse_regime(data: Mapping[str, Any]) -> LegalList:
-    return LegalList(
+def _parse_regime(data: Mapping[str, Any]) -> LegalRegime:
+    return LegalRegime(
         code=data["code"],
         country=data["country"],
-        name=parse_words(data["name"]),
-        versions=[parse_version(version) for version in data["versions"]],
-        chapters=[parse_chapter(chapter) for chapter in data["chapters"]],
-        clocks=[parse_clock(clock) for clock in data["clocks"]],
+        name=_parse_bilingual_text(data["name"]),
+        versions=[_parse_version(version) for version in data["versions"]],
+        chapters=[_parse_chapter(chapter) for chapter in data["chapters"]],
+        clocks=[_parse_clock(clock) for clock in data["clocks"]],
     )
 
 
-def parse_words(data: Mapping[str, str]) -> Words:
-    return Words(fr=data["fr"], en=data["en"])
+def _parse_bilingual_text(data: Mapping[str, str]) -> BilingualText:
+    return BilingualText(fr=data["fr"], en=data["en"])
 
 
-def parse_version(data: Mapping[str, Any]) -> Version:
-    texts = [Text(parse_words(text), date.fromisoformat(text["date"]), text["articles"]) for text in data["texts"]]
+def _parse_version(data: Mapping[str, Any]) -> Version:
+    texts = [
+        LegalText(_parse_bilingual_text(text), date.fromisoformat(text["date"]), text["articles"])
+        for text in data["texts"]
+    ]
     return Version(date.fromisoformat(data["since"]), texts, data.get("certain", True))
 
 
-def parse_chapter(data: Mapping[str, Any]) -> Chapter:
+def _parse_chapter(data: Mapping[str, Any]) -> Chapter:
     return Chapter(
-        data["code"], parse_words(data["title"]), [Point(**parse_common_fields(point)) for point in data["points"]]
+        data["code"],
+        _parse_bilingual_text(data["title"]),
+        [Point(**_parse_common_fields(point)) for point in data["points"]],
     )
 
 
-def parse_clock(data: Mapping[str, Any]) -> Clock:
-    given = parse_common_fields(data)
+def _parse_clock(data: Mapping[str, Any]) -> Clock:
+    fields = _parse_common_fields(data)
     if "due_on" in data:
-        given["due_on"] = date.fromisoformat(data["due_on"])
+        fields["due_on"] = date.fromisoformat(data["due_on"])
     if "note" in data:
-        given["note"] = parse_words(data["note"])
-    return Clock(**given)
+        fields["note"] = _parse_bilingual_text(data["note"])
+    return Clock(**fields)
 
 
-def parse_common_fields(data: Mapping[str, Any]) -> dict[str, Any]:
-    given = {**data, "title": parse_words(data["title"]), "since": date.fromisoformat(data["since"])}
+def _parse_common_fields(data: Mapping[str, Any]) -> dict[str, Any]:
+    fields = {**data, "title": _parse_bilingual_text(data["title"]), "since": date.fromisoformat(data["since"])}
     if "until" in data:
-        given["until"] = date.fromisoformat(data["until"])
-    return given
+        fields["until"] = date.fromisoformat(data["until"])
+    return fields
 
 
-def list_mistakes(regime: LegalList, vocabulary: Known) -> Iterable[str]:
+def _list_errors(regime: LegalRegime, vocabulary: Vocabulary) -> Iterable[str]:
     points = [point for chapter in regime.chapters for point in chapter.points]
-    yield from list_wrong_codes([regime.code], LONGEST_REGIME)
-    yield from list_wrong_codes([point.code for point in points], LONGEST_POINT)
-    yield from list_wrong_codes([clock.code for clock in regime.clocks], LONGEST_CLOCK)
-    yield from list_wrong_versions(regime)
-    yield from list_wrong_dates([*points, *regime.clocks], {version.since for version in regime.versions})
-    yield from list_doubles(points)
-    yield from list_doubles(regime.clocks)
+    yield from _list_code_errors([regime.code], MAX_REGIME_CODE_LENGTH)
+    yield from _list_code_errors([point.code for point in points], MAX_POINT_CODE_LENGTH)
+    yield from _list_code_errors([clock.code for clock in regime.clocks], MAX_CLOCK_CODE_LENGTH)
+    yield from _list_version_errors(regime)
+    yield from _list_date_errors([*points, *regime.clocks], {version.since for version in regime.versions})
+    yield from _list_overlap_errors(points)
+    yield from _list_overlap_errors(regime.clocks)
     titles = [(point.code, point.title) for point in points] + [(clock.code, clock.title) for clock in regime.clocks]
-    yield from (f"{code} has no words" for code, title in titles if not has_both_languages(title))
+    yield from (f"{code} has no words" for code, title in titles if not _has_both_languages(title))
     for point in points:
-        yield from list_point_mistakes(point, vocabulary)
+        yield from _list_point_errors(point, vocabulary)
     for clock in regime.clocks:
-        yield from list_clock_mistakes(clock, vocabulary)
+        yield from _list_clock_errors(clock, vocabulary)
 
 
-def has_both_languages(title: Words) -> bool:
+def _has_both_languages(title: BilingualText) -> bool:
     return bool(title.fr.strip() and title.en.strip())
 
 
-def list_wrong_codes(codes: Iterable[str], longest: int) -> Iterable[str]:
-    return (f"{code} is no code" for code in codes if not CODE.fullmatch(code) or len(code) > longest)
+def _list_code_errors(codes: Iterable[str], max_length: int) -> Iterable[str]:
+    return (f"{code} is no code" for code in codes if not CODE_PATTERN.fullmatch(code) or len(code) > max_length)
 
 
-def list_wrong_versions(regime: LegalList) -> Iterable[str]:
+def _list_version_errors(regime: LegalRegime) -> Iterable[str]:
     days = [version.since for version in regime.versions]
     if not days or any(later <= earlier for earlier, later in pairwise(days)):
         yield "versions go from the oldest to the newest"
     yield from (f"the version of {version.since} rests on no text" for version in regime.versions if not version.texts)
 
 
-def list_wrong_dates(dated: Iterable[Any], days: Collection[date]) -> Iterable[str]:
+def _list_date_errors(dated: Iterable[Any], days: Collection[date]) -> Iterable[str]:
     for item in dated:
         if item.since not in days or (item.until is not None and item.until not in days):
             yield f"{item.code} begins and ends with a version"
@@ -284,8 +294,8 @@ def list_wrong_dates(dated: Iterable[Any], days: Collection[date]) -> Iterable[s
             yield f"{item.code} ends before it begins"
 
 
-def list_doubles(dated: Iterable[Any]) -> Iterable[str]:
-    """One code has one wording on any day."""
+def _list_overlap_errors(dated: Iterable[Any]) -> Iterable[str]:
+    """Report codes that have two wordings in force on the same day."""
     wordings: defaultdict[str, list[Dated]] = defaultdict(list)
     for each in dated:
         wordings[each.code].append(each)
@@ -295,7 +305,7 @@ def list_doubles(dated: Iterable[Any]) -> Iterable[str]:
             yield f"{code} is said twice for the same day"
 
 
-def list_point_mistakes(point: Point, vocabulary: Known) -> Iterable[str]:
+def _list_point_errors(point: Point, vocabulary: Vocabulary) -> Iterable[str]:
     used = (
         (point.phase, vocabulary.phases),
         (point.discipline, vocabulary.disciplines),
@@ -307,10 +317,10 @@ def list_point_mistakes(point: Point, vocabulary: Known) -> Iterable[str]:
         yield f"{point.code} names no article"
 
 
-def list_clock_mistakes(clock: Clock, vocabulary: Known) -> Iterable[str]:
+def _list_clock_errors(clock: Clock, vocabulary: Vocabulary) -> Iterable[str]:
     unknown = [word for word in (*clock.counts_from, *clock.done_by) if word not in vocabulary.milestones]
     yield from (f"{clock.code}: {word} is not known" for word in unknown)
-    if clock.kind not in KINDS or clock.basis not in BASES or not clock.article:
+    if clock.kind not in CLOCK_KINDS or clock.basis not in CLOCK_BASES or not clock.article:
         yield f"{clock.code} says its kind, its basis and its article"
     if (clock.kind == "fixed") != (clock.due_on is not None):
         yield f"{clock.code}: a fixed clock, and no other, has a day"

@@ -1,8 +1,8 @@
-"""Tables of the plans."""
+"""Models of the plans app."""
 
 from boucle.before.plans.models.change import EntryChange
 from boucle.before.plans.models.entries import (
-    OPEN_MODELS,
+    PUBLIC_MODELS,
     Card,
     Entry,
     Means,
@@ -22,7 +22,7 @@ from boucle.before.plans.models.scenario import Activation, Debrief, Inject, Pla
 from boucle.before.plans.models.section import Measure, Point, Section, StaffText
 
 __all__ = [
-    "OPEN_MODELS",
+    "PUBLIC_MODELS",
     "Activation",
     "Card",
     "Debrief",

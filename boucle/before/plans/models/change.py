@@ -1,4 +1,4 @@
-"""Who changed what in the entries of a section, and when: one line each time, never changed, never deleted."""
+"""Append-only history of changes to a section's entries."""
 
 from django.conf import settings
 from django.db import models
@@ -10,12 +10,14 @@ from boucle.before.plans.models.section import Section
 
 
 class EntryChange(models.Model):
-    """`changed` holds each field with its values before and after, as texts. What concerns people in private (their
-    contact, the lines of vulnerable people) is named there without its values."""
+    """`changed` maps each field to its old and new values as text.
+
+    Personal data (contacts, entries about vulnerable people) is listed by field name only.
+    """
 
     section = models.ForeignKey(Section, models.PROTECT, related_name="entry_changes")
     content = models.CharField(max_length=9, choices=Content.choices)
-    entry = models.BigIntegerField()  # of the table of its content; the line itself may be gone
+    entry = models.BigIntegerField()  # pk in the table for `content`; may have been deleted
     name = models.CharField(max_length=160, blank=True)
     verb = models.CharField(max_length=8, choices=EntryVerb.choices)
     changed = models.JSONField(default=dict)  # {"quantity": ["1", "2"], "contact": []}

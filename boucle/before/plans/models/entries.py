@@ -1,22 +1,14 @@
-"""Entries: what a section lists beside its text. People's names and private numbers are in `Contact` only.
+"""Entries: the structured lists of a section. Personal names and private numbers live in `Contact` only.
 
-`is_open` says whether the public may read an entry. Classes that the law closes can never be open: the database
-refuses them, and `OPEN_MODELS` is all that a page, an export or an index of the public may read.
+`is_open` marks an entry as public. Check constraints keep legally confidential classes private, and public pages,
+exports and indexes may only read `PUBLIC_MODELS`.
 """
 
 from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from boucle.before.plans.enums import (
-    NEVER_OPEN_STAKES,
-    Channel,
-    Discipline,
-    Hazard,
-    MeansVariety,
-    Ownership,
-    StakeVariety,
-)
+from boucle.before.plans.enums import NEVER_OPEN_STAKES, Channel, Discipline, Hazard, MeansType, Ownership, StakeType
 from boucle.before.plans.models.section import Section
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
@@ -27,17 +19,17 @@ class Entry(models.Model):
     position = models.PositiveSmallIntegerField(default=1)
     is_open = models.BooleanField(default=True)
     source = models.CharField(max_length=200, blank=True)  # where the figures come from
-    checked_on = models.DateField(null=True, blank=True)  # when somebody last looked
-    version = models.PositiveIntegerField(default=1)  # moves with each writing: a form that saw another one is told so
-    form_key = models.UUIDField(null=True, blank=True, unique=True, editable=False)  # a form sent twice makes one line
+    checked_on = models.DateField(null=True, blank=True)  # last verification
+    version = models.PositiveIntegerField(default=1)  # optimistic locking: incremented on each write
+    form_key = models.UUIDField(null=True, blank=True, unique=True, editable=False)  # idempotency key
 
     class Meta:
         abstract = True
         ordering = ["position", "id"]
 
 
-def point_whole(name: str) -> models.CheckConstraint:
-    """Both coordinates or none. Said out loud: a CHECK whose answer is NULL lets the row in."""
+def _build_point_constraint(name: str) -> models.CheckConstraint:
+    """Require both coordinates or neither. NULLs are tested explicitly, since a CHECK that yields NULL passes."""
     both = Q(lat__isnull=False, lon__isnull=False, lat__range=(-90, 90), lon__range=(-180, 180))
     return models.CheckConstraint(
         condition=Q(lat__isnull=True, lon__isnull=True) | both,
@@ -48,7 +40,7 @@ def point_whole(name: str) -> models.CheckConstraint:
 
 class Risk(Entry):
     hazard = models.CharField(max_length=10, choices=Hazard.choices, default=Hazard.OTHER)
-    code = models.CharField(max_length=20, blank=True)  # of the national list: GASPAR in France
+    code = models.CharField(max_length=20, blank=True)  # in the national register: GASPAR in France
     label = models.CharField(max_length=160)
     territory = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")
     consequence = models.CharField(max_length=500, blank=True)
@@ -73,7 +65,7 @@ class Risk(Entry):
 
 
 class Stake(Entry):
-    variety = models.CharField(max_length=10, choices=StakeVariety.choices)
+    variety = models.CharField(max_length=10, choices=StakeType.choices)
     name = models.CharField(max_length=160)
     address = models.CharField(max_length=200, blank=True)
     lat = models.FloatField(null=True, blank=True)
@@ -90,11 +82,11 @@ class Stake(Entry):
                 violation_error_message=_("Priority sites and vulnerable people are never shown to the public."),
             ),
             models.CheckConstraint(
-                condition=Q(variety__in=StakeVariety.values),
+                condition=Q(variety__in=StakeType.values),
                 name="stake_variety_known",
                 violation_error_message=_("Choose a kind of stake of the list."),
             ),
-            point_whole("stake_point_whole"),
+            _build_point_constraint("stake_point_whole"),
         ]
 
     def __str__(self) -> str:
@@ -102,13 +94,13 @@ class Stake(Entry):
 
 
 class Person(Entry):
-    """A line of the directory: a function, and who fills it. Never open: a plan says services, not people."""
+    """A directory entry: a job title and who holds it. Never public."""
 
     is_open = models.BooleanField(default=False)
     function = models.CharField(max_length=120)
     organisation = models.CharField(max_length=120, blank=True)
     discipline = models.CharField(max_length=7, choices=Discipline.choices, blank=True)
-    rank = models.PositiveSmallIntegerField(null=True, blank=True)  # in the order of alert; none: not called first
+    rank = models.PositiveSmallIntegerField(null=True, blank=True)  # call order; None: not in the call chain
     stands_in_for = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="deputies")
     public_phone = models.CharField(max_length=30, blank=True)  # of the service, not of a person
     contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -133,15 +125,15 @@ class Person(Entry):
 
 
 class Means(Entry):
-    variety = models.CharField(max_length=9, choices=MeansVariety.choices)
+    variety = models.CharField(max_length=9, choices=MeansType.choices)
     name = models.CharField(max_length=160)
-    quantity = models.PositiveIntegerField(null=True, blank=True, default=1)  # none: not known
+    quantity = models.PositiveIntegerField(null=True, blank=True, default=1)  # None: unknown
     ownership = models.CharField(max_length=7, choices=Ownership.choices, default=Ownership.OWN)
     holder = models.CharField(max_length=120, blank=True)
     place = models.CharField(max_length=200, blank=True)
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
-    minutes = models.PositiveIntegerField(null=True, blank=True)  # until it is there
+    minutes = models.PositiveIntegerField(null=True, blank=True)  # time to arrive
     contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
 
     class Meta(Entry.Meta):
@@ -152,7 +144,7 @@ class Means(Entry):
                 violation_error_message=_("Private means are never shown to the public."),
             ),
             models.CheckConstraint(
-                condition=Q(variety__in=MeansVariety.values, ownership__in=Ownership.values),
+                condition=Q(variety__in=MeansType.values, ownership__in=Ownership.values),
                 name="means_words_known",
                 violation_error_message=_("Choose a kind of means, and whose they are, in the lists."),
             ),
@@ -161,7 +153,7 @@ class Means(Entry):
                 name="means_at_least_one",
                 violation_error_message=_("There is at least one of it, or there is no line."),
             ),
-            point_whole("means_point_whole"),
+            _build_point_constraint("means_point_whole"),
         ]
 
     def __str__(self) -> str:
@@ -177,10 +169,10 @@ class Refuge(Entry):
     beds = models.PositiveIntegerField(null=True, blank=True)
     hours_without_power = models.FloatField(null=True, blank=True)  # heated and lit
     access = models.CharField(max_length=500, blank=True)  # steps, doors, parking
-    contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="+")  # the keys
+    contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="+")  # keyholder
 
     class Meta(Entry.Meta):
-        constraints = [point_whole("refuge_point_whole")]
+        constraints = [_build_point_constraint("refuge_point_whole")]
 
     def __str__(self) -> str:
         return self.name
@@ -193,14 +185,14 @@ class Card(Entry):
     role = models.CharField(max_length=60)
     discipline = models.CharField(max_length=7, choices=Discipline.choices, blank=True)
     trigger = models.CharField(max_length=300, blank=True)  # when it starts
-    steps = models.JSONField(default=list)  # short sentences of Markdown, in order
+    steps = models.JSONField(default=list)  # ordered list of Markdown strings
 
     def __str__(self) -> str:
         return self.title
 
 
 class Message(Entry):
-    """Ready to paste: danger, authority, place, what to do, where to read more."""
+    """A prepared public message: danger, authority, place, what to do, where to read more."""
 
     title = models.CharField(max_length=160)
     channel = models.CharField(max_length=6, choices=Channel.choices)
@@ -228,7 +220,7 @@ class Reserve(Entry):
     people = models.PositiveIntegerField(null=True, blank=True)
     skills = models.CharField(max_length=300, blank=True)
     meeting_point = models.CharField(max_length=200, blank=True)
-    minutes = models.PositiveIntegerField(null=True, blank=True)  # until they are there
+    minutes = models.PositiveIntegerField(null=True, blank=True)  # time to arrive
     contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
 
     def __str__(self) -> str:
@@ -236,7 +228,7 @@ class Reserve(Entry):
 
 
 class Return(Entry):
-    """A step back to normal life."""
+    """A recovery step."""
 
     title = models.CharField(max_length=160)
     service = models.CharField(max_length=120, blank=True)
@@ -247,4 +239,4 @@ class Return(Entry):
         return self.title
 
 
-OPEN_MODELS = (Risk, Stake, Means, Refuge, Card, Message, Reserve, Return)  # a directory is never the public's
+PUBLIC_MODELS = (Risk, Stake, Means, Refuge, Card, Message, Reserve, Return)  # the directory is never public

@@ -1,4 +1,4 @@
-"""An exercise that is foreseen: its day, its title, the scenario that it will play."""
+"""Scheduled exercises."""
 
 from django.conf import settings
 from django.db import models
@@ -11,14 +11,14 @@ from boucle.foundation.lifecycle.models import Contribution
 
 
 class Exercise(models.Model):
-    """Held, it becomes an activation, and a dated fact of the plan; called off, its row goes away."""
+    """A scheduled exercise. Holding it creates an activation and a milestone; cancelling it deletes the row."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="exercises")
     scenario = models.ForeignKey(Scenario, models.SET_NULL, null=True, blank=True, related_name="exercises")
     title = models.CharField(max_length=120)
     on = models.DateField()
-    lessons = models.ManyToManyField(Contribution, related_name="exercises", blank=True)  # that it puts to the test
-    is_open = models.BooleanField(default=False)  # everybody may know of it; else its staff alone, for a surprise
+    lessons = models.ManyToManyField(Contribution, related_name="exercises", blank=True)  # tested by it
+    is_open = models.BooleanField(default=False)  # False: a surprise exercise, visible to staff only
     form_key = models.UUIDField(null=True, blank=True, unique=True)
     written_at = models.DateTimeField()
     written_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+")

@@ -1,11 +1,11 @@
-"""What people bring to a published section, and what became of it."""
+"""Public comments and proposed changes on published sections."""
 
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from boucle.before.plans.enums import NoteFate, NoteVariety, Speaker
+from boucle.before.plans.enums import NoteFate, NoteType, Speaker
 from boucle.before.plans.models.section import Section
 from boucle.foundation.lifecycle.models import Contribution
 
@@ -13,14 +13,14 @@ UNANSWERED = (NoteFate.WAITING,)
 
 
 class Note(models.Model):
-    """Its words are the text of its contribution, moderated like any other; its fate is the plan's answer."""
+    """The text lives in the moderated contribution; `fate` is the plan's response."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="note")
     section = models.ForeignKey(Section, models.PROTECT, related_name="notes")
-    revision = models.PositiveIntegerField(default=1)  # of the section, that its author read
-    variety = models.CharField(max_length=6, choices=NoteVariety.choices, default=NoteVariety.REMARK)
-    passage = models.CharField(max_length=300, blank=True)  # the words of the section that it is about
-    proposed = models.TextField(max_length=8000, blank=True)  # Markdown: the section's text as it should be
+    revision = models.PositiveIntegerField(default=1)  # the one its author read
+    variety = models.CharField(max_length=6, choices=NoteType.choices, default=NoteType.REMARK)
+    passage = models.CharField(max_length=300, blank=True)  # quoted from the section
+    proposed = models.TextField(max_length=8000, blank=True)  # Markdown: replacement text
     speaker = models.CharField(max_length=8, choices=Speaker.choices, default=Speaker.RESIDENT)
     fate = models.CharField(max_length=8, choices=NoteFate.choices, default=NoteFate.WAITING)
     answer = models.CharField(max_length=1000, blank=True)
@@ -43,12 +43,12 @@ class Note(models.Model):
                 violation_error_message=_("Say why, to whoever wrote it."),
             ),
             models.CheckConstraint(
-                condition=~Q(variety=NoteVariety.CHANGE) | ~Q(proposed=""),
+                condition=~Q(variety=NoteType.CHANGE) | ~Q(proposed=""),
                 name="note_change_written",
                 violation_error_message=_("A change comes with its text."),
             ),
             models.CheckConstraint(
-                condition=Q(variety__in=NoteVariety.values, fate__in=NoteFate.values, speaker__in=Speaker.values),
+                condition=Q(variety__in=NoteType.values, fate__in=NoteFate.values, speaker__in=Speaker.values),
                 name="note_words_known",
                 violation_error_message=_("A note is a remark or a change."),
             ),

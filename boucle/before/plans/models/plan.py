@@ -1,4 +1,4 @@
-"""A plan, the regimes that it answers to, and the dated facts of its life."""
+"""Plans, their legal regimes, milestones and sent reminders."""
 
 from django.conf import settings
 from django.db import models
@@ -12,16 +12,16 @@ USER = settings.AUTH_USER_MODEL
 
 
 class Plan(models.Model):
-    territory = models.ForeignKey(Territory, models.PROTECT, related_name="plans")  # who holds it: a commune, a basin…
-    shared_with = models.ManyToManyField(Territory, related_name="shared_plans", blank=True)  # that share its hazards
+    territory = models.ForeignKey(Territory, models.PROTECT, related_name="plans")  # owner: commune, basin…
+    shared_with = models.ManyToManyField(Territory, related_name="shared_plans", blank=True)  # same hazards
     slug = models.SlugField(max_length=60, unique=True)
     name = models.CharField(max_length=120)
     introduction = models.TextField(max_length=4000, blank=True)  # Markdown
-    model = models.CharField(max_length=12, blank=True)  # the way of planning that it follows, see data/models.json
+    model = models.CharField(max_length=12, blank=True)  # planning approach, see data/models.json
     form_key = models.UUIDField(null=True, blank=True, unique=True)
     created_at = models.DateTimeField()
     created_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
-    opened_at = models.DateTimeField(null=True, blank=True)  # since when the public reads it
+    opened_at = models.DateTimeField(null=True, blank=True)  # when it became public
 
     class Meta:
         ordering = ["name", "id"]
@@ -35,12 +35,12 @@ class Plan(models.Model):
 
     @cached_property
     def place_ids(self) -> list[int]:
-        """The territory that holds it, then those that share it; a page asks for them with each right."""
+        """Ids of the owning territory, then those sharing the plan. Cached: every permission check needs them."""
         return [self.territory_id, *self.shared_with.order_by().values_list("pk", flat=True)]
 
 
 class Regime(models.Model):
-    """A legal checklist that a plan answers to, in the version of a date. Codes and dates: see data/regimes."""
+    """The version of a legal checklist that a plan follows. Codes and dates are in data/regimes."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="regimes")
     code = models.CharField(max_length=12)
@@ -82,8 +82,7 @@ class Milestone(models.Model):
 
 
 class Reminder(models.Model):
-    """A letter left about a clock, a section past its review or an exercise that is planned, for this day at this
-    stage: not twice."""
+    """Records a sent reminder for a clock, section review or exercise, so that each stage is sent once."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="reminders")
     regime = models.CharField(max_length=12, blank=True)  # of the clock; empty for a section or an exercise

@@ -1,4 +1,4 @@
-"""From a plan to a situation: scenarios, injects, activations, debriefs."""
+"""Scenarios, injects, activations and debriefs."""
 
 from django.conf import settings
 from django.db import models
@@ -23,7 +23,7 @@ class Scenario(models.Model):
     hazard = models.CharField(max_length=10, choices=Hazard.choices, blank=True)
     template = models.ForeignKey(Template, models.SET_NULL, null=True, blank=True, related_name="+")
     measures = models.ManyToManyField(Measure, related_name="scenarios", blank=True)
-    version = models.PositiveIntegerField(default=1)  # moves with each change: a stale form is told so
+    version = models.PositiveIntegerField(default=1)  # optimistic locking: incremented on each change
     form_key = models.UUIDField(null=True, blank=True, unique=True)
 
     class Meta:
@@ -35,15 +35,15 @@ class Scenario(models.Model):
 
 
 class Inject(models.Model):
-    """News that the exercise's staff plays at a minute of it."""
+    """A fictional event played at a given minute of an exercise."""
 
     scenario = models.ForeignKey(Scenario, models.CASCADE, related_name="injects")
-    minutes = models.PositiveIntegerField()  # after the beginning
+    minutes = models.PositiveIntegerField()  # from the start
     title = models.CharField(max_length=160)
     text = models.TextField(max_length=2000, blank=True)  # Markdown
-    role = models.CharField(max_length=60, blank=True)  # who receives it; empty: everybody
-    expected = models.CharField(max_length=500, blank=True)  # what should happen then; for whoever runs the exercise
-    is_retired = models.BooleanField(default=False)  # no longer played; past exercises keep it as it was
+    role = models.CharField(max_length=60, blank=True)  # recipient; empty: everyone
+    expected = models.CharField(max_length=500, blank=True)  # expected reaction; hidden from players
+    is_retired = models.BooleanField(default=False)  # no longer played; retained for past exercises
     form_key = models.UUIDField(null=True, blank=True, unique=True)
 
     class Meta:
@@ -54,7 +54,7 @@ class Inject(models.Model):
 
 
 class Activation(models.Model):
-    """One use of a scenario, in exercise or for real. `revisions`: of each section on that day, by reference."""
+    """One run of a scenario, as an exercise or for real. `revisions` maps section references to their revision then."""
 
     scenario = models.ForeignKey(Scenario, models.PROTECT, related_name="activations")
     situation = models.OneToOneField(Situation, models.PROTECT, related_name="activation")
@@ -63,7 +63,7 @@ class Activation(models.Model):
     started_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
     ended_at = models.DateTimeField(null=True, blank=True)
     ended_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    plays_alone = models.BooleanField(default=False)  # an exercise: each inject is played at its minute by itself
+    plays_alone = models.BooleanField(default=False)  # play injects automatically
 
     class Meta:
         ordering = ["-started_at", "-id"]
@@ -80,14 +80,14 @@ class Activation(models.Model):
 
 
 class Recipient(models.Model):
-    """Somebody who must learn of an activation: by email or, failing that, by phone."""
+    """A person to notify of an activation, by email or, failing that, by phone."""
 
     activation = models.ForeignKey(Activation, models.CASCADE, related_name="recipients")
     user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     function = models.CharField(max_length=160, blank=True)
     service_phone = models.CharField(max_length=30, blank=True)
-    roles = models.JSONField(default=list)  # of the tasks that they answer for
+    roles = models.JSONField(default=list)  # of the tasks they are responsible for
     email = models.ForeignKey(Letter, models.SET_NULL, null=True, blank=True, related_name="+")
     reached_at = models.DateTimeField(null=True, blank=True)
     reached_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -112,7 +112,7 @@ class Recipient(models.Model):
 
 
 class Played(models.Model):
-    """An inject that was played, when, and what was seen to happen."""
+    """A played inject, with the players' observed reaction."""
 
     activation = models.ForeignKey(Activation, models.CASCADE, related_name="played")
     inject = models.ForeignKey(Inject, models.PROTECT, related_name="played")
@@ -134,12 +134,12 @@ class Debrief(models.Model):
     activation = models.OneToOneField(Activation, models.PROTECT, related_name="debrief")
     format = models.CharField(max_length=10, choices=DebriefFormat.choices, default=DebriefFormat.DEBRIEF)
     held_on = models.DateField()
-    people = models.PositiveSmallIntegerField(default=0)  # who took part; a number, no names
+    people = models.PositiveSmallIntegerField(default=0)  # number of participants
     expected = models.TextField(max_length=4000)
     happened = models.TextField(max_length=4000)
     why = models.TextField(max_length=4000, blank=True)
     next = models.TextField(max_length=4000, blank=True)
-    is_open = models.BooleanField(default=False)  # the public reads it
+    is_open = models.BooleanField(default=False)  # public
     written_at = models.DateTimeField()
     written_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
 

@@ -1,4 +1,4 @@
-"""A section of a plan, what it answers in the law, what its roles do, what only the crisis staff reads."""
+"""Sections of a plan, with their legal points, staff-only text and measures."""
 
 from django.conf import settings
 from django.db import models
@@ -14,20 +14,20 @@ USER = settings.AUTH_USER_MODEL
 
 
 class Section(models.Model):
-    """Title, public text, state and review date are those of its contribution."""
+    """Title, public text, state and review date live in its contribution."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="section")
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="sections")
     parent = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="children")
-    position = models.PositiveSmallIntegerField(default=1)  # among its sisters, from 1
+    position = models.PositiveSmallIntegerField(default=1)  # among its siblings, from 1
     phase = models.CharField(max_length=6, choices=Phase.choices, blank=True)
     hazard = models.CharField(max_length=10, choices=Hazard.choices, blank=True)
     discipline = models.CharField(max_length=7, choices=Discipline.choices, blank=True)
     content = models.CharField(max_length=9, choices=Content.choices, default=Content.TEXT)
-    holder = models.CharField(max_length=120, blank=True)  # the service that keeps it
-    keeper = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")  # who is written to
-    review_months = models.PositiveSmallIntegerField(default=12)  # from a check to the next one
-    evidence = models.CharField(max_length=500, blank=True)  # what it rests on: a visit, an exercise, a text
+    holder = models.CharField(max_length=120, blank=True)  # responsible service
+    keeper = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")  # gets reminders
+    review_months = models.PositiveSmallIntegerField(default=12)  # review interval
+    evidence = models.CharField(max_length=500, blank=True)  # sources: a visit, an exercise, a text
 
     class Meta:
         ordering = ["position", "contribution"]
@@ -58,7 +58,7 @@ class Section(models.Model):
 
 
 class Point(models.Model):
-    """A point of a legal checklist that a section answers, wholly or in part."""
+    """A legal checklist point that a section covers, fully or partly."""
 
     section = models.ForeignKey(Section, models.CASCADE, related_name="points")
     regime = models.CharField(max_length=12)
@@ -74,7 +74,7 @@ class Point(models.Model):
 
 
 class StaffText(models.Model):
-    """What only the crisis staff reads, beside the public text; each version is kept, the last one counts."""
+    """Versioned text visible to crisis staff only; the latest version applies."""
 
     section = models.ForeignKey(Section, models.CASCADE, related_name="staff_texts")
     number = models.PositiveSmallIntegerField()
@@ -91,7 +91,7 @@ class StaffText(models.Model):
 
 
 class Measure(models.Model):
-    """What a role does when the plan is activated: a task of each activation whose scenario holds it."""
+    """What a role does on activation; becomes a task when a scenario that includes it is activated."""
 
     section = models.ForeignKey(Section, models.CASCADE, related_name="measures")
     position = models.PositiveSmallIntegerField(default=1)
@@ -99,9 +99,9 @@ class Measure(models.Model):
     detail = models.TextField(max_length=2000, blank=True)  # Markdown
     role = models.CharField(max_length=60)
     discipline = models.CharField(max_length=7, choices=Discipline.choices, blank=True)
-    moment = models.CharField(max_length=60, blank=True)  # as people say it: "before 4 p.m.", "the evening before"
-    minutes = models.IntegerField(null=True, blank=True)  # due so long after the activation; none: no deadline
-    is_retired = models.BooleanField(default=False)  # no longer taken by new activations; old ones keep it
+    moment = models.CharField(max_length=60, blank=True)  # free text: "before 4 p.m.", "the evening before"
+    minutes = models.IntegerField(null=True, blank=True)  # deadline after activation; None: no deadline
+    is_retired = models.BooleanField(default=False)  # skipped by new activations
 
     class Meta:
         ordering = ["position", "id"]

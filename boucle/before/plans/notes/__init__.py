@@ -1,1 +1,1 @@
-"""What people bring to a section: a remark, or another text; and what is answered."""
+"""Notes: public comments and proposed changes on a section, and the answers to them."""

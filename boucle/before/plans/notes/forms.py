@@ -1,4 +1,4 @@
-"""What people bring to a section, and what is answered."""
+"""Forms to submit, revise and answer notes."""
 
 from typing import Any
 
@@ -6,15 +6,15 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.before.plans.enums import NoteFate, NoteVariety, Speaker
-from boucle.foundation.core.fields import LineField, MailField, TextField
+from boucle.before.plans.enums import NoteFate, NoteType, Speaker
+from boucle.foundation.core.fields import EmailField, LineField, TextField
 from boucle.foundation.guard.forms import GuardedForm
-from boucle.foundation.lifecycle import actions as lifecycle
-from boucle.foundation.lifecycle.forms import SeenForm
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.forms import VersionedForm
 
 
 class NoteForm(forms.Form):
-    """A remark about a passage, or the whole text as it should be."""
+    """A remark on a passage, or a replacement for the whole text."""
 
     passage = LineField(
         label=gettext_lazy("About which words"),
@@ -43,21 +43,21 @@ class NoteForm(forms.Form):
         widget=forms.RadioSelect,
     )
 
-    def __init__(self, *args: Any, variety: NoteVariety, **options: Any) -> None:
+    def __init__(self, *args: Any, variety: NoteType, **options: Any) -> None:
         super().__init__(*args, **options)
-        if variety == NoteVariety.CHANGE:
+        if variety == NoteType.CHANGE:
             del self.fields["passage"]
             self.fields["text"].label = _("Why")
         else:
             del self.fields["proposed"]
 
-    def fields_of_note(self) -> dict[str, Any]:
-        """Its own, without the words of the remark."""
+    def get_note_fields(self) -> dict[str, Any]:
+        """Return the cleaned fields stored on the Note row, which excludes `text`."""
         return {name: self.cleaned_data[name] for name in ("passage", "proposed", "speaker") if name in self.fields}
 
 
-class BringForm(NoteForm, GuardedForm):
-    email = MailField(
+class SubmitNoteForm(NoteForm, GuardedForm):
+    email = EmailField(
         label=gettext_lazy("E-mail, kept private"),
         help_text=gettext_lazy("To be told what becomes of it. Never shown."),
         required=False,
@@ -68,11 +68,11 @@ class BringForm(NoteForm, GuardedForm):
         error_messages={"required": gettext_lazy("Tick this box: without your agreement nothing is sent.")},
     )
 
-    def contact(self) -> lifecycle.ContactDetails:
-        return lifecycle.ContactDetails(email=self.cleaned_data["email"])
+    def contact(self) -> lifecycle_actions.ContactDetails:
+        return lifecycle_actions.ContactDetails(email=self.cleaned_data["email"])
 
 
-class ReviseNoteForm(SeenForm, NoteForm):
+class ReviseNoteForm(VersionedForm, NoteForm):
     word = LineField(
         label=gettext_lazy("A word to the referents"),
         help_text=gettext_lazy("Your answer to their question, or why you correct. It stays in the history: no name."),

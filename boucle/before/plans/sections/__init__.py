@@ -1,1 +1,1 @@
-"""A plan and its sections: read by everybody, written and kept true by their keepers."""
+"""Plans and their sections: public reading, editing and periodic review."""

@@ -1,4 +1,4 @@
-"""A section is written, published, revised, moved, kept true; so are its staff text and its measures."""
+"""Create, publish, revise, verify, move and archive sections, and edit their staff text and measures."""
 
 from typing import Any
 from uuid import UUID
@@ -11,19 +11,19 @@ from boucle.before.plans import actions, rules
 from boucle.before.plans.models import Measure, Plan, Point, Section, StaffText
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.core import text as texts
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Origin, State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 
 SECTION_FIELDS = ("phase", "hazard", "discipline", "content", "holder", "evidence", "review_months")
-LINES = {"title": 160, "role": 60, "moment": 60}
+MEASURE_MAX_LENGTHS = {"title": 160, "role": 60, "moment": 60}
 
 
 def apply_section(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Writes the fields that `content` holds; a section stays in the plan that it was written for."""
+    """Copy a revision's content to the Section row. The plan is set once, on creation."""
     section = Section.objects.filter(pk=contribution.pk).first() or Section(contribution=contribution)
     if section._state.adding:
         section.plan = Plan.objects.get(slug=content["plan"])
@@ -45,25 +45,25 @@ def add_section(
     form_key: UUID | None = None,
     **fields: Any,
 ) -> Section:
-    """A section in draft, last among its sisters. `fields`: those of SECTION_FIELDS.
+    """Create a draft section, last among its siblings. `fields` are those of SECTION_FIELDS.
 
-    Raises NotAllowed for whoever does not keep the plan, NotPossible without a title or below another plan's section.
+    Raises if the user does not manage the plan, the title is empty, or the parent belongs to another plan.
     """
-    rules.check_keep(plan, user)
-    if not texts.clean_line(title):
-        raise NotPossible(_("Give the section a title."))
+    rules.check_manage(plan, user)
+    if not core_text.clean_line(title):
+        raise NotAllowedError(_("Give the section a title."))
     if parent is not None and parent.plan_id != plan.pk:
-        raise NotPossible(_("The section above belongs to another plan."))
-    made = lifecycle.propose(
+        raise NotAllowedError(_("The section above belongs to another plan."))
+    proposal = lifecycle_actions.propose(
         kind="section",
         territory=plan.territory,
         content={"title": title, "text": text, "plan": plan.slug, **fields},
-        by=lifecycle_rules.By(user=user),
+        by=lifecycle_rules.Principal(user=user),
         origin=Origin.STAFF,
         form_key=form_key,
     )
-    section = Section.objects.select_related("contribution", "plan").get(pk=made.contribution.pk)
-    if made.is_new:
+    section = Section.objects.select_related("contribution", "plan").get(pk=proposal.contribution.pk)
+    if proposal.is_new:
         last = plan.sections.filter(parent=parent).exclude(pk=section.pk).aggregate(last=Max("position"))["last"] or 0
         section.parent, section.position, section.keeper = parent, last + 1, keeper
         section.save()
@@ -72,10 +72,11 @@ def add_section(
 
 @transaction.atomic
 def publish_section(*, section: Section, user: User, note: str = "", seen: int | None = None) -> Section:
-    """Its text, or the revision that waits, is the plan's from now on. Raises NotPossible while the plan is closed to
-    the public: its staff reads drafts too."""
-    lifecycle.publish(contribution=section.contribution, by=lifecycle_rules.By(user=user), note=note, seen=seen)
-    actions.refresh_pages(section.plan)
+    """Publish a draft or its pending revision. Raises while the plan is not public; staff can read drafts anyway."""
+    lifecycle_actions.publish(
+        contribution=section.contribution, by=lifecycle_rules.Principal(user=user), note=note, seen=seen
+    )
+    actions.invalidate_pages(section.plan)
     return reload_section(section)
 
 
@@ -83,52 +84,55 @@ def publish_section(*, section: Section, user: User, note: str = "", seen: int |
 def revise_section(
     *, section: Section, user: User, content: dict[str, Any], note: str = "", seen: int | None = None
 ) -> Section:
-    """A new version of what the public reads. By whoever keeps the plan it is published at once; by its keeper alone it
-    waits for them."""
+    """Create a revision. A plan manager's is published at once; a section owner's awaits approval."""
     rules.check_write(section, user)
-    by = rules.write_as(section, user)
-    contribution = lifecycle.revise(contribution=section.contribution, content=content, by=by, note=note, seen=seen)
+    by = rules.build_principal(section, user)
+    contribution = lifecycle_actions.revise(
+        contribution=section.contribution, content=content, by=by, note=note, seen=seen
+    )
     if (
         contribution.state == State.PUBLISHED
         and contribution.has_waiting_revision
-        and rules.can_keep(section.plan, user)
+        and rules.can_manage(section.plan, user)
     ):
-        lifecycle.publish(contribution=contribution, by=lifecycle_rules.By(user=user), note=note)
-    actions.refresh_pages(section.plan)
+        lifecycle_actions.publish(contribution=contribution, by=lifecycle_rules.Principal(user=user), note=note)
+    actions.invalidate_pages(section.plan)
     return reload_section(section)
 
 
 @transaction.atomic
 def verify_section(*, section: Section, user: User, note: str = "", seen: int | None = None) -> Section:
-    """Still true today: it is looked at again in so many months."""
+    """Confirm that a section is still accurate, which resets its review date."""
     rules.check_write(section, user)
-    lifecycle.verify(contribution=section.contribution, by=rules.write_as(section, user), note=note, seen=seen)
-    actions.refresh_pages(section.plan)
+    lifecycle_actions.verify(
+        contribution=section.contribution, by=rules.build_principal(section, user), note=note, seen=seen
+    )
+    actions.invalidate_pages(section.plan)
     return reload_section(section)
 
 
 @transaction.atomic
 def archive_section(*, section: Section, user: User, note: str = "", seen: int | None = None) -> Section:
-    """Out of the plan, its history kept; a draft that nobody has read is taken back."""
-    rules.check_keep(section.plan, user)
+    """Remove a section from the plan, retaining its history. A draft is withdrawn instead."""
+    rules.check_manage(section.plan, user)
     if section.contribution.state == State.PROPOSED:
-        by = lifecycle_rules.By(user=user, author_of=section.contribution.uid)
-        lifecycle.withdraw(contribution=section.contribution, by=by, note=note, seen=seen)
+        by = lifecycle_rules.Principal(user=user, author_of=section.contribution.uid)
+        lifecycle_actions.withdraw(contribution=section.contribution, by=by, note=note, seen=seen)
     else:
-        by = lifecycle_rules.By(user=user)
-        lifecycle.archive(contribution=section.contribution, by=by, note=note, seen=seen)
-    actions.refresh_pages(section.plan)
+        by = lifecycle_rules.Principal(user=user)
+        lifecycle_actions.archive(contribution=section.contribution, by=by, note=note, seen=seen)
+    actions.invalidate_pages(section.plan)
     return reload_section(section)
 
 
 @transaction.atomic
 def restore_section(*, section: Section, user: User, note: str = "", seen: int | None = None) -> Section:
-    """Back in the plan: to the public what they had read, to the staff what was a draft."""
-    rules.check_keep(section.plan, user)
+    """Restore an archived or withdrawn section to its earlier state."""
+    rules.check_manage(section.plan, user)
     is_draft = section.contribution.state == State.WITHDRAWN
-    by = lifecycle_rules.By(user=user, author_of=section.contribution.uid if is_draft else None)
-    lifecycle.restore(contribution=section.contribution, by=by, note=note, seen=seen)
-    actions.refresh_pages(section.plan)
+    by = lifecycle_rules.Principal(user=user, author_of=section.contribution.uid if is_draft else None)
+    lifecycle_actions.restore(contribution=section.contribution, by=by, note=note, seen=seen)
+    actions.invalidate_pages(section.plan)
     return reload_section(section)
 
 
@@ -146,58 +150,60 @@ def move_section(
     keeper: User | None = None,
     is_entrusted: bool = False,
 ) -> Section:
-    """Elsewhere in the tree: sisters make room. `is_entrusted`: `keeper` is told too, and may be nobody.
+    """Move a section and renumber its siblings. With `is_entrusted`, also set `keeper`, possibly to None.
 
-    Raises NotPossible below itself, or in another plan.
+    Raises if the new parent is the section itself, one of its descendants, or in another plan.
     """
-    rules.check_keep(section.plan, user)
-    check_not_below_itself(section, parent)
+    rules.check_manage(section.plan, user)
+    _validate_parent(section, parent)
     if is_entrusted:
         Section.objects.filter(pk=section.pk).update(keeper=keeper)
-    sisters = list(section.plan.sections.filter(parent=parent).exclude(pk=section.pk))
+    siblings = list(section.plan.sections.filter(parent=parent).exclude(pk=section.pk))
     section.parent = parent
-    sisters.insert(max(0, position - 1), section)
-    for number, sister in enumerate(sisters, start=1):
-        sister.position = number
-    Section.objects.bulk_update(sisters, ["parent", "position"])
-    actions.refresh_pages(section.plan)
+    siblings.insert(max(0, position - 1), section)
+    for number, sibling in enumerate(siblings, start=1):
+        sibling.position = number
+    Section.objects.bulk_update(siblings, ["parent", "position"])
+    actions.invalidate_pages(section.plan)
     return section
 
 
-def check_not_below_itself(section: Section, parent: Section | None) -> None:
-    above = parent
-    while above is not None:
-        if above.pk == section.pk:
-            raise NotPossible(_("A section cannot stand below itself."))
-        above = above.parent
+def _validate_parent(section: Section, parent: Section | None) -> None:
+    ancestor = parent
+    while ancestor is not None:
+        if ancestor.pk == section.pk:
+            raise NotAllowedError(_("A section cannot stand below itself."))
+        ancestor = ancestor.parent
     if parent is not None and parent.plan_id != section.plan_id:
-        raise NotPossible(_("The section above belongs to another plan."))
+        raise NotAllowedError(_("The section above belongs to another plan."))
 
 
 @transaction.atomic
 def set_points(*, section: Section, user: User, regime: str, codes: dict[str, bool]) -> None:
-    """Which points of a regime it answers; the value says whether in part only. Whether they exist is asked above."""
+    """Replace the section's points for a regime with {code: is partial}. The caller validates the codes."""
     rules.check_write(section, user)
     section.points.filter(regime=regime).delete()
     Point.objects.bulk_create(
         Point(section=section, regime=regime, code=code, is_partial=partial) for code, partial in codes.items()
     )
-    actions.refresh_pages(section.plan)
+    actions.invalidate_pages(section.plan)
 
 
 @transaction.atomic
-def write_staff_text(*, section: Section, user: User, text: str, seen: int | None = None) -> StaffText:
-    """Another version; unchanged, nothing is written. `seen`: the number of the version that the form showed, 0 for
-    none. Raises NotPossible when somebody wrote another one meanwhile."""
+def save_staff_text(*, section: Section, user: User, text: str, seen: int | None = None) -> StaffText:
+    """Add a version of the staff text, unless it is unchanged.
+
+    `seen` is the version number that the form showed, or 0 for none; a stale number raises.
+    """
     rules.check_write(section, user)
     Section.objects.select_for_update().values_list("pk").get(pk=section.pk)
     last = section.staff_texts.first()
     number = last.number if last else 0
     if seen is not None and seen != number:
-        raise NotPossible(
+        raise NotAllowedError(
             _("Somebody wrote another version meanwhile: it stands below. Nothing of what you wrote is lost.")
         )
-    text = texts.clean(text)
+    text = core_text.clean(text)
     if last is not None and last.text == text:
         return last
     return StaffText.objects.create(
@@ -207,44 +213,47 @@ def write_staff_text(*, section: Section, user: User, text: str, seen: int | Non
 
 @transaction.atomic
 def add_measure(*, section: Section, user: User, title: str, role: str, **fields: Any) -> Measure:
-    """Last of its section. Raises NotPossible without a title or a role."""
+    """Append a measure. Raises without a title or a role."""
     rules.check_write(section, user)
     last = section.measures.aggregate(last=Max("position"))["last"] or 0
-    return save_measure(Measure(section=section, position=last + 1), {"title": title, "role": role, **fields})
+    return _save_measure(Measure(section=section, position=last + 1), {"title": title, "role": role, **fields})
 
 
 @transaction.atomic
-def change_measure(*, measure: Measure, user: User, position: int | None = None, **fields: Any) -> Measure:
-    """Its words, its role, its deadline, its rank. What runs already keeps the words that it was made with."""
+def update_measure(*, measure: Measure, user: User, position: int | None = None, **fields: Any) -> Measure:
+    """Update a measure's fields and position. Existing tasks keep their text."""
     rules.check_write(measure.section, user)
-    save_measure(measure, fields)
+    _save_measure(measure, fields)
     if position is not None and position != measure.position:
-        place_measure(measure, position)
+        _move_measure(measure, position)
     return measure
 
 
 @transaction.atomic
 def retire_measure(*, measure: Measure, user: User, is_retired: bool = True) -> Measure:
-    """No activation takes it from now on; those that have it keep it. Taken up again, it counts again."""
+    """Exclude a measure from future activations, or include it again with `is_retired=False`."""
     rules.check_write(measure.section, user)
     measure.is_retired = is_retired
     measure.save(update_fields=["is_retired"])
-    actions.refresh_pages(measure.section.plan)
+    actions.invalidate_pages(measure.section.plan)
     return measure
 
 
-def save_measure(measure: Measure, fields: dict[str, Any]) -> Measure:
+def _save_measure(measure: Measure, fields: dict[str, Any]) -> Measure:
     for name, value in fields.items():
-        setattr(measure, name, texts.clean_line(value)[: LINES[name]] if name in LINES else value)
+        setattr(
+            measure,
+            name,
+            core_text.clean_line(value)[: MEASURE_MAX_LENGTHS[name]] if name in MEASURE_MAX_LENGTHS else value,
+        )
     if not measure.title or not measure.role:
-        raise NotPossible(_("A measure says what is done, and which role does it."))
+        raise NotAllowedError(_("A measure says what is done, and which role does it."))
     measure.save()
-    actions.refresh_pages(measure.section.plan)
+    actions.invalidate_pages(measure.section.plan)
     return measure
 
 
-def place_measure(measure: Measure, position: int) -> None:
-    """Among the measures of its section, which make room."""
+def _move_measure(measure: Measure, position: int) -> None:
     others = list(measure.section.measures.exclude(pk=measure.pk))
     others.insert(max(0, position - 1), measure)
     for number, other in enumerate(others, start=1):

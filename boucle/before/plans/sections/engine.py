@@ -1,4 +1,4 @@
-"""Numbers of sections, versions that the public read, what moved between two uses of a plan."""
+"""Number sections, derive published versions from history, and diff revision snapshots."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -14,38 +14,38 @@ class TreeRow(NamedTuple):
     position: int
 
 
-class TreePlace(NamedTuple):
+class OutlineItem(NamedTuple):
     id: int
     number: str
-    depth: int  # 1 at the top
-    above: tuple[int, ...]  # from the top
+    depth: int  # 1 for roots
+    ancestors: tuple[int, ...]  # root first
 
 
-def number_sections(rows: Iterable[TreeRow]) -> list[TreePlace]:
-    """In reading order. What stands below a row that is not there stands at the top; a circle comes last."""
+def number_sections(rows: Iterable[TreeRow]) -> list[OutlineItem]:
+    """Number rows in reading order. Orphans become roots; rows in a cycle come last."""
     tree_rows = {row.id: row for row in rows}
-    sisters: defaultdict[int | None, list[TreeRow]] = defaultdict(list)
+    children: defaultdict[int | None, list[TreeRow]] = defaultdict(list)
     for row in tree_rows.values():
-        sisters[row.parent if row.parent in tree_rows else None].append(row)
-    for group in sisters.values():
+        children[row.parent if row.parent in tree_rows else None].append(row)
+    for group in children.values():
         group.sort(key=lambda row: (row.position, row.id))
-    tree_places = list(walk_tree(sisters, None, (), ""))
-    lost = [row for row in tree_rows.values() if row.id not in {place.id for place in tree_places}]
-    first = len(sisters[None])
-    return tree_places + [TreePlace(row.id, str(first + rank), 1, ()) for rank, row in enumerate(lost, start=1)]
+    outline = list(_walk_tree(children, None, (), ""))
+    in_cycle = [row for row in tree_rows.values() if row.id not in {place.id for place in outline}]
+    first = len(children[None])
+    return outline + [OutlineItem(row.id, str(first + rank), 1, ()) for rank, row in enumerate(in_cycle, start=1)]
 
 
-def walk_tree(
-    sisters: dict[int | None, list[TreeRow]], parent: int | None, above: tuple[int, ...], before: str
-) -> Iterator[TreePlace]:
-    for rank, row in enumerate(sisters.get(parent, ()), start=1):
+def _walk_tree(
+    children: dict[int | None, list[TreeRow]], parent: int | None, above: tuple[int, ...], before: str
+) -> Iterator[OutlineItem]:
+    for rank, row in enumerate(children.get(parent, ()), start=1):
         number = f"{before}{rank}"
-        yield TreePlace(row.id, number, len(above) + 1, above)
-        yield from walk_tree(sisters, row.id, (*above, row.id), f"{number}.")
+        yield OutlineItem(row.id, number, len(above) + 1, above)
+        yield from _walk_tree(children, row.id, (*above, row.id), f"{number}.")
 
 
 class HistoryStep(NamedTuple):
-    """One transition: its number, what was done, and why."""
+    """One lifecycle transition."""
 
     number: int
     verb: str
@@ -59,23 +59,23 @@ class PublishedVersion(NamedTuple):
 
 
 def list_published_versions(steps: Iterable[HistoryStep]) -> list[PublishedVersion]:
-    """Oldest first. Each proposal or revision keeps one more version; a publication shows the last one that was kept.
+    """Return published versions, oldest first. Each proposal or revision adds a version; publishing shows the latest.
 
-    Why: what was said when it was published, else when it was written.
+    `why` is the publication note, or else the revision note.
     """
     published_versions: list[PublishedVersion] = []
-    last, said = 0, ""
+    last, note = 0, ""
     for step in steps:
         if step.verb in (PROPOSE, REVISE):
-            last, said = last + 1, step.note
+            last, note = last + 1, step.note
         elif step.verb == PUBLISH and last:
-            published_versions.append(PublishedVersion(last, step.number, step.note or said))
+            published_versions.append(PublishedVersion(last, step.number, step.note or note))
     return published_versions
 
 
 @dataclass(frozen=True)
 class SectionChanges:
-    """References, each in the order in which the plan of today gives them; `gone` in the order of the alphabet."""
+    """Section references in current plan order, except `gone`, which is sorted."""
 
     revised: tuple[str, ...] = ()
     new: tuple[str, ...] = ()

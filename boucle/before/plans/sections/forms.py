@@ -1,4 +1,4 @@
-"""A section as it is written; where it stands; its staff text and its measures."""
+"""Forms for a section's content, position, staff text and measures."""
 
 from typing import Any
 from uuid import uuid4
@@ -13,17 +13,17 @@ from boucle.before.plans.models import Section
 from boucle.before.plans.sections.actions import SECTION_FIELDS
 from boucle.before.plans.sections.tree import PlanTree
 from boucle.foundation.core.fields import LineField, TextField
-from boucle.foundation.lifecycle.forms import SeenForm
+from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Phase
 
-LONGEST_REVIEW = 60  # months
-WORDS = ("title", "text", *SECTION_FIELDS)
-A_MONTH = 43_200  # minutes
+MAX_REVIEW_MONTHS = 60
+CONTENT_FIELDS = ("title", "text", *SECTION_FIELDS)
+MINUTES_PER_MONTH = 43_200
 
 
-class SectionForm(SeenForm):
-    """What a version holds, and why it comes."""
+class SectionForm(VersionedForm):
+    """The content of a section revision, and the reason for it."""
 
     title = LineField(
         label=gettext_lazy("Title"),
@@ -68,7 +68,7 @@ class SectionForm(SeenForm):
     review_months = forms.IntegerField(
         label=gettext_lazy("Months until somebody looks at it again"),
         min_value=1,
-        max_value=LONGEST_REVIEW,
+        max_value=MAX_REVIEW_MONTHS,
         initial=12,
     )
     why = LineField(
@@ -80,12 +80,11 @@ class SectionForm(SeenForm):
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
 
     def words(self) -> dict[str, Any]:
-        """The content of the version."""
-        return {name: self.cleaned_data[name] for name in WORDS}
+        return {name: self.cleaned_data[name] for name in CONTENT_FIELDS}
 
 
-class TakeForm(SectionForm):
-    """The same, with a word to whoever brought the note."""
+class AcceptNoteForm(SectionForm):
+    """A section revision, with a reply to the note's author."""
 
     answer = TextField(
         label=gettext_lazy("A word to whoever brought it"),
@@ -96,14 +95,13 @@ class TakeForm(SectionForm):
     )
 
 
-def read_section_fields(contribution: Contribution, section: Section) -> dict[str, Any]:
-    """What a form that rewrites a section begins with."""
+def get_section_initial(contribution: Contribution, section: Section) -> dict[str, Any]:
     own = {name: getattr(section, name) for name in SECTION_FIELDS}
     return {"title": contribution.title, "text": contribution.text, **own}
 
 
-class ArrangeForm(forms.Form):
-    """Where it stands, and who keeps it."""
+class MoveSectionForm(forms.Form):
+    """A section's parent, position and owner."""
 
     parent = forms.ChoiceField(label=gettext_lazy("Below"), required=False)
     position = forms.IntegerField(label=gettext_lazy("Place among its sisters"), min_value=1, max_value=999, initial=1)
@@ -125,16 +123,16 @@ class ArrangeForm(forms.Form):
         return node.section if node is not None else None
 
 
-class NewSectionForm(ArrangeForm, SectionForm):
-    """A section that does not exist yet: last among its sisters."""
+class NewSectionForm(MoveSectionForm, SectionForm):
+    """A new section, placed last among its siblings."""
 
-    position = None  # type: ignore[assignment]  # Django's own way to leave a field out
-    why = None  # type: ignore[assignment]  # nothing changes yet
+    position = None  # type: ignore[assignment]  # None removes an inherited field
+    why = None  # type: ignore[assignment]  # no revision to explain yet
 
     field_order = ["title", "parent", "text"]
 
 
-class StaffTextForm(SeenForm):
+class StaffTextForm(VersionedForm):
     text = TextField(
         label=gettext_lazy("What only the crisis staff reads"),
         help_text=gettext_lazy("Never shown to the public, never exported. Private numbers go to the directory."),
@@ -172,7 +170,7 @@ class MeasureForm(forms.Form):
         label=gettext_lazy("Minutes after the activation"),
         help_text=gettext_lazy("Empty: no deadline."),
         min_value=0,
-        max_value=A_MONTH,
+        max_value=MINUTES_PER_MONTH,
         required=False,
     )
     detail = TextField(
@@ -180,8 +178,8 @@ class MeasureForm(forms.Form):
     )
 
 
-class ChangeMeasureForm(MeasureForm):
+class EditMeasureForm(MeasureForm):
     position = forms.IntegerField(label=gettext_lazy("Place in the list"), min_value=1, max_value=999)
 
-    def fields_of_measure(self) -> dict[str, Any]:
+    def get_measure_fields(self) -> dict[str, Any]:
         return dict(self.cleaned_data)

@@ -1,4 +1,4 @@
-"""What the pages of a plan say of it: its figures in a sentence, its last changes, what is linked to a section."""
+"""Summaries for plan pages: section counts as text, recent changes, linked contributions and pending work."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from django.utils.translation import ngettext, pgettext
 from boucle.before.plans import queries
 from boucle.before.plans.enums import Mark
 from boucle.before.plans.models import Measure, Plan, Section, StaffText
-from boucle.before.plans.notes import reading
+from boucle.before.plans.notes import queries as notes_queries
 from boucle.before.plans.sections.tree import PlanTree, SectionNode
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
@@ -22,12 +22,12 @@ from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.models import Territory
 
-LAST_CHANGES = 5
+MAX_RECENT_CHANGES = 5
 
 
 @dataclass(frozen=True)
 class LinkedContribution:
-    """Something public that says that it may change a section: a consultation, a lesson."""
+    """A public contribution that may change a section, such as a consultation or a lesson."""
 
     kind: Any  # lazy
     title: str
@@ -36,14 +36,14 @@ class LinkedContribution:
 
 @dataclass(frozen=True)
 class ChangedSection:
-    """A section whose text the public has lately seen change."""
+    """A section whose public text changed recently."""
 
     node: SectionNode
     transition: Transition
 
 
-def list_counted_plans(place: Territory) -> QuerySet[Plan]:
-    """The plans of a territory with how many sections the public reads, and how many of them are late: one query."""
+def list_plans_with_counts(place: Territory) -> QuerySet[Plan]:
+    """Return a territory's plans, annotated with their numbers of published and overdue sections."""
     published = Q(sections__contribution__state=State.PUBLISHED)
     late = published & Q(sections__contribution__review_on__lt=clock.today())
     return queries.list_territory_plans(place).annotate(
@@ -52,50 +52,49 @@ def list_counted_plans(place: Territory) -> QuerySet[Plan]:
     )
 
 
-def summarise_plan(tree: PlanTree, changed: list[ChangedSection]) -> str:
+def format_plan_summary(tree: PlanTree, changed: list[ChangedSection]) -> str:
     """`Dix-neuf sections. Treize sont à jour, une est en retard. La section 4.3 a changé le 14 janvier.`"""
     number = len(tree.nodes)
     if not number:
         return _("No section yet.")
-    total = ngettext("%(count)s section.", "%(count)s sections.", number) % {"count": say_in_letters(number)}
+    total = ngettext("%(count)s section.", "%(count)s sections.", number) % {"count": _spell_number(number)}
     last = changed[0] if changed else None
-    sentences = [capitalise(total), say_standing(tree), say_last_change(last)]
-    return " ".join(each for each in sentences if each)
+    parts = [_capitalise(total), _format_status_counts(tree), _format_last_change(last)]
+    return " ".join(each for each in parts if each)
 
 
-def say_standing(tree: PlanTree) -> str:
-    """How many stand how, the good ones first."""
+def _format_status_counts(tree: PlanTree) -> str:
     counts = tree.counts
     if counts[Mark.CURRENT] == len(tree.nodes) > 1:
         return _("All are up to date.")
-    said = [say_mark_count(mark, counts[mark]) for mark in Mark if counts[mark]]
-    return capitalise(", ".join(said)) + "."
+    parts = [_format_status_count(mark, counts[mark]) for mark in Mark if counts[mark]]
+    return _capitalise(", ".join(parts)) + "."
 
 
-def say_mark_count(mark: Mark, number: int) -> str:
-    words = {"count": say_in_letters(number)}
+def _format_status_count(mark: Mark, number: int) -> str:
+    params = {"count": _spell_number(number)}
     if mark == Mark.CURRENT:
-        return ngettext("%(count)s is up to date", "%(count)s are up to date", number) % words
+        return ngettext("%(count)s is up to date", "%(count)s are up to date", number) % params
     if mark == Mark.SOON:
-        return ngettext("%(count)s is to be reviewed soon", "%(count)s are to be reviewed soon", number) % words
+        return ngettext("%(count)s is to be reviewed soon", "%(count)s are to be reviewed soon", number) % params
     if mark == Mark.LATE:
-        return ngettext("%(count)s is late", "%(count)s are late", number) % words
-    return ngettext("%(count)s is a draft", "%(count)s are drafts", number) % words
+        return ngettext("%(count)s is late", "%(count)s are late", number) % params
+    return ngettext("%(count)s is a draft", "%(count)s are drafts", number) % params
 
 
-def say_last_change(last: ChangedSection | None) -> str:
+def _format_last_change(last: ChangedSection | None) -> str:
     if last is None:
         return ""
     day = date_format(last.transition.at, "j F")
     return _("Section %(number)s changed on %(day)s.") % {"number": last.node.number, "day": day}
 
 
-def capitalise(text: str) -> str:
+def _capitalise(text: str) -> str:
     return text[:1].upper() + text[1:]
 
 
-def say_in_letters(number: int) -> str:
-    """In letters up to twenty, for what counts sections: `une`, `treize`; then in figures."""
+def _spell_number(number: int) -> str:
+    """Spell out a number of sections up to twenty (`une`, `treize`); use digits above."""
     names = [
         pgettext("number", "none"),
         pgettext("number of sections", "one"),
@@ -123,21 +122,19 @@ def say_in_letters(number: int) -> str:
 
 
 def list_changed_sections(plan: Plan, tree: PlanTree) -> list[ChangedSection]:
-    """The last sections of those that the reader sees whose public text was replaced, newest first; one query."""
+    """Return the visible sections most recently republished, newest first, in one query."""
     nodes = {node.section.pk: node for node in tree.nodes}
-    lines = Transition.objects.filter(
+    publications = Transition.objects.filter(
         contribution__in=nodes, verb=Verb.PUBLISH, source=State.PUBLISHED, contribution__state=State.PUBLISHED
     ).order_by("-at", "-pk")
     transitions: dict[int, Transition] = {}
-    for line in lines[: 4 * LAST_CHANGES]:
-        transitions.setdefault(line.contribution_id, line)
-    return [ChangedSection(nodes[pk], line) for pk, line in list(transitions.items())[:LAST_CHANGES]]
+    for transition in publications[: 4 * MAX_RECENT_CHANGES]:
+        transitions.setdefault(transition.contribution_id, transition)
+    return [ChangedSection(nodes[pk], transition) for pk, transition in list(transitions.items())[:MAX_RECENT_CHANGES]]
 
 
 def list_linked_contributions(section: Section, besides: Collection[str] = ()) -> list[LinkedContribution]:
-    """What everybody may read and says that it may change this section; one query.
-
-    `besides`: addresses that the page shows already."""
+    """Return the public contributions that may change this section, except those with a URL in `besides`."""
     contributions = Contribution.objects.filter(
         links_out__target=section.pk,
         links_out__type=LinkType.CHANGES,
@@ -145,7 +142,7 @@ def list_linked_contributions(section: Section, besides: Collection[str] = ()) -
         nature__in=PUBLIC_NATURES,
     ).exclude(kind__in=["note", "section"])
     kinds = [
-        (contribution, registry.kind(contribution.kind))
+        (contribution, registry.get_kind(contribution.kind))
         for contribution in contributions.distinct().order_by("-published_at", "-pk")
     ]
     linked_contributions = [
@@ -159,7 +156,7 @@ def list_linked_contributions(section: Section, besides: Collection[str] = ()) -
 
 
 def list_measures(section: Section) -> list[Measure]:
-    """Those that an activation takes, in their order."""
+    """Return the measures that are not retired, in order."""
     return list(section.measures.filter(is_retired=False))
 
 
@@ -168,8 +165,8 @@ def find_staff_text(section: Section) -> StaffText | None:
 
 
 @dataclass(frozen=True)
-class WaitingWork:
-    """What waits for whoever keeps a plan."""
+class PendingWork:
+    """What awaits a plan's managers."""
 
     plan: Plan
     revisions: list[Section]
@@ -178,13 +175,13 @@ class WaitingWork:
     notes: int
 
 
-def count_waiting_work(plan: Plan) -> WaitingWork:
+def get_pending_work(plan: Plan) -> PendingWork:
     sections = queries.list_sections().filter(plan=plan)
     published = sections.filter(contribution__state=State.PUBLISHED)
-    return WaitingWork(
+    return PendingWork(
         plan=plan,
         revisions=list(sections.filter(contribution__has_waiting_revision=True).order_by("contribution")),
         drafts=sections.filter(contribution__state__in=[State.PROPOSED, State.RETURNED]).count(),
         late=published.filter(contribution__review_on__lt=clock.today()).count(),
-        notes=reading.list_notes_to_answer(plan).count(),
+        notes=notes_queries.list_unanswered_notes(plan).count(),
     )

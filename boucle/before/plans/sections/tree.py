@@ -1,4 +1,4 @@
-"""A plan as a tree of sections, with their numbers and marks; and the versions of each section."""
+"""A plan's tree of numbered sections with their review status, and each section's published versions."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -9,14 +9,14 @@ from typing import Any
 from boucle.before.plans import queries
 from boucle.before.plans.enums import Mark
 from boucle.before.plans.models import Plan, Section
-from boucle.before.plans.sections import engine as sections_engine
-from boucle.commons.moderation import engine as diffs
+from boucle.before.plans.sections import engine
+from boucle.commons.moderation import engine as moderation_engine
 from boucle.commons.moderation.queries import changes
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
 
-SOON = timedelta(days=30)  # a month to look at it again
+REVIEW_NOTICE_PERIOD = timedelta(days=30)
 STYLES = {
     Mark.CURRENT: "published",
     Mark.SOON: "stale",
@@ -24,14 +24,12 @@ STYLES = {
     Mark.DRAFT: "proposed",
     Mark.GONE: "archived",
 }
-OUT = (State.REJECTED, State.WITHDRAWN, State.ARCHIVED)
-RECENT = timedelta(days=60)  # a change that people may not have read yet
+REMOVED_STATES = (State.REJECTED, State.WITHDRAWN, State.ARCHIVED)
+RECENT_CHANGE_PERIOD = timedelta(days=60)  # readers may not have seen the change yet
 
 
 @dataclass(eq=False)
 class SectionNode:
-    """A section at its place."""
-
     section: Section
     number: str
     depth: int
@@ -69,8 +67,8 @@ class PlanTree:
     def node(self, section: Section) -> SectionNode | None:
         return next((node for node in self.nodes if node.section.pk == section.pk), None)
 
-    def around(self, section: Section) -> tuple[SectionNode | None, SectionNode | None]:
-        """What is read before it and after it."""
+    def get_neighbours(self, section: Section) -> tuple[SectionNode | None, SectionNode | None]:
+        """Return the previous and next nodes in reading order."""
         rank = next((rank for rank, node in enumerate(self.nodes) if node.section.pk == section.pk), None)
         if rank is None:
             return None, None
@@ -78,48 +76,46 @@ class PlanTree:
         return before, self.nodes[rank + 1] if rank + 1 < len(self.nodes) else None
 
 
-def mark_section(contribution: Contribution, today: date | None = None) -> Mark:
-    """From its review date; a draft is one until somebody publishes it."""
+def get_review_status(contribution: Contribution, today: date | None = None) -> Mark:
     if contribution.state == State.ARCHIVED:
         return Mark.GONE
     if contribution.state != State.PUBLISHED or contribution.review_on is None:
         return Mark.DRAFT
-    left = contribution.review_on - (today or clock.today())
-    if left < timedelta(0):
+    remaining = contribution.review_on - (today or clock.today())
+    if remaining < timedelta(0):
         return Mark.LATE
-    return Mark.SOON if left <= SOON else Mark.CURRENT
+    return Mark.SOON if remaining <= REVIEW_NOTICE_PERIOD else Mark.CURRENT
 
 
 def build_tree(plan: Plan, *, is_staff: bool) -> PlanTree:
-    """One query. A draft has its number too, so that 4.3 means the same on the staff's paper and on a resident's
-    screen; the public does not see it, and what stands below it moves up to what they see."""
-    sections = queries.list_sections().filter(plan=plan).exclude(contribution__state__in=OUT)
+    """Build the tree in one query. Drafts are numbered too, so that numbers are the same for staff and the public.
+
+    For the public, drafts are hidden and their children attach to the nearest visible ancestor.
+    """
+    sections = queries.list_sections().filter(plan=plan).exclude(contribution__state__in=REMOVED_STATES)
     by_id = {row.pk: row for row in sections}
-    tree_places = sections_engine.number_sections(
-        sections_engine.TreeRow(row.pk, row.parent_id, row.position) for row in by_id.values()
-    )
+    outline = engine.number_sections(engine.TreeRow(row.pk, row.parent_id, row.position) for row in by_id.values())
     today = clock.today()
     nodes: dict[int, SectionNode] = {}
     roots: list[SectionNode] = []
-    for place in tree_places:
+    for place in outline:
         section = by_id[place.id]
         if not is_staff and not section.contribution.is_public:
             continue
-        node = SectionNode(section, place.number, place.depth, mark_section(section.contribution, today))
-        above = find_visible_parent(place.above, nodes)
+        node = SectionNode(section, place.number, place.depth, get_review_status(section.contribution, today))
+        above = _find_visible_parent(place.ancestors, nodes)
         (above.children if above else roots).append(node)
         nodes[place.id] = node
     return PlanTree(list(nodes.values()), roots)
 
 
-def find_visible_parent(above: Iterable[int], nodes: dict[int, SectionNode]) -> SectionNode | None:
-    """The nearest section above that the reader sees."""
+def _find_visible_parent(above: Iterable[int], nodes: dict[int, SectionNode]) -> SectionNode | None:
     return next((nodes[each] for each in reversed(tuple(above)) if each in nodes), None)
 
 
 @dataclass(frozen=True)
 class SectionVersion:
-    """One text as the public read it, since when, and why it came."""
+    """A published version of a section, with its date and reason."""
 
     number: int
     content: dict[str, Any]
@@ -128,62 +124,60 @@ class SectionVersion:
 
     @property
     def is_recent(self) -> bool:
-        return clock.now() - self.at < RECENT
+        return clock.now() - self.at < RECENT_CHANGE_PERIOD
 
 
 @dataclass(frozen=True)
 class VersionChange:
-    """From one version to another: the text in pieces, and the other fields that differ."""
+    """The field-by-field diff between two versions."""
 
     before: SectionVersion
     after: SectionVersion
-    fields: Sequence[changes.Field]
+    fields: Sequence[changes.FieldDiff]
 
     @property
     def is_empty(self) -> bool:
         return not any(each.pieces for each in self.fields)
 
     @property
-    def changed(self) -> list[changes.Field]:
+    def changed(self) -> list[changes.FieldDiff]:
         return [each for each in self.fields if each.pieces]
 
 
 def list_versions(section: Section) -> list[SectionVersion]:
-    """Those that were public, newest first: two queries. What waited, or was refused, is nobody's to read."""
-    lines = {
+    """Return published versions, newest first, in two queries. Pending and rejected revisions are excluded."""
+    transitions = {
         transition.number: transition
         for transition in Transition.objects.filter(contribution=section.pk).order_by("number")
     }
-    steps = sections_engine.list_published_versions(
-        sections_engine.HistoryStep(transition.number, transition.verb, transition.note)
-        for transition in lines.values()
+    steps = engine.list_published_versions(
+        engine.HistoryStep(transition.number, transition.verb, transition.note) for transition in transitions.values()
     )
     contents = dict(section.contribution.revisions.values_list("number", "content"))
     section_versions: dict[int, SectionVersion] = {}
     for step in steps:
         if step.revision in contents and step.revision not in section_versions:
             section_versions[step.revision] = SectionVersion(
-                step.revision, contents[step.revision], lines[step.step].at, step.why
+                step.revision, contents[step.revision], transitions[step.step].at, step.why
             )
     return list(reversed(section_versions.values()))
 
 
 def compare_versions(before: SectionVersion, after: SectionVersion) -> VersionChange:
-    fields = changes.between("section", before.content, after.content)
+    fields = changes.diff_contents("section", before.content, after.content)
     return VersionChange(before, after, tuple(fields))
 
 
 def find_last_change(section_versions: Sequence[SectionVersion]) -> VersionChange | None:
-    """Between the version that the public reads and the one before it."""
+    """Diff the current published version against the previous one."""
     return compare_versions(section_versions[1], section_versions[0]) if len(section_versions) > 1 else None
 
 
-def compare_texts(before: str, after: str) -> list[diffs.Piece]:
-    """What stays, goes and comes between two texts, word by word."""
-    return diffs.compare_texts(before, after)
+def compare_texts(before: str, after: str) -> list[moderation_engine.DiffChunk]:
+    """Return a word diff."""
+    return moderation_engine.diff_texts(before, after)
 
 
-def find_last_check(section: Section) -> Transition | None:
-    """The last time that somebody said that it was still true."""
-    lines = Transition.objects.filter(contribution=section.pk, verb=Verb.VERIFY)
-    return lines.order_by("-number").first()
+def find_last_verification(section: Section) -> Transition | None:
+    transitions = Transition.objects.filter(contribution=section.pk, verb=Verb.VERIFY)
+    return transitions.order_by("-number").first()

@@ -1,1 +1,1 @@
-"""Template words of the plans."""
+"""Template tags and filters of the plans app."""

@@ -1,35 +1,34 @@
-"""Template words of the law: what its includes show, wherever a page puts them."""
+"""Template tags for legal checklists, coverage and deadlines."""
 
 from django import template
 from django.template import Context
 
-from boucle.before.plans.law import clocks, coverage
-from boucle.before.plans.law import lists as law_lists
-from boucle.before.plans.law.regimes import Words
+from boucle.before.plans.law import checklists, coverage, deadlines
+from boucle.before.plans.law.regimes import BilingualText
 from boucle.before.plans.models import Plan, Section
 
 register = template.Library()
 
 
 @register.filter
-def said(words: Words) -> str:
-    """Words of a list in the reader's language."""
-    return law_lists.say_words(words)
+def said(words: BilingualText) -> str:
+    """Return a bilingual text in the reader's language."""
+    return checklists.localize(words)
 
 
 @register.simple_tag
-def coverage_of(plan: Plan) -> list[coverage.ListCoverage]:
-    """What a plan covers, list by list; two queries."""
-    return coverage.find_coverage(plan)
+def coverage_of(plan: Plan) -> list[coverage.ChecklistCoverage]:
+    """Return the coverage of each of a plan's checklists."""
+    return coverage.list_coverage(plan)
 
 
 @register.simple_tag(takes_context=True)
-def clocks_of(context: Context, plan: Plan) -> list[clocks.ShownClock]:
-    """The legal clocks of a plan; three queries."""
-    return clocks.list_clocks(plan, is_staff=bool(context.get("is_staff")))
+def clocks_of(context: Context, plan: Plan) -> list[deadlines.Deadline]:
+    """Return a plan's legal deadlines, in three queries."""
+    return deadlines.list_legal_deadlines(plan, is_staff=bool(context.get("is_staff")))
 
 
 @register.simple_tag
-def points_of(section: Section) -> list[coverage.AnsweredPoint]:
-    """The points of the law that a section answers; two queries."""
+def points_of(section: Section) -> list[coverage.SectionPoint]:
+    """Return the checklist points that a section covers, in two queries."""
     return coverage.list_section_points(section)

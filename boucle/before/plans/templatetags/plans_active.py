@@ -17,13 +17,13 @@ def after_start(minutes: int) -> str:
     """`tout de suite`, `30 min après le début`, `2 h avant le début`, `1 jour après le début`."""
     if minutes == 0:
         return _("at once")
-    sentence = say_span(abs(minutes))
+    duration = _format_duration(abs(minutes))
     if minutes < 0:
-        return _("%(span)s before the beginning") % {"span": sentence}
-    return _("%(span)s after the beginning") % {"span": sentence}
+        return _("%(span)s before the beginning") % {"span": duration}
+    return _("%(span)s after the beginning") % {"span": duration}
 
 
-def say_span(minutes: int) -> str:
+def _format_duration(minutes: int) -> str:
     if minutes >= DAY and minutes % DAY == 0:
         days = minutes // DAY
         return ngettext("%(count)s day", "%(count)s days", days) % {"count": days}

@@ -1,15 +1,15 @@
-"""Routes, by what people come for."""
+"""URL configuration of the plans app."""
 
-from boucle.before.plans.urls import activating, checklist, entries, keeping, planning, printing, reading
+from boucle.before.plans.urls import activation, approaches, checklist, documents, entries, public, staff
 
 app_name = "plans"
 
 urlpatterns = [
-    *keeping.patterns,
+    *staff.patterns,
     *checklist.patterns,
     *entries.patterns,
-    *activating.patterns,
-    *printing.patterns,
-    *planning.patterns,
-    *reading.patterns,
+    *activation.patterns,
+    *documents.patterns,
+    *approaches.patterns,
+    *public.patterns,
 ]

@@ -1,18 +1,18 @@
-"""What the law asks, its clocks, its calendar."""
+"""Routes for legal checklists, milestones and the calendar."""
 
 from django.urls import path
 
 from boucle.before.plans.law import views
 
-HERE = "plans/<slug:slug>/law/"
+LAW = "plans/<slug:slug>/law/"
 
 patterns = [
-    path(HERE, views.show_law, name="law"),
-    path(f"{HERE}lists/", views.choose_lists, name="law_lists"),
-    path(f"{HERE}lists/<str:code>/drop/", views.drop_chosen_list, name="law_drop"),
-    path(f"{HERE}lists/<str:code>/<str:since>/", views.show_other_version, name="law_version"),
-    path(f"{HERE}dates/", views.write_dates, name="law_dates"),
-    path(f"{HERE}dates/<int:number>/remove/", views.remove_date, name="law_date_remove"),
+    path(LAW, views.compliance_detail, name="law"),
+    path(f"{LAW}lists/", views.choose_checklists, name="law_lists"),
+    path(f"{LAW}lists/<str:code>/drop/", views.drop_checklist, name="law_drop"),
+    path(f"{LAW}lists/<str:code>/<str:since>/", views.compare_checklist_version, name="law_version"),
+    path(f"{LAW}dates/", views.edit_milestones, name="law_dates"),
+    path(f"{LAW}dates/<int:number>/remove/", views.delete_milestone, name="law_date_remove"),
     path("plans/<slug:slug>/calendar.ics", views.download_calendar, name="calendar"),
-    path("s/<str:reference>/points/", views.choose_points, name="points"),
+    path("s/<str:reference>/points/", views.edit_section_points, name="points"),
 ]

@@ -1,1 +1,1 @@
-"""Reads of maps: `ground` is what lies below, `drawing` what a list puts on it."""
+"""Map data: the background, street tiles, and a list's pins and clusters."""

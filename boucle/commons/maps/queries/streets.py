@@ -1,12 +1,12 @@
-"""Streets under a drawing: the tiles of this server that lie in its frame."""
+"""Position this server's street tiles under a static map."""
 
 import math
 from dataclasses import dataclass
 
-from boucle.foundation.territories.basemap import ground
+from boucle.foundation.territories.basemap import tile_source
 from boucle.foundation.territories.engine import outlines
 
-SMALLEST = 190  # units of a tile's side: its names can be read
+MIN_TILE_SIZE = 190  # drawing units, so that labels are legible
 
 
 @dataclass(frozen=True)
@@ -17,20 +17,20 @@ class StreetTile:
     side: float
 
 
-def place_tiles(view: outlines.Frame) -> list[StreetTile]:
-    """None where the streets were not loaded: a drawing asks no other server."""
-    found = ground.find_ground()
-    if not found["zooms"]:
+def place_tiles(view: outlines.Viewport) -> list[StreetTile]:
+    """Return [] without a local basemap: static maps never call another server."""
+    config = tile_source.get_tile_config()
+    if not config["zooms"]:
         return []
-    world = 2 * math.pi * view.scale  # units around the Earth
-    zooms = [int(zoom) for zoom in str(found["zooms"]).split()]
-    zoom = max([zoom for zoom in zooms if world / 2**zoom >= SMALLEST] or zooms[:1])
+    world = 2 * math.pi * view.scale  # the Earth's circumference in drawing units
+    zooms = [int(zoom) for zoom in str(config["zooms"]).split()]
+    zoom = max([zoom for zoom in zooms if world / 2**zoom >= MIN_TILE_SIZE] or zooms[:1])
     side = world / 2**zoom
     left = (view.middle[0] + math.pi) * view.scale - view.width / 2
     top = (math.pi - view.middle[1]) * view.scale - view.height / 2
     return [
         StreetTile(
-            str(found["tiles"]).format(z=zoom, x=column, y=row),
+            str(config["tiles"]).format(z=zoom, x=column, y=row),
             round(column * side - left, 2),
             round(row * side - top, 2),
             round(side, 2),

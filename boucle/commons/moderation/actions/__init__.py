@@ -1,14 +1,14 @@
-"""What changes by the hand of those who decide and coordinate."""
+"""Write operations of referents and coordinators."""
 
-from boucle.commons.moderation.actions.climb import ask_the_present, climb_overdue
 from boucle.commons.moderation.actions.decide import Outcome, decide_many
-from boucle.commons.moderation.actions.review import archive_silent, ask_reviews
+from boucle.commons.moderation.actions.escalation import escalate_overdue, reassign_unattended
+from boucle.commons.moderation.actions.review import archive_unconfirmed, send_review_requests
 
 __all__ = [
     "Outcome",
-    "archive_silent",
-    "ask_reviews",
-    "ask_the_present",
-    "climb_overdue",
+    "archive_unconfirmed",
     "decide_many",
+    "escalate_overdue",
+    "reassign_unattended",
+    "send_review_requests",
 ]

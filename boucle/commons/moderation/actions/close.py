@@ -1,7 +1,7 @@
-"""Close a situation: frozen at once, then each fiche is kept in the archive and archived, or handed over to what stays.
+"""Close a situation: freeze it, then snapshot each fiche and archive it or hand it over.
 
-The choice is written with the closing, in one transaction. The fiches follow, each in its own: a server that stops
-halfway goes on where it was (`finish`, called again by the worker), and nothing is done twice.
+The hand-over choice is saved with the closing. Fiches are then processed in one transaction each, so the worker can
+resume after a crash without repeating any.
 """
 
 from typing import Any
@@ -11,115 +11,123 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.commons.moderation.actions import reopen
-from boucle.commons.moderation.queries import situation as queries
+from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.commons.moderation.queries.situation import HandOver
-from boucle.commons.opendata.exports import columns, pages
+from boucle.commons.opendata.exports import columns, json_page
 from boucle.commons.opendata.queries import records
-from boucle.foundation.accounts import rules as members
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.actions import contact, record
-from boucle.foundation.lifecycle.actions.decide import STANDING_REVIEW
+from boucle.foundation.lifecycle.actions.decide import DEFAULT_REVIEW_PERIOD
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Delivery
-from boucle.foundation.situations import actions as situations
-from boucle.foundation.situations.actions import situation as actions_situation
+from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.situations.actions import situation as situations_situation
 from boucle.foundation.situations.models import ArchiveRow, Situation
 
-AT_ONCE = 50  # fiches dealt with before the page answers, and at each turn of the worker
+BATCH_SIZE = 50  # fiches processed during the request, then per worker run
 
 
 @transaction.atomic
 def close_situation(*, situation: Situation, by: User, hand_over: HandOver | None = None) -> Situation:
-    """Closes it with its figures and the choice of what stays; already closed, nothing changes.
+    """Close the situation, saving its figures and hand-over choice; no-op if already closed.
 
-    Raises PermissionDenied for anybody but a coordinator. An exercise hands nothing over.
+    Raises PermissionDenied for non-coordinators. An exercise hands nothing over.
     """
-    members.check_coordinate(by, situation.territory_id)
-    locked = actions_situation.lock_situation(situation)
+    accounts_rules.check_coordinate(by, situation.territory_id)
+    locked = situations_situation.lock_situation(situation)
     if locked.is_closed:
         return locked
     chosen = hand_over or HandOver()
-    kept = queries.live(locked).filter(queries.staying(locked, chosen)) if queries.can_hand_over(locked) else None
-    report = queries.report(locked) | {
-        "kept": kept.count() if kept is not None else 0,
-        "live": queries.remaining(locked),
-        "kept_themes": sorted(chosen.theme_ids) if kept is not None else [],
-        "kept_fiches": sorted(chosen.contribution_ids) if kept is not None else [],
+    handed_over = (
+        moderation_situation.select_live(locked).filter(moderation_situation.match_handed_over(locked, chosen))
+        if moderation_situation.can_hand_over(locked)
+        else None
+    )
+    report = moderation_situation.build_report(locked) | {
+        "kept": handed_over.count() if handed_over is not None else 0,
+        "live": moderation_situation.count_remaining(locked),
+        "kept_themes": sorted(chosen.theme_ids) if handed_over is not None else [],
+        "kept_fiches": sorted(chosen.contribution_ids) if handed_over is not None else [],
         "phase": locked.phase,
         # Set if it is closed again before an earlier reopening has restored everything.
         "archived_since": locked.report.get("archived_since"),
     }
-    closed = situations.close(situation=locked, by=by, report=report)
+    closed = situations_actions.close(situation=locked, by=by, report=report)
     contact.update_retention(situation=closed)
     return closed
 
 
-def finish_situation(*, situation: Situation, limit: int = AT_ONCE) -> int:
-    """Deals with up to `limit` fiches of a closed situation; returns how many. Two workers may do it at once."""
+def process_closing(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
+    """Process up to `limit` fiches of a closed situation and return the count. Safe with concurrent workers."""
     if not situation.is_closed:
         return 0
-    ids = list(queries.live(situation).values_list("pk", flat=True)[: limit + 1])
-    contributions = queries.live(situation).filter(queries.staying(situation, choice(situation)), pk__in=ids[:limit])
+    ids = list(moderation_situation.select_live(situation).values_list("pk", flat=True)[: limit + 1])
+    contributions = moderation_situation.select_live(situation).filter(
+        moderation_situation.match_handed_over(situation, _load_hand_over(situation)), pk__in=ids[:limit]
+    )
     staying = set(contributions.values_list("pk", flat=True))
-    done = sum(leave_situation(situation, pk, stays=pk in staying) for pk in ids[:limit])
+    done = sum(close_fiche(situation, pk, stays=pk in staying) for pk in ids[:limit])
     if len(ids) <= limit:
-        actions_situation.settle_situation(situation=situation)
+        situations_situation.mark_settled(situation=situation)
     return done
 
 
-def finish_all() -> int:
-    """The worker's job: goes on with the situations that closed or reopened on many fiches."""
+def process_pending() -> int:
+    """Periodic task: continue unfinished closings and reopenings."""
     unsettled = Situation.objects.filter(closed_at__isnull=False, settled_at__isnull=True)
     rows = unsettled.select_related("territory").order_by("closed_at", "id")
-    return sum(finish_situation(situation=situation) for situation in rows) + reopen.restore_all()
+    return sum(process_closing(situation=situation) for situation in rows) + reopen.restore_all()
 
 
-def choice(situation: Situation) -> HandOver:
+def _load_hand_over(situation: Situation) -> HandOver:
     report = situation.report
     return HandOver(frozenset(report.get("kept_themes", ())), frozenset(report.get("kept_fiches", ())))
 
 
 @transaction.atomic
-def leave_situation(situation: Situation, pk: int, *, stays: bool) -> bool:
-    """One fiche: kept as it was in the archive, then handed over or archived. False when another worker was first."""
-    if not actions_situation.lock_situation(situation).is_closed:  # reopened meanwhile
+def close_fiche(situation: Situation, pk: int, *, stays: bool) -> bool:
+    """Snapshot a fiche, then hand it over or archive it. Return False if another worker did first."""
+    if not situations_situation.lock_situation(situation).is_closed:  # reopened meanwhile
         return False
     contribution = record.lock(Contribution(pk=pk))
-    if contribution.situation_id != situation.pk or contribution.state not in queries.LIVE:
+    if contribution.situation_id != situation.pk or contribution.state not in moderation_situation.LIVE_STATES:
         return False
-    keep_in_archive(situation, contribution)
+    _create_archive_row(situation, contribution)
     if stays:
-        hand_over_one(contribution)
+        _hand_over_fiche(contribution)
     else:
-        lifecycle.archive(contribution=contribution, by=rules.SYSTEM, note=_("The situation is closed."))
+        lifecycle_actions.archive(contribution=contribution, by=rules.SYSTEM, note=_("The situation is closed."))
     return True
 
 
-def keep_in_archive(situation: Situation, contribution: Contribution) -> None:
-    """The public columns of a published fiche; an exercise's never leave, so that none is kept."""
-    found = records.record(contribution)
+def _create_archive_row(situation: Situation, contribution: Contribution) -> None:
+    """Snapshot the public columns of a published fiche; exercise data is never saved."""
+    found = records.get_record(contribution)
     if found is not None:
-        content: dict[str, Any] = orjson.loads(pages.encode(columns.values(found)))
+        content: dict[str, Any] = orjson.loads(json_page.encode_json(columns.serialize_record(found)))
         ArchiveRow.objects.get_or_create(situation=situation, uid=contribution.uid, defaults={"content": content})
 
 
-def hand_over_one(contribution: Contribution) -> None:
-    """It no longer belongs to a situation: its review and the life of its contacts start again from today."""
+def _hand_over_fiche(contribution: Contribution) -> None:
+    """Detach a fiche from its situation, restarting its review date and contact retention from today."""
     contribution.situation = None
     if contribution.state == State.PUBLISHED:
-        contribution.review_on = clock.today() + STANDING_REVIEW
+        contribution.review_on = clock.today() + DEFAULT_REVIEW_PERIOD
     contribution.save(update_fields=["situation", "review_on"])
-    contribution.contacts.exclude(keep_until=contact.HELD).update(keep_until=contact.keep_until(contribution))
-    look_again(contribution)
+    contribution.contacts.exclude(keep_until=contact.RETAIN_INDEFINITELY).update(
+        keep_until=contact.compute_retention_date(contribution)
+    )
+    _requeue_outbox_jobs(contribution)
 
 
-def look_again(contribution: Contribution) -> None:
-    """Every job that follows fiches sees it once more, as after its last step: shelves and feeds change with it."""
-    last = lifecycle_queries.last_transition(contribution)
+def _requeue_outbox_jobs(contribution: Contribution) -> None:
+    """Queue the last transition's jobs again, to refresh the search index and feeds."""
+    last = lifecycle_queries.get_last_transition(contribution)
     if last is not None:
-        for job in registry.jobs_for(last.verb, contribution.kind):
+        for job in registry.list_jobs(last.verb, contribution.kind):
             Delivery.objects.get_or_create(transition=last, job=job.name, defaults={"next_at": clock.now()})

@@ -1,4 +1,4 @@
-"""What a coordinator does for a fiche that is stuck: entrust it to somebody, or remind whoever is expected."""
+"""Coordinator actions on a stuck fiche: assign it or send a reminder."""
 
 from datetime import timedelta
 
@@ -6,8 +6,8 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.foundation.accounts import queries as accounts
-from boucle.foundation.accounts import rules as members
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -15,85 +15,88 @@ from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.actions import record
 from boucle.foundation.lifecycle.enums import Purpose, State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages import actions as letters
+from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 
-ENTRUSTED = timedelta(hours=24)
+ASSIGNMENT_DURATION = timedelta(hours=24)
 
 
 @transaction.atomic
-def entrust(*, contribution: Contribution, by: User, to: User) -> Contribution:
-    """Puts a fiche in somebody's hands for a day, and tells them by mail.
+def assign(*, contribution: Contribution, by: User, to: User) -> Contribution:
+    """Claim a fiche on behalf of `to` for a day, and email them.
 
-    Raises PermissionDenied for anybody but a coordinator, rules.NotPossible when `to` may not decide here or when the
-    fiche no longer waits.
+    Raises PermissionDenied for non-coordinators, NotAllowedError if `to` may not decide on it or it is no longer
+    pending.
     """
-    members.check_coordinate(by, contribution.territory_id)
+    accounts_rules.check_coordinate(by, contribution.territory_id)
     locked = record.lock(contribution)
     if locked.due_at is None:
-        raise rules.NotPossible(_("This fiche no longer waits for a decision."))
-    if not members.can(to, Right.DECIDE, territory_id=locked.territory_id, theme_id=locked.theme_id):
-        raise rules.NotPossible(_("This person may not decide on this fiche: choose another one."))
-    locked.held_by, locked.held_until = to, clock.now() + ENTRUSTED
+        raise rules.NotAllowedError(_("This fiche no longer waits for a decision."))
+    if not accounts_rules.can(to, Right.DECIDE, territory_id=locked.territory_id, theme_id=locked.theme_id):
+        raise rules.NotAllowedError(_("This person may not decide on this fiche: choose another one."))
+    locked.held_by, locked.held_until = to, clock.now() + ASSIGNMENT_DURATION
     locked.save(update_fields=["held_by", "held_until"])
-    write_to_person(locked, to)
+    _email_referent(locked, to)
     return locked
 
 
 @transaction.atomic
 def remind(*, contribution: Contribution, by: User) -> int:
-    """Asks the author again, or those whose decision is awaited: at most one mail a day each. Returns how many.
+    """Email the author or the assigned referents, at most once a day each; return the recipient count.
 
-    Raises PermissionDenied for anybody but a coordinator, rules.NotPossible when nobody can be written to.
+    Raises PermissionDenied for non-coordinators, NotAllowedError if there is no recipient.
     """
-    members.check_coordinate(by, contribution.territory_id)
+    accounts_rules.check_coordinate(by, contribution.territory_id)
     locked = record.lock(contribution)
-    written = remind_author(locked) if locked.state == State.RETURNED else remind_asked(locked)
-    if not written:
-        raise rules.NotPossible(_("Nobody can be written to: no address was left, or nobody is in charge."))
-    return written
+    sent = _remind_author(locked) if locked.state == State.RETURNED else _remind_assignees(locked)
+    if not sent:
+        raise rules.NotAllowedError(_("Nobody can be written to: no address was left, or nobody is in charge."))
+    return sent
 
 
-def remind_author(contribution: Contribution) -> int:
-    """The question again, in the language of the fiche."""
+def _remind_author(contribution: Contribution) -> int:
+    """Resend the referent's question, in the fiche's language."""
     contact = contribution.contacts.filter(purpose=Purpose.AUTHOR).exclude(email="").order_by("id").first()
     if contact is None and contribution.author is None:
         return 0
-    last = queries.last_transition(contribution)
-    letters.send(
+    last = queries.get_last_transition(contribution)
+    messages_actions.enqueue_email(
         template=Template.RETURNED,
-        dedupe=make_letter_key(contribution, "author"),
+        dedupe=_build_dedupe_key(contribution, "author"),
         contact=contact,
         user=None if contact else contribution.author,
-        context={**describe_stuck_fiche(contribution), "note": last.note if last else "", "reason": ""},
-        once={"private_path": queries.private_path(contribution)},
+        context={**_build_email_context(contribution), "note": last.note if last else "", "reason": ""},
+        once={"private_path": queries.build_private_path(contribution)},
         language=contribution.language,
     )
     return 1
 
 
-def remind_asked(contribution: Contribution) -> int:
+def _remind_assignees(contribution: Contribution) -> int:
     if contribution.held_by is not None:
         people = [contribution.held_by]
     elif contribution.asked_territory_id is not None:
-        people = accounts.holders(contribution.asked_territory_id, contribution.asked_theme_id)
+        people = accounts_queries.list_assignees(contribution.asked_territory_id, contribution.asked_theme_id)
     else:
         people = []
     for person in people:
-        write_to_person(contribution, person)
+        _email_referent(contribution, person)
     return len(people)
 
 
-def write_to_person(contribution: Contribution, person: User) -> None:
-    context = {**describe_stuck_fiche(contribution), "path": reverse("moderation:item", args=[contribution.reference])}
-    letters.send(
-        template=Template.ESCALATION, dedupe=make_letter_key(contribution, str(person.pk)), user=person, context=context
+def _email_referent(contribution: Contribution, person: User) -> None:
+    context = {**_build_email_context(contribution), "path": reverse("moderation:item", args=[contribution.reference])}
+    messages_actions.enqueue_email(
+        template=Template.ESCALATION,
+        dedupe=_build_dedupe_key(contribution, str(person.pk)),
+        user=person,
+        context=context,
     )
 
 
-def describe_stuck_fiche(contribution: Contribution) -> dict[str, str]:
-    """What a letter says of a fiche: public facts."""
-    url_name = registry.kind(contribution.kind).url_name
+def _build_email_context(contribution: Contribution) -> dict[str, str]:
+    """Public data only."""
+    url_name = registry.get_kind(contribution.kind).url_name
     path = reverse(url_name, args=[contribution.reference]) if url_name else ""
     return {
         "title": contribution.title,
@@ -103,5 +106,5 @@ def describe_stuck_fiche(contribution: Contribution) -> dict[str, str]:
     }
 
 
-def make_letter_key(contribution: Contribution, whom: str) -> str:
-    return f"reminder:{contribution.uid}:{whom}:{clock.today()}"
+def _build_dedupe_key(contribution: Contribution, recipient: str) -> str:
+    return f"reminder:{contribution.uid}:{recipient}:{clock.today()}"

@@ -5,13 +5,13 @@ from datetime import datetime
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.foundation.accounts import rules as members
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations.actions import situation as situations
+from boucle.foundation.situations.actions import situation as situations_situation
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation
 
@@ -21,13 +21,13 @@ BATCH_SIZE = 50
 @transaction.atomic
 def reopen_situation(*, situation: Situation, by: User) -> Situation:
     """Does nothing to an open situation. Raises PermissionDenied for anybody but a coordinator."""
-    members.check_coordinate(by, situation.territory_id)
-    locked = situations.lock_situation(situation)
+    accounts_rules.check_coordinate(by, situation.territory_id)
+    locked = situations_situation.lock_situation(situation)
     if locked.closed_at is None:
         return locked
     progress = {"archived_since": locked.report.get("archived_since") or locked.closed_at.isoformat(), "last_id": 0}
     phase = Phase(locked.report.get("phase", Phase.DURING))
-    reopened = situations.reopen(situation=locked, phase=phase, report=progress)
+    reopened = situations_situation.reopen(situation=locked, phase=phase, report=progress)
     contact.update_retention(situation=reopened)
     return reopened
 
@@ -35,7 +35,7 @@ def reopen_situation(*, situation: Situation, by: User) -> Situation:
 @transaction.atomic
 def restore_fiches(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
     """Restore the next fiches that the closing archived; return how many were examined."""
-    locked = situations.lock_situation(situation)
+    locked = situations_situation.lock_situation(situation)
     progress = locked.report
     if locked.is_closed or "last_id" not in progress:
         return 0
@@ -43,9 +43,9 @@ def restore_fiches(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
     batch = list(archived.order_by("pk")[:limit])
     since = datetime.fromisoformat(progress["archived_since"])
     for contribution in batch:
-        lifecycle.undo_archive(contribution=contribution, since=since, note=_("The situation is reopened."))
+        lifecycle_actions.undo_archive(contribution=contribution, since=since, note=_("The situation is reopened."))
     report = {**progress, "last_id": batch[-1].pk} if len(batch) == limit else {}
-    situations.save_report(situation=locked, report=report)
+    situations_situation.save_report(situation=locked, report=report)
     return len(batch)
 
 

@@ -1,4 +1,4 @@
-"""Keep it true: before its review date a fiche's people are asked whether it still holds; silence archives it."""
+"""Ask authors to confirm their fiches before the review date, and archive those left unconfirmed."""
 
 from datetime import date, timedelta
 from uuid import UUID
@@ -10,96 +10,103 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import Reason, State, Verb
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages import actions as messages
+from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.models import Letter
 
-ASKED_BEFORE = 7  # days at most
-SILENCE = timedelta(days=14)
-LINK_LASTS = timedelta(days=120)  # long after the archive: the same click brings the fiche back
+MAX_NOTICE_DAYS = 7
+GRACE_PERIOD = timedelta(days=14)
+LINK_MAX_AGE = timedelta(days=120)  # outlives archiving: the same link restores the fiche
 SALT = "boucle.still-true"
-ROUND = 500
+BATCH_SIZE = 500
 
 
-def to_check(until: date) -> QuerySet[Contribution]:
-    """Public fiches to check again by a day, in situations that are not frozen; of the kinds that silence archives."""
+def _select_due(until: date) -> QuerySet[Contribution]:
+    """Published fiches due for review by `until`, except in closed situations or of kinds that never expire."""
     is_open = Q(situation__isnull=True) | Q(situation__closed_at__isnull=True)
-    kinds = [kind.code for kind in registry.KINDS.values() if kind.is_archived_by_silence]
+    kinds = [kind.code for kind in registry.KINDS.values() if kind.archives_when_overdue]
     contributions = Contribution.objects.filter(is_open, state=State.PUBLISHED, review_on__lte=until, kind__in=kinds)
     return contributions.select_related("territory", "situation", "author").order_by("review_on", "id")
 
 
-def ask_reviews() -> int:
-    """One letter per fiche and review date to the people behind it, a week before; returns how many were due.
+def send_review_requests() -> int:
+    """Email authors once per fiche and review date, up to a week ahead; return how many were due.
 
-    In a crisis a fiche is checked again after some days, and whoever has just answered is not asked at once: as many
-    days have gone by since the last check as are left until the next one.
+    Crisis review intervals are short, so the email waits until half of the interval has passed.
     """
     today = clock.today()
     is_due = Q(review_on__lte=today)
-    for left in range(1, ASKED_BEFORE + 1):
+    for left in range(1, MAX_NOTICE_DAYS + 1):
         is_due |= Q(review_on=today + timedelta(days=left), verified_at__date__lte=today - timedelta(days=left))
-    contributions = to_check(today + timedelta(days=ASKED_BEFORE)).filter(is_due, review_on__gte=today - SILENCE)
-    due = list(contributions[:ROUND])
+    contributions = _select_due(today + timedelta(days=MAX_NOTICE_DAYS)).filter(
+        is_due, review_on__gte=today - GRACE_PERIOD
+    )
+    due = list(contributions[:BATCH_SIZE])
     for contribution in due:
-        ask_if_still_true(contribution)
+        _send_review_request(contribution)
     return len(due)
 
 
-def asked_on(contribution: Contribution) -> date:
-    """The day on which the next letter leaves."""
+def compute_request_date(contribution: Contribution) -> date:
+    """Return the day on which the next review request is sent."""
     assert contribution.review_on is not None and contribution.verified_at is not None, "a public fiche has both"
-    whole = (contribution.review_on - timezone.localdate(contribution.verified_at)).days
-    return contribution.review_on - timedelta(days=max(0, min(ASKED_BEFORE, whole // 2)))
+    interval_days = (contribution.review_on - timezone.localdate(contribution.verified_at)).days
+    return contribution.review_on - timedelta(days=max(0, min(MAX_NOTICE_DAYS, interval_days // 2)))
 
 
-def ask_if_still_true(contribution: Contribution) -> Letter | None:
+def _send_review_request(contribution: Contribution) -> Letter | None:
     assert contribution.review_on is not None, "a public fiche has its next review"
-    leaves_on = max(contribution.review_on, clock.today()) + SILENCE
-    return messages.send_still_true(contribution=contribution, path=still_true_path(contribution), leaves_on=leaves_on)
+    leaves_on = max(contribution.review_on, clock.today()) + GRACE_PERIOD
+    return messages_actions.send_review_request(
+        contribution=contribution, path=build_confirmation_path(contribution), leaves_on=leaves_on
+    )
 
 
-def archive_silent() -> int:
-    """Archives what nobody has confirmed two weeks after its review date; returns how many.
+def archive_unconfirmed() -> int:
+    """Archive fiches still unconfirmed two weeks after their review date; return the count.
 
-    Whoever can be written to was written to two weeks before at least, even when Boucle itself had stopped.
+    A reachable author always gets two weeks' notice, even after server downtime.
     """
-    silent = [contribution for contribution in to_check(clock.today() - SILENCE)[:ROUND] if was_asked(contribution)]
-    for contribution in silent:
+    unconfirmed = [
+        contribution
+        for contribution in _select_due(clock.today() - GRACE_PERIOD)[:BATCH_SIZE]
+        if _has_had_notice(contribution)
+    ]
+    for contribution in unconfirmed:
         with translation.override(contribution.language):
             note = _("Nobody said that it is still true: archived by itself, one click brings it back.")
-        lifecycle.archive(contribution=contribution, by=rules.SYSTEM, reason=Reason.OUTDATED, note=note)
-    return len(silent)
+        lifecycle_actions.archive(contribution=contribution, by=rules.SYSTEM, reason=Reason.OUTDATED, note=note)
+    return len(unconfirmed)
 
 
-def was_asked(contribution: Contribution) -> bool:
-    letter = ask_if_still_true(contribution)
-    return letter is None or letter.created_at <= clock.now() - SILENCE
+def _has_had_notice(contribution: Contribution) -> bool:
+    email = _send_review_request(contribution)
+    return email is None or email.created_at <= clock.now() - GRACE_PERIOD
 
 
-def still_true_path(contribution: Contribution) -> str:
-    """The address that the letter carries: it proves that the answer comes from the author's mailbox."""
+def build_confirmation_path(contribution: Contribution) -> str:
+    """Return the signed path for the email; using it proves access to the author's mailbox."""
     token = signing.dumps(str(contribution.uid), salt=SALT, compress=True)
     return reverse("moderation:still_true", args=[token])
 
 
-def read_token(token: str) -> UUID | None:
-    """The contribution that a link is about; None when it is forged or too old."""
+def parse_token(token: str) -> UUID | None:
+    """Return the contribution's uid, or None if the token is forged or expired."""
     try:
-        return UUID(signing.loads(token, salt=SALT, max_age=LINK_LASTS))
+        return UUID(signing.loads(token, salt=SALT, max_age=LINK_MAX_AGE))
     except (signing.BadSignature, ValueError):
         return None
 
 
 def confirm_still_true(*, contribution: Contribution) -> Contribution:
-    """The people behind a fiche say that it is still true: its dates move, or it comes back from the archive.
+    """Confirm a fiche on its author's behalf, restoring it if it was archived.
 
-    Raises rules.NotPossible when it is gone for another reason.
+    Raises NotAllowedError if it was removed for another reason.
     """
-    by = rules.By(author_of=contribution.uid)
+    by = rules.Principal(author_of=contribution.uid)
     if contribution.state == State.ARCHIVED and rules.can_move(contribution, Verb.RESTORE, by):
-        return lifecycle.restore(contribution=contribution, by=by)
-    return lifecycle.verify(contribution=contribution, by=by)
+        return lifecycle_actions.restore(contribution=contribution, by=by)
+    return lifecycle_actions.verify(contribution=contribution, by=by)

@@ -1,4 +1,4 @@
-"""Activate a situation, write its texts, move its phase and its end review: by the coordinators of its territory."""
+"""Coordinator actions on a situation: activation, texts, phase and end review."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -9,10 +9,10 @@ from uuid import UUID
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from boucle.foundation.accounts import actions as accounts
-from boucle.foundation.accounts import rules as members
+from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.situations import actions as situations
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation, Template, Theme
@@ -20,8 +20,8 @@ from boucle.foundation.territories.models import Territory
 
 
 @dataclass(frozen=True)
-class Guest:
-    """A referent to invite by mail, for one theme or, without, for all of them."""
+class Invitee:
+    """A referent to invite by email, for one theme or (None) for all."""
 
     email: str
     theme: Theme | None = None
@@ -33,45 +33,47 @@ def activate(
     territory: Territory,
     by: User,
     template: Template | None = None,
-    guests: Sequence[Guest] = (),
+    guests: Sequence[Invitee] = (),
     form_key: UUID | None = None,
-    **fields: Unpack[queries.Fields],
+    **fields: Unpack[queries.SituationFields],
 ) -> Situation:
-    """One gesture opens themes, forms, texts and delays, and invites the referents; sent twice, it happens once.
+    """Activate a situation and invite its referents; idempotent on `form_key`.
 
-    Raises PermissionDenied for anybody but a coordinator, ValidationError with a sentence per field.
+    Raises PermissionDenied for non-coordinators, ValidationError with a message per field.
     """
-    members.check_coordinate(by, territory.pk)
+    accounts_rules.check_coordinate(by, territory.pk)
     is_replay = form_key is not None and Situation.objects.filter(form_key=form_key).exists()
-    made = situations.activate(territory=territory, by=by, template=template, form_key=form_key, **fields)
+    situation = situations_actions.activate(territory=territory, by=by, template=template, form_key=form_key, **fields)
     if not is_replay:
-        for guest in guests:
-            invite(by, territory, guest)
-    return made
+        for invitee in guests:
+            _invite(by, territory, invitee)
+    return situation
 
 
-def invite(by: User, territory: Territory, guest: Guest) -> None:
+def _invite(by: User, territory: Territory, invitee: Invitee) -> None:
     try:
-        accounts.invite(by=by, email=guest.email, offer=members.Offer(territory, guest.theme))
-    except ValidationError as refusal:
-        if "email" not in getattr(refusal, "error_dict", {}):
+        accounts_actions.invite(by=by, email=invitee.email, offer=accounts_rules.ScopeOffer(territory, invitee.theme))
+    except ValidationError as error:
+        if "email" not in getattr(error, "error_dict", {}):
             raise
-        # Already a referent here: nothing to offer.
+        # Already a referent here: no invitation needed.
 
 
-def update_texts(*, situation: Situation, by: User, seen: str = "", **fields: Unpack[queries.Fields]) -> Situation:
-    """See `situations.actions.update_texts`. Raises PermissionDenied for anybody but a coordinator."""
-    members.check_coordinate(by, situation.territory_id)
-    return situations.update_texts(situation=situation, seen=seen, **fields)
+def update_texts(
+    *, situation: Situation, by: User, seen: str = "", **fields: Unpack[queries.SituationFields]
+) -> Situation:
+    """Check that `by` is a coordinator, then update the texts."""
+    accounts_rules.check_coordinate(by, situation.territory_id)
+    return situations_actions.update_texts(situation=situation, seen=seen, **fields)
 
 
 def change_phase(*, situation: Situation, by: User, phase: Phase) -> Situation:
-    """See `situations.actions.change_phase`. Raises PermissionDenied for anybody but a coordinator."""
-    members.check_coordinate(by, situation.territory_id)
-    return situations.change_phase(situation=situation, phase=phase)
+    """Check that `by` is a coordinator, then change the phase."""
+    accounts_rules.check_coordinate(by, situation.territory_id)
+    return situations_actions.change_phase(situation=situation, phase=phase)
 
 
 def postpone_end_review(*, situation: Situation, by: User, day: date) -> Situation:
-    """See `situations.actions.postpone_end_review`. Raises PermissionDenied for anybody but a coordinator."""
-    members.check_coordinate(by, situation.territory_id)
-    return situations.postpone_end_review(situation=situation, day=day)
+    """Check that `by` is a coordinator, then postpone the end review."""
+    accounts_rules.check_coordinate(by, situation.territory_id)
+    return situations_actions.postpone_end_review(situation=situation, day=day)

@@ -1,1 +1,1 @@
-"""What leaves moderation: rows that are not all public, for whoever has the right to export them."""
+"""Moderation exports, some with non-public rows that need the export right."""

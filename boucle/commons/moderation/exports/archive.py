@@ -1,7 +1,4 @@
-"""The archive of a closed situation: the published columns of open data, as they were on its last day.
-
-Read two thousand rows at a time: the memory does not grow with the archive.
-"""
+"""Stream a closed situation's archive: its open data columns as of the last day, in constant memory."""
 
 from collections.abc import Iterable, Iterator
 from itertools import chain
@@ -10,7 +7,7 @@ from typing import Any
 import orjson
 from django.db.models import QuerySet
 
-from boucle.commons.opendata.exports import columns, features
+from boucle.commons.opendata.exports import columns, geojson
 from boucle.foundation.core import csv_writer
 from boucle.foundation.situations.models import ArchiveRow
 
@@ -19,42 +16,42 @@ FORMATS = {
     "geojson": "application/geo+json",
     "json": "application/json",
 }
-BATCH = 2000
+BATCH_SIZE = 2000
 
 
 def stream(rows: QuerySet[ArchiveRow], extension: str) -> Iterator[bytes]:
-    """The whole archive in pieces; `extension` is one of FORMATS."""
-    contents = rows.values_list("content", flat=True).iterator(chunk_size=BATCH)
-    return {"csv": as_csv, "geojson": as_geojson, "json": as_json}[extension](contents)
+    """`extension` is a key of FORMATS."""
+    contents = rows.values_list("content", flat=True).iterator(chunk_size=BATCH_SIZE)
+    return {"csv": _stream_csv, "geojson": _stream_geojson, "json": _stream_json}[extension](contents)
 
 
-def as_csv(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
-    names = [column.name for column in columns.every()]
+def _stream_csv(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
+    names = [column.name for column in columns.list_columns()]
     return csv_writer.stream_rows(chain([names], ([content.get(name) for name in names] for content in contents)))
 
 
-def as_geojson(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
-    head = {"type": "FeatureCollection", "licence": features.LICENCE, "attribution": features.attribution()}
+def _stream_geojson(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
+    head = {"type": "FeatureCollection", "licence": geojson.LICENCE_URL, "attribution": geojson.get_attribution()}
     yield orjson.dumps(head)[:-1] + b',"features":['
-    yield from join_rows(feature(content) for content in contents)
+    yield from _stream_json_items(_build_feature(content) for content in contents)
     yield b"]}\n"
 
 
-def feature(content: dict[str, Any]) -> dict[str, Any]:
+def _build_feature(content: dict[str, Any]) -> dict[str, Any]:
     properties = {name: value for name, value in content.items() if name not in {"id", "lat", "lon"}}
     lat, lon = content.get("lat"), content.get("lon")
     geometry = None if lat is None else {"type": "Point", "coordinates": [lon, lat]}
     return {"type": "Feature", "id": content["id"], "geometry": geometry, "properties": properties}
 
 
-def as_json(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
-    head = {"licence": features.LICENCE, "attribution": features.attribution()}
+def _stream_json(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
+    head = {"licence": geojson.LICENCE_URL, "attribution": geojson.get_attribution()}
     yield orjson.dumps(head)[:-1] + b',"items":['
-    yield from join_rows(contents)
+    yield from _stream_json_items(contents)
     yield b"]}\n"
 
 
-def join_rows(items: Iterable[dict[str, Any]]) -> Iterator[bytes]:
+def _stream_json_items(items: Iterable[dict[str, Any]]) -> Iterator[bytes]:
     separator = b""
     for item in items:
         yield separator + orjson.dumps(item)

@@ -1,4 +1,4 @@
-"""The rows of somebody's scope as CSV, whatever their state; never contacts, private links or who holds what."""
+"""CSV of every fiche in a user's scope, in any state; never contacts, private links or claims."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -15,9 +15,9 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Column
 
-CHUNK = 500  # rows read at a time
-OWN_TABLE = re.compile(r"\bk\.")  # as `Kind.lookups` names it
-SHARED = (
+CHUNK_SIZE = 500
+KIND_TABLE_ALIAS = re.compile(r"\bk\.")  # the alias used in `Kind.lookups`
+SHARED_COLUMNS = (
     Column("reference", "short reference", lambda row: row.reference),
     Column("id", "identifier that never changes (UUIDv7)", lambda row: str(row.uid)),
     Column("kind", "kind of fiche", lambda row: row.kind),
@@ -47,41 +47,45 @@ SHARED = (
 
 
 def stream(user: User) -> Iterator[bytes]:
-    """The header, then the rows in the order of their creation; the memory does not grow with their number."""
+    """Yield the header, then the rows in creation order, in constant memory."""
     return csv_writer.stream_rows(_list_rows(user))
 
 
 def _list_rows(user: User) -> Iterator[Sequence[object]]:
-    # What has no page of its own is about people who ask for help: it leaves in no file.
+    # Kinds without a public page concern people asking for help: never export them.
     kinds = sorted((kind for kind in registry.KINDS.values() if kind.url_name), key=lambda kind: kind.number)
-    own = {kind.code: kind.columns for kind in kinds}
+    columns_by_kind = {kind.code: kind.columns for kind in kinds}
     names = list(
-        dict.fromkeys(column.name for column in [*SHARED, *(column for kind in kinds for column in kind.columns)])
+        dict.fromkeys(
+            column.name for column in [*SHARED_COLUMNS, *(column for kind in kinds for column in kind.columns)]
+        )
     )
     yield names
     contributions = (
-        queue.in_scope(user, Right.EXPORT).filter(kind__in=own).select_related("territory", "theme", "situation", *own)
+        queue.select_in_scope(user, Right.EXPORT)
+        .filter(kind__in=columns_by_kind)
+        .select_related("territory", "theme", "situation", *columns_by_kind)
     )
     looked_up = [(kind.code, name) for kind in kinds for name in kind.lookups]
     contributions = contributions.annotate(
-        **{f"{kind.code}_{name}": value for kind in kinds for name, value in lookups(kind)}
+        **{f"{kind.code}_{name}": value for kind in kinds for name, value in _iter_lookup_annotations(kind)}
     )
-    for contribution in contributions.order_by("id").iterator(chunk_size=CHUNK):
+    for contribution in contributions.order_by("id").iterator(chunk_size=CHUNK_SIZE):
         for code, name in looked_up:
             if code == contribution.kind:
                 setattr(getattr(contribution, code), name, getattr(contribution, f"{code}_{name}"))
-        yield cells(contribution, own[contribution.kind], names)
+        yield _build_cells(contribution, columns_by_kind[contribution.kind], names)
 
 
-def lookups(kind: registry.Kind) -> Iterator[tuple[str, RawSQL]]:
-    """What the columns of a kind read in other tables, asked for with its row."""
+def _iter_lookup_annotations(kind: registry.Kind) -> Iterator[tuple[str, RawSQL]]:
+    """Yield the subqueries that a kind's columns need from other tables."""
     table = connection.ops.quote_name(kind.model._meta.db_table)
     for name, sql in kind.lookups.items():
-        yield name, RawSQL(OWN_TABLE.sub(f"{table}.", sql), [])
+        yield name, RawSQL(KIND_TABLE_ALIAS.sub(f"{table}.", sql), [])
 
 
-class Read:
-    """A row as the columns of its kind read it in open data, where a theme is its slug."""
+class RecordAdapter:
+    """Present a contribution as open data columns expect it, with `theme` as a slug."""
 
     def __init__(self, contribution: Contribution) -> None:
         self.row, self.theme = contribution, contribution.theme.slug if contribution.theme else ""
@@ -90,9 +94,9 @@ class Read:
         return getattr(self.row, name)
 
 
-def cells(contribution: Contribution, columns: Sequence[Column], names: list[str]) -> list[object]:
-    read = Read(contribution)
-    values = {column.name: column.read(contribution) for column in SHARED} | {
-        column.name: column.read(read) for column in columns
+def _build_cells(contribution: Contribution, columns: Sequence[Column], names: list[str]) -> list[object]:
+    record = RecordAdapter(contribution)
+    values = {column.name: column.read(contribution) for column in SHARED_COLUMNS} | {
+        column.name: column.read(record) for column in columns
     }
     return [values.get(name) for name in names]

@@ -1,1 +1,1 @@
-"""Forms of those who decide and coordinate."""
+"""Forms of referents and coordinators."""

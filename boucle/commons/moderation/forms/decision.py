@@ -1,4 +1,4 @@
-"""What a decision says, besides its verb."""
+"""Single and bulk decision forms."""
 
 from typing import Any
 
@@ -8,14 +8,14 @@ from django.utils.translation import gettext_lazy as _
 from boucle.commons.moderation.enums import Tab
 from boucle.foundation.lifecycle.enums import Reason, Verb
 
-ONE_BY_ONE = (Verb.PUBLISH, Verb.RETURN, Verb.REJECT, Verb.VERIFY, Verb.ARCHIVE, Verb.RESTORE)
+SINGLE_ITEM_VERBS = (Verb.PUBLISH, Verb.RETURN, Verb.REJECT, Verb.VERIFY, Verb.ARCHIVE, Verb.RESTORE)
 NO_REASON = ("", _("Choose a reason"))
 
 
 class DecisionForm(forms.Form):
-    """One decision on one item. `seen` is the number of the last line of history that the page showed."""
+    """`seen` is the number of the last transition that the page showed, to detect stale forms."""
 
-    verb = forms.ChoiceField(choices=[(verb.value, verb.label) for verb in ONE_BY_ONE], widget=forms.HiddenInput)
+    verb = forms.ChoiceField(choices=[(verb.value, verb.label) for verb in SINGLE_ITEM_VERBS], widget=forms.HiddenInput)
     seen = forms.IntegerField(min_value=0, widget=forms.HiddenInput)
     vue = forms.ChoiceField(choices=Tab.choices, required=False, widget=forms.HiddenInput)
     question = forms.CharField(
@@ -40,17 +40,15 @@ class DecisionForm(forms.Form):
     )
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        if typed.get("verb") == Verb.RETURN and not typed.get("question") and "question" not in self.errors:
+        cleaned: dict[str, Any] = super().clean() or self.cleaned_data
+        if cleaned.get("verb") == Verb.RETURN and not cleaned.get("question") and "question" not in self.errors:
             self.add_error("question", _("Write the question that you ask the author."))
-        if typed.get("verb") == Verb.REJECT and not typed.get("reason") and "reason" not in self.errors:
+        if cleaned.get("verb") == Verb.REJECT and not cleaned.get("reason") and "reason" not in self.errors:
             self.add_error("reason", _("Choose a reason of the charter: the author will read it."))
-        return typed
+        return cleaned
 
 
 class BulkForm(forms.Form):
-    """One decision on many items."""
-
     HOLD = "hold"
     verb = forms.ChoiceField(
         choices=[(HOLD, _("Claim")), *((verb.value, verb.label) for verb in (Verb.PUBLISH, Verb.REJECT, Verb.ARCHIVE))],
@@ -62,7 +60,7 @@ class BulkForm(forms.Form):
     vue = forms.ChoiceField(choices=Tab.choices, required=False)
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        if typed.get("verb") == Verb.REJECT and not typed.get("reason"):
+        cleaned: dict[str, Any] = super().clean() or self.cleaned_data
+        if cleaned.get("verb") == Verb.REJECT and not cleaned.get("reason"):
             self.add_error("reason", _("Choose a reason of the charter: the authors will read it."))
-        return typed
+        return cleaned

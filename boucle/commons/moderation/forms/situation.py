@@ -1,4 +1,4 @@
-"""The forms of a situation: activate it, write its texts, move its dates."""
+"""Forms to activate a situation and edit its texts, phase and end review."""
 
 from collections.abc import Iterable
 from typing import Any, cast
@@ -10,14 +10,14 @@ from django.core.validators import validate_email
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.commons.moderation.actions.situation import Guest
+from boucle.commons.moderation.actions.situation import Invitee
 from boucle.foundation.core import clock, text
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Nature, Phase
 from boucle.foundation.situations.models import Situation, Theme
 
-LONGEST_DELAY_HOURS, LONGEST_REVIEW_DAYS, MOST_LINES, LONGEST_LINE = 720, 730, 12, 300
-ASKED = {
+MAX_DELAY_HOURS, MAX_REVIEW_DAYS, MAX_LINES, MAX_LINE_LENGTH = 720, 730, 12, 300
+OPTIONAL_FIELD_LABELS = {
     "hours": gettext_lazy("Opening hours"),
     "access": gettext_lazy("Coming in: steps, width of the door, parking"),
     "audiences": gettext_lazy("For whom"),
@@ -35,27 +35,27 @@ class LinesField(forms.CharField):
         return "\n".join(value) if isinstance(value, list) else value
 
     def clean(self, value: Any) -> Any:
-        typed = super().clean(value)
-        lines = [line for line in map(text.clean_line, typed.splitlines()) if line]
-        if len(lines) > MOST_LINES:
-            raise ValidationError(_("At most %(count)d lines: shorten the list.") % {"count": MOST_LINES})
-        long = next((line for line in lines if len(line) > LONGEST_LINE), None)
-        if long:
-            raise ValidationError(_("“%(line)s…” is too long: 300 signs at most.") % {"line": long[:40]})
+        raw = super().clean(value)
+        lines = [line for line in map(text.clean_line, raw.splitlines()) if line]
+        if len(lines) > MAX_LINES:
+            raise ValidationError(_("At most %(count)d lines: shorten the list.") % {"count": MAX_LINES})
+        too_long = next((line for line in lines if len(line) > MAX_LINE_LENGTH), None)
+        if too_long:
+            raise ValidationError(_("“%(line)s…” is too long: 300 signs at most.") % {"line": too_long[:40]})
         return lines
 
 
 class ThemesField(forms.MultipleChoiceField):
-    """Root themes, as slugs; cleans to rows."""
+    """Root theme slugs, cleaned to Theme instances."""
 
     widget = forms.CheckboxSelectMultiple
 
     def clean(self, value: Any) -> Any:
-        return queries.themes_by_slug(super().clean(value))
+        return queries.list_themes_by_slug(super().clean(value))
 
 
 class TextsForm(forms.Form):
-    """Everything that a situation says, and its delays."""
+    """A situation's texts and deadlines."""
 
     name = forms.CharField(label=gettext_lazy("Name of the situation"), max_length=120)
     banner = forms.CharField(
@@ -86,7 +86,7 @@ class TextsForm(forms.Form):
     themes = ThemesField(label=gettext_lazy("Themes"), help_text=gettext_lazy("Those of the form and the home page."))
     asked_fields = forms.MultipleChoiceField(
         label=gettext_lazy("What the form also asks for"),
-        choices=list(ASKED.items()),
+        choices=list(OPTIONAL_FIELD_LABELS.items()),
         required=False,
         widget=forms.CheckboxSelectMultiple,
     )
@@ -94,13 +94,13 @@ class TextsForm(forms.Form):
         label=gettext_lazy("Hours to decide"),
         help_text=gettext_lazy("After that, a fiche goes up one level."),
         min_value=1,
-        max_value=LONGEST_DELAY_HOURS,
+        max_value=MAX_DELAY_HOURS,
     )
     review_days = forms.IntegerField(
         label=gettext_lazy("Days between two checks"),
         help_text=gettext_lazy("A published fiche is then checked again, or archived."),
         min_value=1,
-        max_value=LONGEST_REVIEW_DAYS,
+        max_value=MAX_REVIEW_DAYS,
     )
     end_review_on = forms.DateField(
         label=gettext_lazy("End review"),
@@ -113,7 +113,7 @@ class TextsForm(forms.Form):
         super().__init__(*args, **options)
         themes = self.fields["themes"]
         assert isinstance(themes, ThemesField)
-        themes.choices = [(theme.slug, theme.name) for theme in queries.widest_themes()]
+        themes.choices = [(theme.slug, theme.name) for theme in queries.list_root_themes()]
         themes.error_messages["required"] = _("Tick at least one theme: the form needs it.")
         self.fields["name"].error_messages["required"] = _("Give the situation a name that people will recognise.")
 
@@ -123,13 +123,15 @@ class TextsForm(forms.Form):
             raise ValidationError(_("The end review is in the past: choose today or a later day."))
         return day
 
-    def fields_of_situation(self) -> queries.Fields:
-        kept = {name: value for name, value in self.cleaned_data.items() if name in queries.Fields.__annotations__}
-        return cast(queries.Fields, kept)
+    def get_situation_fields(self) -> queries.SituationFields:
+        values = {
+            name: value for name, value in self.cleaned_data.items() if name in queries.SituationFields.__annotations__
+        }
+        return cast(queries.SituationFields, values)
 
 
 class ActivateForm(TextsForm):
-    """The same, with what never changes afterwards, and the referents to invite."""
+    """Adds the immutable nature and the referents to invite."""
 
     nature = forms.ChoiceField(
         label=gettext_lazy("Nature"),
@@ -151,35 +153,34 @@ class ActivateForm(TextsForm):
     def clean_form_key(self) -> UUID:
         return self.cleaned_data["form_key"] or uuid4()
 
-    def clean_guests(self) -> list[Guest]:
-        themes = every_theme(queries.theme_tree())
-        named = {text.fold(name): theme for theme in themes for name in (theme.name_fr, theme.name_en)}
+    def clean_guests(self) -> list[Invitee]:
+        themes = _flatten_themes(queries.get_theme_tree())
+        themes_by_name = {text.fold(name): theme for theme in themes for name in (theme.name_fr, theme.name_en)}
         lines = [line for line in self.cleaned_data["guests"].splitlines() if line.strip()]
-        return [read_guest(line, named) for line in lines]
+        return [_parse_invitee(line, themes_by_name) for line in lines]
 
 
-def every_theme(branches: Iterable[queries.Branch]) -> list[Theme]:
-    return [theme for branch in branches for theme in (branch.theme, *every_theme(branch.children))]
+def _flatten_themes(branches: Iterable[queries.Branch]) -> list[Theme]:
+    return [theme for branch in branches for theme in (branch.theme, *_flatten_themes(branch.children))]
 
 
-def read_guest(line: str, named: dict[str, Theme]) -> Guest:
-    address, _sign, wanted = (part.strip() for part in line.partition(";"))
+def _parse_invitee(line: str, themes_by_name: dict[str, Theme]) -> Invitee:
+    address, _separator, wanted = (part.strip() for part in line.partition(";"))
     try:
         validate_email(address)
-    except ValidationError as refusal:
-        sentence = _("“%(line)s” does not begin with an e-mail address: correct it or remove the line.")
-        raise ValidationError(sentence % {"line": line[:60]}) from refusal
+    except ValidationError as error:
+        message = _("“%(line)s” does not begin with an e-mail address: correct it or remove the line.")
+        raise ValidationError(message % {"line": line[:60]}) from error
     if not wanted:
-        return Guest(address.lower())
-    theme = named.get(text.fold(wanted))
+        return Invitee(address.lower())
+    theme = themes_by_name.get(text.fold(wanted))
     if theme is None:
-        sentence = _("“%(name)s” is not a theme: write it as in the list above, or remove it.")
-        raise ValidationError(sentence % {"name": wanted[:60]})
-    return Guest(address.lower(), theme)
+        message = _("“%(name)s” is not a theme: write it as in the list above, or remove it.")
+        raise ValidationError(message % {"name": wanted[:60]})
+    return Invitee(address.lower(), theme)
 
 
-def texts_of(situation: Situation) -> dict[str, Any]:
-    """The form's fields for a situation that is already there."""
+def build_initial_texts(situation: Situation) -> dict[str, Any]:
     names = [name for name in TextsForm.base_fields if name not in {"themes", "seen"}]
     return {name: getattr(situation, name) for name in names} | {
         "themes": list(situation.themes.values_list("slug", flat=True))

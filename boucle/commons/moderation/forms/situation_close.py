@@ -1,15 +1,15 @@
-"""The form of a closing: what stays."""
+"""Form to close a situation and choose what is handed over."""
 
 from collections.abc import Sequence
 from typing import Any
 
 from django import forms
 
-from boucle.commons.moderation.queries.situation import HandOver, ThemeLot
+from boucle.commons.moderation.queries.situation import HandOver, ThemeGroup
 
 
-class KnownNumbers(forms.MultipleChoiceField):
-    """Identifiers among those shown; one that is no longer there since the page was opened is left out."""
+class IdSetField(forms.MultipleChoiceField):
+    """Cleans to a set of ids, dropping those that have disappeared since the page was opened."""
 
     widget = forms.CheckboxSelectMultiple
 
@@ -18,18 +18,18 @@ class KnownNumbers(forms.MultipleChoiceField):
 
 
 class CloseForm(forms.Form):
-    """What stays: whole themes, and fiches one by one."""
+    """Whole themes and individual fiches to hand over."""
 
-    themes = KnownNumbers(required=False)
-    fiches = KnownNumbers(required=False)
+    themes = IdSetField(required=False)
+    fiches = IdSetField(required=False)
 
-    def __init__(self, *args: Any, lots: Sequence[ThemeLot], **options: Any) -> None:
+    def __init__(self, *args: Any, lots: Sequence[ThemeGroup], **options: Any) -> None:
         super().__init__(*args, **options)
         themes, fiches = self.fields["themes"], self.fields["fiches"]
-        assert isinstance(themes, KnownNumbers)
-        assert isinstance(fiches, KnownNumbers)
-        themes.choices = [(lot.key, str(lot.theme or "")) for lot in lots]
-        fiches.choices = [(contribution.pk, contribution.title) for lot in lots for contribution in lot.rows]
+        assert isinstance(themes, IdSetField)
+        assert isinstance(fiches, IdSetField)
+        themes.choices = [(group.key, str(group.theme or "")) for group in lots]
+        fiches.choices = [(contribution.pk, contribution.title) for group in lots for contribution in group.rows]
 
-    def hand_over(self) -> HandOver:
+    def get_hand_over(self) -> HandOver:
         return HandOver(self.cleaned_data["themes"], self.cleaned_data["fiches"])

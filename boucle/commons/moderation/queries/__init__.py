@@ -1,1 +1,1 @@
-"""Reads of moderation: the queue, what changes, the figures."""
+"""Moderation reads: queue, diffs and statistics."""

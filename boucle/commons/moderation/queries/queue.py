@@ -1,4 +1,4 @@
-"""The queue: what waits for a decision, for whom, in which order."""
+"""A user's moderation queue: its tabs, order and pages."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -8,30 +8,30 @@ from typing import Any
 from django.db.models import Case, OuterRef, Q, QuerySet, Subquery, Value, When
 
 from boucle.commons.moderation.enums import Tab
-from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import queries as lifecycle
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution, Transition
 
-LONGEST = 1000  # items of one tab that are put in order; nobody walks further in one go
-PAGE = 20
-PRESSING = 80  # per cent of the delay: from here on an item asks for attention
+MAX_ITEMS = 1000  # items ordered per tab; nobody pages further in one sitting
+PAGE_SIZE = 20
+WARNING_PERCENT = 80  # share of the deadline after which an item is highlighted
 
 Rows = QuerySet[Contribution]
-Pair = tuple[int, int | None]  # territory, theme
+ScopeKey = tuple[int, int | None]  # territory, theme
 
 
 @dataclass(frozen=True)
-class Line:
-    """One item as the queue shows it. Spans are what is left of them."""
+class QueueEntry:
+    """One row of the queue; `due_in` and `hold_left` are remaining times."""
 
     row: Contribution
     kind: Any  # lazy label
     since: datetime
-    share: int  # per cent of the delay that has passed; 100 when it has climbed
+    share: int  # percent of the deadline elapsed; 100 once escalated
     due_in: timedelta | None
     delay: timedelta
     hold_left: timedelta | None
@@ -43,17 +43,17 @@ class Line:
 
     @property
     def is_over(self) -> bool:
-        """The delay has passed and the worker has not come by yet."""
+        """Past its deadline but not yet escalated by the worker."""
         return self.due_in is not None and self.due_in <= timedelta(0)
 
     @property
-    def is_pressing(self) -> bool:
-        return self.share >= PRESSING
+    def is_due_soon(self) -> bool:
+        return self.share >= WARNING_PERCENT
 
 
 @dataclass(frozen=True)
 class Queue:
-    """One tab in its order, and how many each tab holds."""
+    """The ordered references of one tab, and the size of every tab."""
 
     tab: Tab
     counts: dict[str, int]
@@ -64,15 +64,15 @@ class Queue:
     def place(self, reference: str) -> int | None:
         return self.order.index(reference) if reference in self.order else None
 
-    def around(self, reference: str) -> tuple[str, str]:
-        """The references before and after an item; empty at the ends."""
-        place = self.place(reference)
-        if place is None:
+    def get_neighbours(self, reference: str) -> tuple[str, str]:
+        """Return the previous and next references; "" at either end."""
+        index = self.place(reference)
+        if index is None:
             return "", self.order[0] if self.order else ""
-        return "".join(self.order[max(0, place - 1) : place]), "".join(self.order[place + 1 : place + 2])
+        return "".join(self.order[max(0, index - 1) : index]), "".join(self.order[index + 1 : index + 2])
 
-    def page(self, *, shown: str = "", after: str = "", size: int = PAGE) -> tuple[str, ...]:
-        """The references of the page after one, or of the page that holds one, or of the first page."""
+    def page(self, *, shown: str = "", after: str = "", size: int = PAGE_SIZE) -> tuple[str, ...]:
+        """Return the page following `after`, else the one containing `shown`, else the first."""
         start = 0
         if (at := self.place(after)) is not None:
             start = at + 1
@@ -81,69 +81,77 @@ class Queue:
         return self.order[start : start + size]
 
 
-def queue(user: User, tab: Tab) -> Queue:
-    """A tab of somebody's queue; the number of queries does not depend on how much waits."""
-    tabs = {each: items(user, each) for each in Tab}
-    waiting = list(ordered(tabs[tab], user).values_list("reference", "is_urgent", "since")[:LONGEST])
+def build_queue(user: User, tab: Tab) -> Queue:
+    """Runs a constant number of queries."""
+    tabs = {each: _select_tab_items(user, each) for each in Tab}
+    waiting = list(_order_queue(tabs[tab], user).values_list("reference", "is_urgent", "since")[:MAX_ITEMS])
     counts = {
-        each.value: len(waiting) if each == tab and len(waiting) < LONGEST else tabs[each].count() for each in Tab
+        each.value: len(waiting) if each == tab and len(waiting) < MAX_ITEMS else tabs[each].count() for each in Tab
     }
     oldest = min((since for _, _, since in waiting), default=None)
     return Queue(tab, counts, tuple(row[0] for row in waiting), sum(row[1] for row in waiting), oldest)
 
 
-def items(user: User, tab: Tab) -> Rows:
+def _select_tab_items(user: User, tab: Tab) -> Rows:
     if tab == Tab.MINE:
-        return select_waiting().filter(asked_of(user))
-    here = accounts.covered(user, Right.SEE, of_few=True)
+        return select_waiting().filter(_match_assigned(user))
+    here = accounts_queries.build_permission_filter(user, Right.SEE, of_few=True)
     if tab == Tab.SCOPE:
         return select_waiting().filter(here)
-    return lifecycle.full().filter(here, erased_at__isnull=True, held_by__isnull=False, held_until__gt=clock.now())
+    return lifecycle_queries.list_with_related().filter(
+        here, erased_at__isnull=True, held_by__isnull=False, held_until__gt=clock.now()
+    )
 
 
-def in_scope(user: User, right: Right = Right.SEE) -> Rows:
-    """Every fiche on which somebody has a right, whatever its state, but those that their authors had deleted."""
-    return lifecycle.full().filter(accounts.covered(user, right), erased_at__isnull=True)
+def select_in_scope(user: User, right: Right = Right.SEE) -> Rows:
+    """Every fiche on which the user has this right, in any state, except erased ones."""
+    return lifecycle_queries.list_with_related().filter(
+        accounts_queries.build_permission_filter(user, right), erased_at__isnull=True
+    )
 
 
 def select_waiting() -> Rows:
-    """What waits for a decision: it is due, and its situation is not frozen."""
+    """Contributions awaiting a decision, outside closed situations."""
     is_open = Q(situation__isnull=True) | Q(situation__closed_at__isnull=True)
     return Contribution.objects.filter(is_open, due_at__isnull=False, erased_at__isnull=True)
 
 
-def count_asked(user: User, scopes: Iterable[Scope]) -> int:
-    """How many items await a decision of somebody whose scopes are known; one query, another for a deputy."""
-    return select_waiting().filter(asked_of(user, scopes)).count()
+def count_assigned(user: User, scopes: Iterable[Scope]) -> int:
+    """One query, two for a deputy."""
+    return select_waiting().filter(_match_assigned(user, scopes)).count()
 
 
-def asked_of(user: User, scopes: Iterable[Scope] | None = None) -> Q:
-    """Items asked of one of somebody's scopes, and those that they hold."""
+def _match_assigned(user: User, scopes: Iterable[Scope] | None = None) -> Q:
+    """Match items assigned to one of the user's scopes or claimed by them."""
     condition = Q(held_by=user, held_until__gt=clock.now())
-    for territory, theme in pairs(accounts.scopes_of(user) if scopes is None else scopes):
-        condition |= Q(asked_territory=territory, asked_theme=theme) if theme else here(territory)
+    for territory, theme in _list_assigned_scopes(accounts_queries.list_scopes(user) if scopes is None else scopes):
+        condition |= (
+            Q(asked_territory=territory, asked_theme=theme) if theme else _match_assigned_without_theme(territory)
+        )
     return condition
 
 
-def here(territory: int) -> Q:
+def _match_assigned_without_theme(territory: int) -> Q:
     return Q(asked_territory=territory, asked_theme__isnull=True)
 
 
-def pairs(scopes: Iterable[Scope]) -> list[Pair]:
-    """Where somebody with these scopes is asked: in their own, and as a deputy where the other holders are all away."""
+def _list_assigned_scopes(scopes: Iterable[Scope]) -> list[ScopeKey]:
+    """Return the user's deciding scopes; a deputy's count only while all other holders are absent."""
     held = [scope for scope in scopes if scope.can_decide]
     as_deputy = {scope.territory_id for scope in held if scope.is_deputy}
-    taken: set[Pair] = set()
+    staffed: set[ScopeKey] = set()
     if as_deputy:
-        others = Scope.objects.filter(accounts.match_present(), accounts.having(Right.DECIDE), is_deputy=False)
-        taken = set(others.filter(territory__in=as_deputy).values_list("territory", "theme"))
+        others = Scope.objects.filter(
+            accounts_queries.match_present(), accounts_queries.match_right(Right.DECIDE), is_deputy=False
+        )
+        staffed = set(others.filter(territory__in=as_deputy).values_list("territory", "theme"))
     asked = [(scope.territory_id, scope.theme_id) for scope in held if not scope.is_deputy]
-    stood_in = [(scope.territory_id, scope.theme_id) for scope in held if scope.is_deputy]
-    return list(dict.fromkeys([*asked, *(pair for pair in stood_in if pair not in taken)]))
+    deputized = [(scope.territory_id, scope.theme_id) for scope in held if scope.is_deputy]
+    return list(dict.fromkeys([*asked, *(pair for pair in deputized if pair not in staffed)]))
 
 
-def ordered(contributions: Rows, user: User) -> "QuerySet[Any]":
-    """Mine, then what presses, then the oldest; `since` is when it began to wait, `seen` its last line."""
+def _order_queue(contributions: Rows, user: User) -> "QuerySet[Any]":
+    """Order by own claims, urgency, then age; annotate the last transition's time (`since`) and number (`seen`)."""
     mine = Case(When(held_by=user, held_until__gt=clock.now(), then=Value(0)), default=Value(1))
     last = Transition.objects.filter(contribution=OuterRef("pk")).order_by("-number")
     found = contributions.annotate(
@@ -152,21 +160,21 @@ def ordered(contributions: Rows, user: User) -> "QuerySet[Any]":
     return found.order_by("mine", "-is_urgent", "since", "id")
 
 
-def list_queue_lines(references: Sequence[str], user: User) -> list[Line]:
-    """The items of a page, in the order given; one query."""
-    rows = ordered(lifecycle.full().filter(reference__in=references), user)
+def list_queue_entries(references: Sequence[str], user: User) -> list[QueueEntry]:
+    """Keeps the order of `references`; one query."""
+    rows = _order_queue(lifecycle_queries.list_with_related().filter(reference__in=references), user)
     by_reference = {row.reference: row for row in rows}
-    return [make_queue_line(by_reference[reference], user) for reference in references if reference in by_reference]
+    return [_build_queue_entry(by_reference[reference], user) for reference in references if reference in by_reference]
 
 
-def make_queue_line(row: Any, user: User) -> Line:
+def _build_queue_entry(row: Any, user: User) -> QueueEntry:
     now = clock.now()
     delay = row.due_at - row.asked_at if row.due_at and row.asked_at else timedelta(0)
     passed = (now - row.asked_at) / delay if delay else 0
     is_held = row.held_by_id is not None and row.held_until > now
-    return Line(
+    return QueueEntry(
         row=row,
-        kind=registry.kind(row.kind).label,
+        kind=registry.get_kind(row.kind).label,
         since=row.since,
         share=100 if row.climbs else min(100, max(0, round(100 * passed))),
         due_in=row.due_at - now if row.due_at else None,

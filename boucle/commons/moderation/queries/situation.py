@@ -1,4 +1,4 @@
-"""What a situation holds, and what closing it would do."""
+"""A situation's contents, closing preview, report and archive."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -6,28 +6,28 @@ from typing import Any
 
 from django.db.models import Count, Q, QuerySet
 
-from boucle.commons.moderation.queries import dashboard, figures
-from boucle.commons.moderation.queries.figures import Scope
-from boucle.foundation.lifecycle.enums import KINDS_KEPT_AT_CLOSING, State
+from boucle.commons.moderation.queries import dashboard, stats
+from boucle.commons.moderation.queries.stats import Scope
+from boucle.foundation.lifecycle.enums import KINDS_SURVIVING_CLOSURE, State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import ArchiveRow, Situation, Theme
 
-LIVE = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
-CHOSEN_ONE_BY_ONE = 200  # beyond, the page would be too heavy: by theme then
+LIVE_STATES = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
+MAX_LISTED_FICHES = 200  # beyond this the page is too heavy, and the choice is by theme only
 
 
 @dataclass(frozen=True)
 class HandOver:
-    """What stays when a situation closes: whole themes (their roots), and fiches one by one. The rest is archived."""
+    """The root themes and individual fiches that outlive a situation; the rest is archived."""
 
     theme_ids: frozenset[int] = frozenset()
     contribution_ids: frozenset[int] = frozenset()
 
 
 @dataclass
-class ThemeLot:
+class ThemeGroup:
     theme: Theme | None
     published: int = 0
     waiting: int = 0
@@ -39,75 +39,73 @@ class ThemeLot:
 
 
 @dataclass(frozen=True)
-class Preview:
+class ClosingPreview:
     kept: int
     archived: int
     published: int  # what the archive will hold
 
 
-def live(situation: Situation) -> QuerySet[Contribution]:
-    """What closing it decides on: every fiche that is public or waits, but no real request or notice."""
-    contributions = Contribution.objects.filter(situation=situation, state__in=LIVE, erased_at__isnull=True)
+def select_live(situation: Situation) -> QuerySet[Contribution]:
+    """The published or pending fiches that closing affects; real requests and notices are excluded."""
+    contributions = Contribution.objects.filter(situation=situation, state__in=LIVE_STATES, erased_at__isnull=True)
     if can_hand_over(situation):
-        contributions = contributions.exclude(kind__in=KINDS_KEPT_AT_CLOSING)
+        contributions = contributions.exclude(kind__in=KINDS_SURVIVING_CLOSURE)
     return contributions.select_related("theme", "territory").order_by("id")
 
 
 def can_hand_over(situation: Situation) -> bool:
-    """An exercise leaves nothing behind."""
+    """False for an exercise."""
     return situation.nature in PUBLIC_NATURES
 
 
-def lots(situation: Situation) -> list[ThemeLot]:
-    """What is live, by root theme in the order of the tree; the fiches come along when they are few; three queries."""
-    roots = dashboard.root_of(situations.theme_tree())
-    counted = live(situation).select_related(None).order_by().values_list("theme")
-    theme_lots: dict[int, ThemeLot] = {}
+def group_by_theme(situation: Situation) -> list[ThemeGroup]:
+    """Group live fiches by root theme, in tree order, listing them only if few; three queries."""
+    roots = dashboard.map_root_themes(situations_queries.get_theme_tree())
+    counted = select_live(situation).select_related(None).order_by().values_list("theme")
+    groups: dict[int, ThemeGroup] = {}
     for theme_id, published, waiting in counted.annotate(
         published=Count("id", filter=Q(state=State.PUBLISHED)), waiting=Count("id", filter=~Q(state=State.PUBLISHED))
     ):
-        lot = lot_of(theme_lots, roots.get(theme_id or 0))
-        lot.published, lot.waiting = lot.published + published, lot.waiting + waiting
-    total = sum(lot.published + lot.waiting for lot in theme_lots.values())
-    if total <= CHOSEN_ONE_BY_ONE:
-        for contribution in live(situation):
-            lot_of(theme_lots, roots.get(contribution.theme_id or 0)).rows.append(contribution)
-    return sorted(theme_lots.values(), key=lambda lot: lot.theme.rank if lot.theme else len(roots))
+        group = _get_or_add_group(groups, roots.get(theme_id or 0))
+        group.published, group.waiting = group.published + published, group.waiting + waiting
+    total = sum(group.published + group.waiting for group in groups.values())
+    if total <= MAX_LISTED_FICHES:
+        for contribution in select_live(situation):
+            _get_or_add_group(groups, roots.get(contribution.theme_id or 0)).rows.append(contribution)
+    return sorted(groups.values(), key=lambda group: group.theme.rank if group.theme else len(roots))
 
 
-def lot_of(theme_lots: dict[int, ThemeLot], theme: Theme | None) -> ThemeLot:
-    return theme_lots.setdefault(theme.pk if theme else 0, ThemeLot(theme))
+def _get_or_add_group(groups: dict[int, ThemeGroup], theme: Theme | None) -> ThemeGroup:
+    return groups.setdefault(theme.pk if theme else 0, ThemeGroup(theme))
 
 
-def staying(situation: Situation, hand_over: HandOver) -> Q:
-    """The filter of what stays among what is live."""
+def match_handed_over(situation: Situation, hand_over: HandOver) -> Q:
     if not can_hand_over(situation):
         return Q(pk__in=[])
     chosen = Q(pk__in=hand_over.contribution_ids)
-    themes = below(hand_over.theme_ids)
+    themes = _expand_theme_ids(hand_over.theme_ids)
     if 0 in hand_over.theme_ids:
         chosen |= Q(theme__isnull=True)
     return chosen | Q(theme__in=themes)
 
 
-def below(theme_ids: frozenset[int]) -> list[int]:
-    """These roots and every theme below them."""
-    roots = dashboard.root_of(situations.theme_tree())
+def _expand_theme_ids(theme_ids: frozenset[int]) -> list[int]:
+    """Return these root ids and their descendants."""
+    roots = dashboard.map_root_themes(situations_queries.get_theme_tree())
     return [theme_id for theme_id, root in roots.items() if root.pk in theme_ids]
 
 
-def preview(situation: Situation, hand_over: HandOver) -> Preview:
-    """What closing it would do; nothing is written."""
-    contributions = live(situation).order_by()
+def preview_closing(situation: Situation, hand_over: HandOver) -> ClosingPreview:
+    contributions = select_live(situation).order_by()
     total, published = contributions.count(), contributions.filter(state=State.PUBLISHED).count()
-    kept = contributions.filter(staying(situation, hand_over)).count()
-    return Preview(kept=kept, archived=total - kept, published=published if can_hand_over(situation) else 0)
+    kept = contributions.filter(match_handed_over(situation, hand_over)).count()
+    return ClosingPreview(kept=kept, archived=total - kept, published=published if can_hand_over(situation) else 0)
 
 
-def report(situation: Situation) -> dict[str, Any]:
-    """The figures that the closing page keeps: plain values, seconds for delays."""
+def build_report(situation: Situation) -> dict[str, Any]:
+    """Return the closing statistics as JSON values; delays are in seconds."""
     scope = Scope(situation.territory, situation)
-    contributions = figures.contributions(scope)
+    contributions = stats.select_contributions(scope)
     counted = contributions.aggregate(
         proposed=Count("id"),
         published=Count("id", filter=Q(published_at__isnull=False)),
@@ -115,19 +113,19 @@ def report(situation: Situation) -> dict[str, Any]:
         withdrawn=Count("id", filter=Q(state=State.WITHDRAWN)),
         communes=Count("territory", distinct=True, filter=Q(published_at__isnull=False)),
     )
-    delay = dashboard.whole_delay(scope, situation.activated_at)
+    delay = dashboard.compute_delay_since(scope, situation.activated_at)
     return {
         **counted,
         "decided": delay.decided,
         "median": delay.median,
         "ninth": delay.ninth,
-        "themes": published_by_theme(contributions),
+        "themes": _count_published_by_theme(contributions),
     }
 
 
-def published_by_theme(contributions: QuerySet[Contribution]) -> list[list[Any]]:
-    """`[slug of the root, published]`, most first."""
-    roots = dashboard.root_of(situations.theme_tree())
+def _count_published_by_theme(contributions: QuerySet[Contribution]) -> list[list[Any]]:
+    """Return `[root slug, count]` pairs, largest first."""
+    roots = dashboard.map_root_themes(situations_queries.get_theme_tree())
     counts: dict[str, int] = {}
     counted = contributions.filter(published_at__isnull=False).values_list("theme").annotate(amount=Count("id"))
     for theme_id, amount in counted:
@@ -137,16 +135,16 @@ def published_by_theme(contributions: QuerySet[Contribution]) -> list[list[Any]]
     return [[slug, amount] for slug, amount in sorted(counts.items(), key=lambda item: (-item[1], item[0]))]
 
 
-def remaining(situation: Situation) -> int:
-    """Fiches of a closed situation that the worker has not dealt with yet."""
-    return live(situation).order_by().count()
+def count_remaining(situation: Situation) -> int:
+    """Count the fiches of a closed situation that the worker has not processed yet."""
+    return select_live(situation).order_by().count()
 
 
-def archive(situation: Situation) -> QuerySet[ArchiveRow]:
-    """What the situation said on its last day, less what its authors took back since."""
+def select_archive(situation: Situation) -> QuerySet[ArchiveRow]:
+    """The closing snapshot, minus fiches withdrawn or erased since."""
     gone = Contribution.objects.filter(Q(erased_at__isnull=False) | Q(state=State.WITHDRAWN)).values("uid")
     return ArchiveRow.objects.filter(situation=situation).exclude(uid__in=gone).order_by("id")
 
 
-def themes_named(slugs: Sequence[str]) -> dict[str, Theme]:
-    return {theme.slug: theme for theme in situations.themes_by_slug(slugs)}
+def load_themes_by_slug(slugs: Sequence[str]) -> dict[str, Theme]:
+    return {theme.slug: theme for theme in situations_queries.list_themes_by_slug(slugs)}

@@ -1,4 +1,4 @@
-"""What the queue of a situation says in figures to whoever draws lessons: the counts of the dashboard, of its rows."""
+"""A situation's moderation statistics, as facts for debriefs."""
 
 from dataclasses import dataclass
 
@@ -7,9 +7,9 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from boucle.commons.moderation.queries import dashboard, delays, figures
-from boucle.commons.moderation.queries.dashboard import Delay
-from boucle.commons.moderation.queries.figures import Scope, Waiting
+from boucle.commons.moderation.queries import dashboard, delays, stats
+from boucle.commons.moderation.queries.dashboard import DelayStats
+from boucle.commons.moderation.queries.stats import Scope, WaitingCounts
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.lifecycle.registry import Fact
@@ -17,45 +17,46 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
-HOUR = 3600  # seconds
-HOURS = pgettext_lazy("facts", "hours")
+SECONDS_PER_HOUR = 3600
+HOURS_LABEL = pgettext_lazy("facts", "hours")
 
 
 @dataclass(frozen=True)
-class Counted:
-    """`taken`: decisions by verb, all of them, not the first of each fiche only; `delay`: of the first ones."""
+class SituationCounts:
+    """`decisions` counts all decisions by verb; `delay` covers each fiche's first decision only."""
 
     proposed: int
-    taken: dict[str, int]
-    delay: Delay
-    waiting: Waiting
+    decisions: dict[str, int]
+    delay: DelayStats
+    waiting: WaitingCounts
     communes: int
     silent: int
 
 
-def count_situation(situation: Situation) -> Counted | None:
-    """Five queries of one row or of a few, whatever the situation holds; None, after one, where it holds nothing."""
+def count_situation(situation: Situation) -> SituationCounts | None:
+    """Five small aggregate queries; None, after one, if the situation is empty."""
     scope = Scope(situation.territory, situation)
-    heard = Count("territory", distinct=True, filter=Q(territory__level=Level.COMMUNE))
-    rows = Contribution.objects.filter(figures.match_place(scope))
-    brought = rows.aggregate(proposed=Count("id", filter=figures.match_fiches()), heard=heard)
-    if not brought["proposed"]:
+    active_communes = Count("territory", distinct=True, filter=Q(territory__level=Level.COMMUNE))
+    rows = Contribution.objects.filter(stats.match_place(scope))
+    submitted = rows.aggregate(proposed=Count("id", filter=stats.match_fiches()), heard=active_communes)
+    if not submitted["proposed"]:
         return None
-    communes = Territory.objects.filter(level=Level.COMMUNE, pk__in=figures.inside(scope.territory)).count()
-    return Counted(
-        proposed=brought["proposed"],
-        taken=taken(scope, situation),
-        delay=dashboard.whole_delay(scope, situation.activated_at),
-        waiting=figures.count_waiting(scope),
+    communes = Territory.objects.filter(
+        level=Level.COMMUNE, pk__in=stats.select_descendant_ids(scope.territory)
+    ).count()
+    return SituationCounts(
+        proposed=submitted["proposed"],
+        decisions=_count_decisions_by_verb(scope, situation),
+        delay=dashboard.compute_delay_since(scope, situation.activated_at),
+        waiting=stats.count_waiting(scope),
         communes=communes,
-        silent=communes - brought["heard"],
+        silent=communes - submitted["heard"],
     )
 
 
-def taken(scope: Scope, situation: Situation) -> dict[str, int]:
-    """The log of decisions, counted by verb; one query."""
+def _count_decisions_by_verb(scope: Scope, situation: Situation) -> dict[str, int]:
     steps = Transition.objects.filter(
-        figures.match_scope(scope, "contribution__"),
+        stats.match_scope(scope, "contribution__"),
         at__gte=situation.activated_at,
         source=State.PROPOSED,
         verb__in=delays.FIRST_DECISIONS,
@@ -64,37 +65,39 @@ def taken(scope: Scope, situation: Situation) -> dict[str, int]:
 
 
 def list_situation_facts(situation: Situation) -> list[Fact]:
-    """Registered with the lifecycle; none where nothing was brought."""
+    """Registered with the lifecycle; empty if nothing was submitted."""
     counts = count_situation(situation)
     if counts is None:
         return []
     page = f"{reverse('moderation:dashboard', args=[situation.territory.slug])}?situation={situation.slug}"
-    return [Fact(what, figure, unit, page) for what, figure, unit in (*decisions(counts), *silences(counts))]
+    return [
+        Fact(what, figure, unit, page)
+        for what, figure, unit in (*_list_decision_figures(counts), *_list_silence_figures(counts))
+    ]
 
 
-def decisions(counts: Counted) -> list[tuple[object, float | None, object]]:
-    """What was brought and decided, how long it took, what still waits."""
-    taken, delay, waiting = counts.taken, counts.delay, counts.waiting
-    refused = taken.get(Verb.REJECT, 0) + taken.get(Verb.MERGE, 0)
+def _list_decision_figures(counts: SituationCounts) -> list[tuple[object, float | None, object]]:
+    by_verb, delay, waiting = counts.decisions, counts.delay, counts.waiting
+    refused = by_verb.get(Verb.REJECT, 0) + by_verb.get(Verb.MERGE, 0)
     return [
         (_("Fiches brought"), counts.proposed, ""),
-        (_("Decisions taken on them"), sum(taken.values()), ""),
-        (_("Decisions: published"), taken.get(Verb.PUBLISH, 0), ""),
+        (_("Decisions taken on them"), sum(by_verb.values()), ""),
+        (_("Decisions: published"), by_verb.get(Verb.PUBLISH, 0), ""),
         (_("Decisions: refused with a reason, or merged"), refused, ""),
-        (_("Decisions: returned with a question"), taken.get(Verb.RETURN, 0), ""),
-        (_("From the deposit to the first decision, median"), hours(delay.median), HOURS),
-        (_("From the deposit to the first decision, nine times out of ten below"), hours(delay.ninth), HOURS),
+        (_("Decisions: returned with a question"), by_verb.get(Verb.RETURN, 0), ""),
+        (_("From the deposit to the first decision, median"), _to_hours(delay.median), HOURS_LABEL),
+        (_("From the deposit to the first decision, nine times out of ten below"), _to_hours(delay.ninth), HOURS_LABEL),
         (_("Still waiting for a decision"), waiting.waiting, ""),
         (_("Waiting beyond the delay, or asked of nobody"), waiting.late, ""),
     ]
 
 
-def silences(counts: Counted) -> list[tuple[object, float | None, object]]:
-    """One commune alone has no silence to show."""
+def _list_silence_figures(counts: SituationCounts) -> list[tuple[object, float | None, object]]:
+    """Empty for a single commune."""
     if counts.communes < 2:
         return []
     return [(_("Communes from which nothing came"), counts.silent, _("out of %(all)s") % {"all": counts.communes})]
 
 
-def hours(seconds: int | None) -> float | None:
-    return None if seconds is None else round(seconds / HOUR, 1)
+def _to_hours(seconds: int | None) -> float | None:
+    return None if seconds is None else round(seconds / SECONDS_PER_HOUR, 1)

@@ -1,4 +1,4 @@
-"""What the public page of a situation shows: its fiches by theme, the latest ones, or the figures of its end."""
+"""Data for a situation's public page: fiches by theme, latest fiches, closing statistics."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -8,21 +8,21 @@ from typing import Any
 from django.db.models import Count, QuerySet
 from django.urls import reverse
 
-from boucle.commons.moderation.queries import dashboard, figures
-from boucle.commons.moderation.queries import situation as queries
-from boucle.commons.moderation.queries.figures import Scope
-from boucle.commons.search.lists import reading
+from boucle.commons.moderation.queries import dashboard, stats
+from boucle.commons.moderation.queries import situation as moderation_situation
+from boucle.commons.moderation.queries.stats import Scope
+from boucle.commons.search.lists import parser
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation, Theme
 
-LATEST = 5
+LATEST_COUNT = 5
 
 
 @dataclass(frozen=True)
-class ThemeLine:
+class ThemeCount:
     theme: Theme
     count: int
 
@@ -33,69 +33,69 @@ class LatestRow:
     url: str
 
 
-def select_listed(scope: Scope) -> QuerySet[Contribution]:
-    """What is on the list to which every figure of this page leads."""
-    return figures.contributions(scope).filter(state=State.PUBLISHED, kind=reading.find_first_kind())
+def _select_listed(scope: Scope) -> QuerySet[Contribution]:
+    """The fiches of the public list to which this page's counts link."""
+    return stats.select_contributions(scope).filter(state=State.PUBLISHED, kind=parser.get_default_kind())
 
 
-def total(scope: Scope) -> int:
-    return select_listed(scope).count()
+def count_listed(scope: Scope) -> int:
+    return _select_listed(scope).count()
 
 
-def list_theme_lines(scope: Scope) -> list[ThemeLine]:
-    """The themes of the situation with what is published under each, those below included; three queries."""
-    offered = situations.offered_themes(scope.situation)
-    roots = dashboard.root_of(offered)
-    counted = select_listed(scope).values_list("theme")
+def count_by_theme(scope: Scope) -> list[ThemeCount]:
+    """Count published fiches per root theme, descendants included; three queries."""
+    offered = situations_queries.list_offered_themes(scope.situation)
+    roots = dashboard.map_root_themes(offered)
+    counted = _select_listed(scope).values_list("theme")
     counts: dict[int, int] = {}
     for theme_id, amount in counted.annotate(amount=Count("id")):
         root = roots.get(theme_id or 0)
         if root is not None:
             counts[root.pk] = counts.get(root.pk, 0) + amount
-    return [ThemeLine(branch.theme, counts.get(branch.theme.pk, 0)) for branch in offered]
+    return [ThemeCount(branch.theme, counts.get(branch.theme.pk, 0)) for branch in offered]
 
 
-def latest(scope: Scope) -> list[LatestRow]:
-    """The last ones checked, with their addresses; one query."""
-    contributions = select_listed(scope).select_related("territory", "theme")
+def list_latest(scope: Scope) -> list[LatestRow]:
+    """Return the most recently verified fiches with their URLs; one query."""
+    contributions = _select_listed(scope).select_related("territory", "theme")
     return [
-        LatestRow(contribution, find_fiche_page(contribution))
-        for contribution in contributions.order_by("-verified_at", "-id")[:LATEST]
+        LatestRow(contribution, _get_fiche_url(contribution))
+        for contribution in contributions.order_by("-verified_at", "-id")[:LATEST_COUNT]
     ]
 
 
-def find_fiche_page(contribution: Contribution) -> str:
-    name = registry.kind(contribution.kind).url_name
+def _get_fiche_url(contribution: Contribution) -> str:
+    name = registry.get_kind(contribution.kind).url_name
     return reverse(name, args=[contribution.reference]) if name else ""
 
 
 @dataclass(frozen=True)
-class Closing:
-    """The report of a closed situation; delays as spans, None where nothing can be said."""
+class ClosingSummary:
+    """A closed situation's report; delays are None if there were too few decisions."""
 
     report: dict[str, Any]
     median: timedelta | None
     ninth: timedelta | None
     themes: Sequence[tuple[Theme | None, int]]
     archived: int  # fiches in the archive now
-    remaining: int  # that the worker has not dealt with yet
+    remaining: int  # not yet processed by the worker
     done: int
 
 
-def closing(situation: Situation) -> Closing:
+def build_closing_summary(situation: Situation) -> ClosingSummary:
     report = situation.report
-    named = queries.themes_named([slug for slug, _amount in report.get("themes", ())])
-    remaining = 0 if situation.settled_at else queries.remaining(situation)
-    return Closing(
+    named = moderation_situation.load_themes_by_slug([slug for slug, _amount in report.get("themes", ())])
+    remaining = 0 if situation.settled_at else moderation_situation.count_remaining(situation)
+    return ClosingSummary(
         report=report,
-        median=make_duration(report.get("median")),
-        ninth=make_duration(report.get("ninth")),
+        median=_to_timedelta(report.get("median")),
+        ninth=_to_timedelta(report.get("ninth")),
         themes=[(named.get(slug), amount) for slug, amount in report.get("themes", ())],
-        archived=queries.archive(situation).count(),
+        archived=moderation_situation.select_archive(situation).count(),
         remaining=remaining,
         done=max(0, report.get("live", 0) - remaining),
     )
 
 
-def make_duration(seconds: int | None) -> timedelta | None:
+def _to_timedelta(seconds: int | None) -> timedelta | None:
     return None if seconds is None else timedelta(seconds=seconds)

@@ -1,4 +1,4 @@
-"""Versions of a contribution: what the public read, what changed from one to the next, and why."""
+"""Published versions of a contribution and the diffs between them."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -9,12 +9,12 @@ from boucle.commons.moderation.queries import changes
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
 
-REVISIONS = {Verb.PROPOSE, Verb.REVISE}
+REVISION_VERBS = {Verb.PROPOSE, Verb.REVISE}
 
 
 @dataclass(frozen=True)
 class Version:
-    """One content as the public read it, since when, and why it came."""
+    """A published content, with its publication time and revision note."""
 
     number: int
     kind: str  # of its contribution
@@ -27,33 +27,33 @@ class Version:
 class Change:
     before: Version
     after: Version
-    fields: Sequence[changes.Field]
+    fields: Sequence[changes.FieldDiff]
 
     @property
-    def changed(self) -> list[changes.Field]:
+    def changed(self) -> list[changes.FieldDiff]:
         return [field for field in self.fields if field.pieces]
 
 
-def versions(contribution: Contribution) -> list[Version]:
-    """Those that were public, newest first: two queries. What waited, or was refused, is nobody's to read."""
-    lines = Transition.objects.filter(contribution=contribution.pk).order_by("number")
+def list_versions(contribution: Contribution) -> list[Version]:
+    """Newest first; two queries. Pending and rejected revisions are never exposed."""
+    transitions = Transition.objects.filter(contribution=contribution.pk).order_by("number")
     contents = dict(contribution.revisions.values_list("number", "content"))
-    written, why, found = 0, "", list[Version]()
-    for line in lines:
-        if line.verb in REVISIONS:
-            written, why = written + 1, line.note
-        elif line.verb == Verb.PUBLISH and line.target == State.PUBLISHED and written in contents:
-            found.append(Version(written, contribution.kind, contents[written], line.at, why))
+    revision_number, why, found = 0, "", list[Version]()
+    for transition in transitions:
+        if transition.verb in REVISION_VERBS:
+            revision_number, why = revision_number + 1, transition.note
+        elif transition.verb == Verb.PUBLISH and transition.target == State.PUBLISHED and revision_number in contents:
+            found.append(Version(revision_number, contribution.kind, contents[revision_number], transition.at, why))
     return found[::-1]
 
 
-def find_compared_versions(read: Sequence[Version], before: str, after: str) -> Change | None:
-    """Between the two versions that an address names, else the last two; None when there is only one."""
-    numbers = {str(version.number): version for version in read}
+def compare_versions(versions: Sequence[Version], before: str, after: str) -> Change | None:
+    """Diff the two numbered versions, else the last two; None if there is only one."""
+    numbers = {str(version.number): version for version in versions}
     if before in numbers and after in numbers and before != after:
-        return describe_change(numbers[before], numbers[after])
-    return describe_change(read[1], read[0]) if len(read) > 1 else None
+        return build_change(numbers[before], numbers[after])
+    return build_change(versions[1], versions[0]) if len(versions) > 1 else None
 
 
-def describe_change(before: Version, after: Version) -> Change:
-    return Change(before, after, changes.between(after.kind, before.content, after.content))
+def build_change(before: Version, after: Version) -> Change:
+    return Change(before, after, changes.diff_contents(after.kind, before.content, after.content))

@@ -1,1 +1,1 @@
-"""Pages of moderation: the queue, the item, the decision, the dashboard."""
+"""Moderation views: queue, item, decision, dashboard and situations."""

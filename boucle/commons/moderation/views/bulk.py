@@ -1,4 +1,4 @@
-"""Deciding on many items at once: each for itself, and a report that says what became of each."""
+"""Bulk decisions, with a result per item."""
 
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
@@ -11,32 +11,33 @@ from django.views.decorators.http import require_http_methods
 from boucle.commons.moderation import actions, rules
 from boucle.commons.moderation.enums import Tab
 from boucle.commons.moderation.forms.decision import BulkForm
-from boucle.commons.moderation.queries import queue as queues
-from boucle.commons.moderation.views import desk
-from boucle.foundation.accounts.views import who
+from boucle.commons.moderation.queries import queue as moderation_queue
+from boucle.commons.moderation.views import workspace
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.lifecycle.models import Contribution
 
-MOST = 50  # items of one page, and of one decision
+MAX_ITEMS = 50  # per page and per decision
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def bulk(request: HttpRequest) -> HttpResponse:
-    rules.check_sit(who.member(request))
+def bulk_decide(request: HttpRequest) -> HttpResponse:
+    """Apply one decision to several items of the queue."""
+    rules.check_moderate(current_user.get_member(request))
     if request.method != "POST":
-        return render_bulk(request, BulkForm())
-    form, chosen = BulkForm(request.POST), request.POST.getlist("item")[:MOST]
+        return _render_bulk(request, BulkForm())
+    form, chosen = BulkForm(request.POST), request.POST.getlist("item")[:MAX_ITEMS]
     if not chosen:
         form.add_error(None, _("Tick at least one fiche."))
     if not form.is_valid():
-        return render_bulk(request, form, chosen=chosen, status=422)
-    return report(request, form, chosen)
+        return _render_bulk(request, form, chosen=chosen, status=422)
+    return _apply_and_report(request, form, chosen)
 
 
-def report(request: HttpRequest, form: BulkForm, chosen: list[str]) -> HttpResponse:
-    user, seen = who.member(request), dict(read_choice(each) for each in chosen)
-    contributions = visible(request, list(seen))
+def _apply_and_report(request: HttpRequest, form: BulkForm, chosen: list[str]) -> HttpResponse:
+    user, seen = current_user.get_member(request), dict(_parse_choice(each) for each in chosen)
+    contributions = _list_visible(request, list(seen))
     outcomes = actions.decide_many(
         contributions=contributions,
         seen=[seen[contribution.reference] for contribution in contributions],
@@ -45,7 +46,7 @@ def report(request: HttpRequest, form: BulkForm, chosen: list[str]) -> HttpRespo
         reason=form.cleaned_data["reason"],
     )
     done = [outcome for outcome in outcomes if not outcome.refusal]
-    context = gather_bulk_frame(request) | {
+    context = _build_page_context(request) | {
         "verb": form.cleaned_data["verb"],
         "done": done,
         "refused": [outcome for outcome in outcomes if outcome.refusal],
@@ -54,39 +55,43 @@ def report(request: HttpRequest, form: BulkForm, chosen: list[str]) -> HttpRespo
     return render(request, "moderation/bulk_report.html", context)
 
 
-def read_choice(value: str) -> tuple[str, int | None]:
-    """`7Q4K2ZB:3` is an item and the last line of its history that the page showed."""
+def _parse_choice(value: str) -> tuple[str, int | None]:
+    """Split `7Q4K2ZB:3` into a reference and the last transition number that the page showed."""
     reference, _colon, number = value.partition(":")
     return reference, int(number) if number.isascii() and number.isdigit() else None
 
 
-def visible(request: HttpRequest, references: list[str]) -> list[Contribution]:
-    """The fiches in somebody's scope, in the order given; forged references count for nothing."""
-    sound = [reference for reference in references if reference.isascii() and reference.isalnum()]
+def _list_visible(request: HttpRequest, references: list[str]) -> list[Contribution]:
+    """Return the referenced fiches in the user's scope, in order; others are ignored."""
+    valid = [reference for reference in references if reference.isascii() and reference.isalnum()]
     contributions = {
         contribution.reference: contribution
-        for contribution in queues.in_scope(who.member(request)).filter(reference__in=sound)
+        for contribution in moderation_queue.select_in_scope(current_user.get_member(request)).filter(
+            reference__in=valid
+        )
     }
     return [contributions[reference] for reference in references if reference in contributions]
 
 
-def render_bulk(
+def _render_bulk(
     request: HttpRequest, form: BulkForm, *, chosen: list[str] | None = None, status: int = 200
 ) -> HttpResponse:
-    user = who.member(request)
-    queue = queues.queue(user, desk.tab(request))
-    references = queue.page(after=request.GET.get("apres", ""), size=MOST)
-    context = gather_bulk_frame(request) | {
+    user = current_user.get_member(request)
+    queue = moderation_queue.build_queue(user, workspace.get_tab(request))
+    references = queue.page(after=request.GET.get("apres", ""), size=MAX_ITEMS)
+    context = _build_page_context(request) | {
         "form": form,
         "queue": queue,
-        "tabs": [(tab, queue.counts[tab.value], reverse("moderation:bulk") + desk.query(tab)) for tab in Tab],
-        "lines": queues.list_queue_lines(references, user),
+        "tabs": [
+            (tab, queue.counts[tab.value], reverse("moderation:bulk") + workspace.build_tab_query(tab)) for tab in Tab
+        ],
+        "lines": moderation_queue.list_queue_entries(references, user),
         "next_page": references[-1] if references and references[-1] != queue.order[-1] else "",
-        "chosen": {read_choice(each)[0] for each in chosen or []},
+        "chosen": {_parse_choice(each)[0] for each in chosen or []},
     }
     return render(request, "moderation/bulk.html", context, status=status)
 
 
-def gather_bulk_frame(request: HttpRequest) -> dict[str, object]:
-    desk.stand(request, who.member(request))
-    return {"part": desk.tab(request), "suffix": desk.query(desk.tab(request))}
+def _build_page_context(request: HttpRequest) -> dict[str, object]:
+    workspace.set_page_context(request, current_user.get_member(request))
+    return {"part": workspace.get_tab(request), "suffix": workspace.build_tab_query(workspace.get_tab(request))}

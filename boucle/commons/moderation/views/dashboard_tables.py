@@ -1,4 +1,4 @@
-"""The tables of the dashboard, whole, as heads and rows."""
+"""Complete dashboard tables, as (header, rows)."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -8,12 +8,12 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.commons.moderation.queries.dashboard import Dashboard
-from boucle.commons.moderation.queries.dashboard_places import Commune
+from boucle.commons.moderation.queries.dashboard_places import CommuneStats
 from boucle.foundation.situations.models import Theme
 
-COVERAGE_SHOWN = 12
-HOUR = 3600
-Sheet = tuple[list[str], list[list[Any]]]
+MAX_COVERAGE_ROWS = 12
+SECONDS_PER_HOUR = 3600
+TableData = tuple[list[str], list[list[Any]]]
 
 
 @dataclass(frozen=True)
@@ -21,44 +21,44 @@ class Coverage:
     """Themes in columns, communes in rows; `cells` are numbers of published fiches."""
 
     themes: Sequence[Theme]
-    rows: Sequence[tuple[Commune, Sequence[int]]]
-    hidden: int  # communes that the page leaves to the CSV file
+    rows: Sequence[tuple[CommuneStats, Sequence[int]]]
+    hidden: int  # communes shown only in the CSV file
 
 
-def coverage(board: Dashboard, most: int | None = None) -> Coverage:
-    """The most populated communes first; only themes that have a fiche, or that the situation offers."""
+def build_coverage(board: Dashboard, limit: int | None = None) -> Coverage:
+    """Most populated communes first; only themes that have a published fiche."""
     themes = [theme for theme in board.themes if any(pk == theme.pk for _place, pk in board.coverage)]
-    communes = board.communes[:most] if most else board.communes
+    communes = board.communes[:limit] if limit else board.communes
     rows = [(commune, [board.coverage.get((commune.pk, theme.pk), 0) for theme in themes]) for commune in communes]
     return Coverage(themes, rows, board.communes_total - len(communes))
 
 
-def coverage_sheet(board: Dashboard) -> Sheet:
-    whole = coverage(board)
-    head = [_("Commune"), _("Code"), *(theme.name for theme in whole.themes)]
-    return head, [[commune.name, commune.code, *cells] for commune, cells in whole.rows]
+def _build_coverage_table(board: Dashboard) -> TableData:
+    coverage = build_coverage(board)
+    header = [_("Commune"), _("Code"), *(theme.name for theme in coverage.themes)]
+    return header, [[commune.name, commune.code, *cells] for commune, cells in coverage.rows]
 
 
-def flow_sheet(board: Dashboard) -> Sheet:
-    head = [_("Day"), pgettext("column", "Proposed"), pgettext("column", "Published"), _("Remaining")]
-    return head, [[day.day.isoformat(), day.proposed, day.published, day.rest] for day in board.flow]
+def _build_flow_table(board: Dashboard) -> TableData:
+    header = [_("Day"), pgettext("column", "Proposed"), pgettext("column", "Published"), _("Remaining")]
+    return header, [[day.day.isoformat(), day.proposed, day.published, day.backlog] for day in board.flow]
 
 
-def delays_sheet(board: Dashboard) -> Sheet:
-    head = [_("Theme"), _("Median, hours"), _("9 out of 10, hours"), _("Decisions")]
+def _build_delays_table(board: Dashboard) -> TableData:
+    header = [_("Theme"), _("Median, hours"), _("9 out of 10, hours"), _("Decisions")]
     every = [*board.by_theme, board.delay]
-    return head, [
-        [str(delay.theme) if delay.theme else _("All"), hours(delay.median), hours(delay.ninth), delay.decided]
+    return header, [
+        [str(delay.theme) if delay.theme else _("All"), _to_hours(delay.median), _to_hours(delay.ninth), delay.decided]
         for delay in every
     ]
 
 
-def hours(seconds: int | None) -> float | str:
-    return "" if seconds is None else round(seconds / HOUR, 1)
+def _to_hours(seconds: int | None) -> float | str:
+    return "" if seconds is None else round(seconds / SECONDS_PER_HOUR, 1)
 
 
-def communes_sheet(board: Dashboard) -> Sheet:
-    head = [
+def _build_communes_table(board: Dashboard) -> TableData:
+    header = [
         _("Commune"),
         _("Code"),
         _("Population"),
@@ -66,7 +66,7 @@ def communes_sheet(board: Dashboard) -> Sheet:
         pgettext("column", "Published"),
         _("Last eight days"),
     ]
-    return head, [
+    return header, [
         [
             commune.name,
             commune.code,
@@ -79,30 +79,36 @@ def communes_sheet(board: Dashboard) -> Sheet:
     ]
 
 
-def searches_sheet(board: Dashboard) -> Sheet:
+def _build_searches_table(board: Dashboard) -> TableData:
     return [pgettext("column", "Search"), _("Times"), _("Places")], [
         [missing_search.words, missing_search.times, missing_search.places] for missing_search in board.searches
     ]
 
 
-def visits_sheet(board: Dashboard) -> Sheet:
+def _build_visits_table(board: Dashboard) -> TableData:
     return [_("Day"), _("Pages read")], [[visits.day.isoformat(), visits.pages] for visits in board.visits]
 
 
-def stuck_sheet(board: Dashboard) -> Sheet:
-    head = [_("Fiche"), _("Reference"), _("Commune"), _("Waits since"), _("Why")]
-    return head, [
-        [one.contribution.title, one.contribution.reference, str(one.contribution.territory), one.since, one.why.value]
-        for one in board.stuck
+def _build_stuck_table(board: Dashboard) -> TableData:
+    header = [_("Fiche"), _("Reference"), _("Commune"), _("Waits since"), _("Why")]
+    return header, [
+        [
+            item.contribution.title,
+            item.contribution.reference,
+            str(item.contribution.territory),
+            item.since,
+            item.why.value,
+        ]
+        for item in board.stuck
     ]
 
 
-TABLES: dict[str, Callable[[Dashboard], Sheet]] = {
-    "communes": communes_sheet,
-    "coverage": coverage_sheet,
-    "delays": delays_sheet,
-    "flow": flow_sheet,
-    "searches": searches_sheet,
-    "stuck": stuck_sheet,
-    "visits": visits_sheet,
+TABLES: dict[str, Callable[[Dashboard], TableData]] = {
+    "communes": _build_communes_table,
+    "coverage": _build_coverage_table,
+    "delays": _build_delays_table,
+    "flow": _build_flow_table,
+    "searches": _build_searches_table,
+    "stuck": _build_stuck_table,
+    "visits": _build_visits_table,
 }

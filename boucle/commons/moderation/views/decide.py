@@ -1,4 +1,4 @@
-"""Deciding on one item."""
+"""Decide on one item."""
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -10,18 +10,17 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.commons.moderation.actions import decide as actions_decide
+from boucle.commons.moderation.actions import decide as moderation_decide
 from boucle.commons.moderation.forms.decision import DecisionForm
-from boucle.commons.moderation.queries import item as items
-from boucle.commons.moderation.queries import queue as queues
-from boucle.commons.moderation.views import desk
-from boucle.foundation.accounts.views import who
+from boucle.commons.moderation.queries import item, queue
+from boucle.commons.moderation.views import workspace
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages import actions as letters
+from boucle.foundation.messages import actions as messages_actions
 
-SAID = {
+SUCCESS_MESSAGES = {
     Verb.PUBLISH: gettext_lazy("Published: “%(title)s”."),
     Verb.RETURN: gettext_lazy("Your question is on its way to the author of “%(title)s”."),
     Verb.REJECT: gettext_lazy("Rejected: “%(title)s”. Its author will read the reason."),
@@ -29,49 +28,59 @@ SAID = {
     Verb.ARCHIVE: gettext_lazy("Archived: “%(title)s”."),
     Verb.RESTORE: gettext_lazy("Brought back: “%(title)s”."),
 }
-# What was done is said at the top of the next page: without this, a browser stays at the place that the form named.
-TOP = "#"
+# Scroll to the flash message: without a fragment, browsers keep that of the form's action.
+TOP_FRAGMENT = "#"
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def decide_page(request: HttpRequest, reference: str) -> HttpResponse:
-    """Does what the form says, then opens the next item; a refusal keeps everything that was written."""
-    contribution = desk.find_item(request, reference)
+def decide(request: HttpRequest, reference: str) -> HttpResponse:
+    """Apply a decision, then open the next item. On error the form keeps its input."""
+    contribution = workspace.get_item_or_404(request, reference)
     if request.method != "POST":
-        return redirect(desk.find_desk_page(contribution, desk.tab(request)))
+        return redirect(workspace.build_item_url(contribution, workspace.get_tab(request)))
     form = DecisionForm(request.POST)
     if not form.is_valid():
-        return desk.show_desk(request, contribution, form=form, status=422)
-    return take_decision(request, contribution, form)
+        return workspace.render_workspace(request, contribution, form=form, status=422)
+    return _apply_decision(request, contribution, form)
 
 
-def take_decision(request: HttpRequest, contribution: Contribution, form: DecisionForm) -> HttpResponse:
-    user, part, typed = who.member(request), desk.tab(request), form.cleaned_data
-    following = queues.queue(user, part).around(contribution.reference)[1]
-    words = {name: typed[name] for name in ("question", "reason", "note", "seen")}
+def _apply_decision(request: HttpRequest, contribution: Contribution, form: DecisionForm) -> HttpResponse:
+    user, tab, cleaned = current_user.get_member(request), workspace.get_tab(request), form.cleaned_data
+    following = queue.build_queue(user, tab).get_neighbours(contribution.reference)[1]
+    details = {name: cleaned[name] for name in ("question", "reason", "note", "seen")}
     try:
-        actions_decide.decide_item(contribution=contribution, verb=typed["verb"], user=user, **words)
-    except rules.Stale as stale:
-        trouble = desk.Trouble(str(stale), items.step(stale.transition))
-        return desk.show_desk(
-            request, desk.find_item(request, contribution.reference), form=form, trouble=trouble, status=409
+        moderation_decide.decide_item(contribution=contribution, verb=cleaned["verb"], user=user, **details)
+    except rules.StaleError as stale:
+        decision_error = workspace.DecisionFailure(str(stale), item.build_history_entry(stale.transition))
+        return workspace.render_workspace(
+            request,
+            workspace.get_item_or_404(request, contribution.reference),
+            form=form,
+            failure=decision_error,
+            status=409,
         )
-    except rules.NotPossible as refusal:
-        return desk.show_desk(request, contribution, form=form, trouble=desk.Trouble(str(refusal)), status=409)
-    say(request, contribution, Verb(typed["verb"]))
-    onward = desk.find_desk_page(following, part) if following else reverse("moderation:queue") + desk.query(part)
-    return redirect(onward + TOP)
+    except rules.NotAllowedError as error:
+        return workspace.render_workspace(
+            request, contribution, form=form, failure=workspace.DecisionFailure(str(error)), status=409
+        )
+    _flash_result(request, contribution, Verb(cleaned["verb"]))
+    next_url = (
+        workspace.build_item_url(following, tab)
+        if following
+        else reverse("moderation:queue") + workspace.build_tab_query(tab)
+    )
+    return redirect(next_url + TOP_FRAGMENT)
 
 
-def say(request: HttpRequest, contribution: Contribution, verb: Verb) -> None:
-    """What was done; a question that no letter can carry is still to be asked, on the telephone when there is one."""
-    if verb != Verb.RETURN or letters.reaches_author(contribution):
-        messages.success(request, SAID[verb] % {"title": contribution.title})
-    elif items.has_phone(contribution):
-        sentence = _("No letter left: “%(title)s” has no e-mail, only a telephone number. Call its author.")
-        messages.warning(request, sentence % {"title": contribution.title})
+def _flash_result(request: HttpRequest, contribution: Contribution, verb: Verb) -> None:
+    """Flash the outcome, or a warning if the question could not be emailed to the author."""
+    if verb != Verb.RETURN or messages_actions.can_notify_author(contribution):
+        messages.success(request, SUCCESS_MESSAGES[verb] % {"title": contribution.title})
+    elif item.has_phone(contribution):
+        message = _("No letter left: “%(title)s” has no e-mail, only a telephone number. Call its author.")
+        messages.warning(request, message % {"title": contribution.title})
     else:
-        sentence = _("No letter left: “%(title)s” has no e-mail. The question waits on its author’s private page.")
-        messages.warning(request, sentence % {"title": contribution.title})
+        message = _("No letter left: “%(title)s” has no e-mail. The question waits on its author’s private page.")
+        messages.warning(request, message % {"title": contribution.title})

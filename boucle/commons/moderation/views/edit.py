@@ -1,4 +1,4 @@
-"""Correcting a fiche in its author's place, with the kind's own form; the correction is a revision like any other."""
+"""Edit a fiche on its author's behalf with the kind's own form, as an ordinary revision."""
 
 from typing import Any
 
@@ -12,9 +12,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.commons.moderation.views import desk
-from boucle.foundation.accounts.views import who
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.commons.moderation.views import workspace
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -24,47 +24,50 @@ from boucle.foundation.territories.models import Territory
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def correct_item(request: HttpRequest, reference: str) -> HttpResponse:
-    contribution = desk.find_item(request, reference)
-    by = rules.By(user=who.member(request))
+def edit_item(request: HttpRequest, reference: str) -> HttpResponse:
+    """Submit a correction of a fiche as a pending revision."""
+    contribution = workspace.get_item_or_404(request, reference)
+    by = rules.Principal(user=current_user.get_member(request))
     try:
         rules.check_move(contribution, Verb.REVISE, by)
-    except rules.NotPossible as refusal:
-        return desk.show_desk(request, contribution, trouble=desk.Trouble(str(refusal)), status=409)
-    form = kind_form(request, contribution)
+    except rules.NotAllowedError as error:
+        return workspace.render_workspace(
+            request, contribution, failure=workspace.DecisionFailure(str(error)), status=409
+        )
+    form = _build_kind_form(request, contribution)
     if request.method != "POST" or not form.is_valid():
-        return render_correction(request, contribution, form, status=422 if form.errors else 200)
+        return _render_edit_form(request, contribution, form, status=422 if form.errors else 200)
     try:
-        lifecycle.revise(contribution=contribution, content=form.content(), by=by, seen=seen(request))
-    except rules.NotPossible as refusal:
-        return render_correction(request, contribution, form, refusal=str(refusal), status=409)
+        lifecycle_actions.revise(contribution=contribution, content=form.content(), by=by, seen=_parse_seen(request))
+    except rules.NotAllowedError as error:
+        return _render_edit_form(request, contribution, form, error=str(error), status=409)
     messages.success(request, _("Corrected. The correction waits for a decision, like any other."))
-    return redirect(desk.find_desk_page(contribution, desk.tab(request)))
+    return redirect(workspace.build_item_url(contribution, workspace.get_tab(request)))
 
 
-def seen(request: HttpRequest) -> int | None:
-    typed = request.POST.get("seen", "")
-    return int(typed) if typed.isascii() and typed.isdigit() else None
+def _parse_seen(request: HttpRequest) -> int | None:
+    value = request.POST.get("seen", "")
+    return int(value) if value.isascii() and value.isdigit() else None
 
 
-def kind_form(request: HttpRequest, contribution: Contribution) -> Any:
-    """The form of the fiche's kind, filled with what would be decided on."""
-    kind = registry.kind(contribution.kind)
+def _build_kind_form(request: HttpRequest, contribution: Contribution) -> Any:
+    """Return the kind's form, prefilled with the content awaiting decision."""
+    kind = registry.get_kind(contribution.kind)
     if kind.initial is None or not kind.form_class:
         raise BadRequest(_("Fiches of this kind cannot be corrected here."))
-    home = find_correction_bounds(contribution)
+    territory = _get_bounding_territory(contribution)
     form_class = import_string(kind.form_class)
     data = request.POST if request.method == "POST" else None
     return form_class(
         data,
-        territory=home,
+        territory=territory,
         situation=contribution.situation,
-        initial=kind.initial(queries.corrected(contribution), home),
+        initial=kind.initial(queries.get_latest_content(contribution), territory),
     )
 
 
-def find_correction_bounds(contribution: Contribution) -> Territory:
-    """Where the fiche may lie after the correction: its situation's territory, or the one around it."""
+def _get_bounding_territory(contribution: Contribution) -> Territory:
+    """Return the territory in which the fiche must stay: its situation's, else its parent territory."""
     return (
         contribution.situation.territory
         if contribution.situation
@@ -72,20 +75,20 @@ def find_correction_bounds(contribution: Contribution) -> Territory:
     )
 
 
-def render_correction(
-    request: HttpRequest, contribution: Contribution, form: Any, *, refusal: str = "", status: int = 200
+def _render_edit_form(
+    request: HttpRequest, contribution: Contribution, form: Any, *, error: str = "", status: int = 200
 ) -> HttpResponse:
-    last = queries.last_transition(contribution)
-    user = who.member(request)
-    desk.stand(request, user)
+    last = queries.get_last_transition(contribution)
+    user = current_user.get_member(request)
+    workspace.set_page_context(request, user)
     context = {
         "row": contribution,
         "form": form,
-        "refusal": refusal,
+        "refusal": error,
         "seen": last.number if last else 0,
-        "part": desk.tab(request),
-        "suffix": desk.query(desk.tab(request)),
-        "back": desk.find_desk_page(contribution, desk.tab(request)),
-        "exercise": contribution.nature in desk.TRIALS,
+        "part": workspace.get_tab(request),
+        "suffix": workspace.build_tab_query(workspace.get_tab(request)),
+        "back": workspace.build_item_url(contribution, workspace.get_tab(request)),
+        "exercise": contribution.nature in workspace.EXERCISE_NATURES,
     }
     return render(request, "moderation/edit.html", context, status=status)

@@ -1,4 +1,4 @@
-"""One item: reading it, its contacts, its claim."""
+"""Item views: detail, contacts and claim."""
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -8,43 +8,46 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.commons.moderation.views import desk
-from boucle.foundation.accounts.views import who
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.commons.moderation.views import workspace
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 
 
 @never_cache
 @require_safe
 @login_required
-def item(request: HttpRequest, reference: str) -> HttpResponse:
-    return desk.show_desk(request, desk.find_item(request, reference))
+def item_detail(request: HttpRequest, reference: str) -> HttpResponse:
+    """Show one item beside the queue."""
+    return workspace.render_workspace(request, workspace.get_item_or_404(request, reference))
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def contacts(request: HttpRequest, reference: str) -> HttpResponse:
-    """Shows the private contacts; asking for them is a POST, because the reading is noted."""
-    contribution = desk.find_item(request, reference)
+def item_contacts(request: HttpRequest, reference: str) -> HttpResponse:
+    """Reveal an item's private contacts. POST only, because the access is logged."""
+    contribution = workspace.get_item_or_404(request, reference)
     if request.method != "POST":
-        return redirect(desk.find_desk_page(contribution, desk.tab(request)))
-    read = lifecycle.read_contacts(contribution=contribution, reader=who.member(request))
-    return desk.show_desk(request, contribution, contacts=read)
+        return redirect(workspace.build_item_url(contribution, workspace.get_tab(request)))
+    contacts = lifecycle_actions.access_contacts(contribution=contribution, reader=current_user.get_member(request))
+    return workspace.render_workspace(request, contribution, contacts=contacts)
 
 
 @never_cache
 @require_POST
 @login_required
-def hold(request: HttpRequest, reference: str) -> HttpResponse:
-    """Claims, prolongs or gives back."""
-    contribution, user = desk.find_item(request, reference), who.member(request)
+def claim_item(request: HttpRequest, reference: str) -> HttpResponse:
+    """Claim an item, or extend or release the claim."""
+    contribution, user = workspace.get_item_or_404(request, reference), current_user.get_member(request)
     if request.POST.get("do") == "release":
-        lifecycle.release(contribution=contribution, user=user)
+        lifecycle_actions.release_claim(contribution=contribution, user=user)
         messages.success(request, _("Given back to the queue: “%(title)s”.") % {"title": contribution.title})
-        return redirect(desk.find_desk_page(contribution, desk.tab(request)))
+        return redirect(workspace.build_item_url(contribution, workspace.get_tab(request)))
     try:
-        lifecycle.hold(contribution=contribution, user=user)
-    except rules.NotPossible as refusal:
-        return desk.show_desk(request, contribution, trouble=desk.Trouble(str(refusal)), status=409)
-    return redirect(desk.find_desk_page(contribution, desk.tab(request)))
+        lifecycle_actions.claim(contribution=contribution, user=user)
+    except rules.NotAllowedError as error:
+        return workspace.render_workspace(
+            request, contribution, failure=workspace.DecisionFailure(str(error)), status=409
+        )
+    return redirect(workspace.build_item_url(contribution, workspace.get_tab(request)))

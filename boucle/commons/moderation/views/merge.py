@@ -1,4 +1,4 @@
-"""Merging two fiches: which of the two stays."""
+"""Merge two duplicate fiches."""
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -9,9 +9,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from boucle.commons.moderation.queries import changes
-from boucle.commons.moderation.views import desk
-from boucle.foundation.accounts.views import who
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.commons.moderation.views import workspace
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.models import Contribution
 
@@ -19,61 +19,65 @@ from boucle.foundation.lifecycle.models import Contribution
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def merge(request: HttpRequest, reference: str, other: str) -> HttpResponse:
-    """Shows both side by side and asks which one stays; the other one's address leads to it from then on."""
-    contribution, near = desk.find_item(request, reference), queries.by_reference(other)
-    if near is None or not rules.can_see(near, rules.By(user=who.member(request))):
+def merge_items(request: HttpRequest, reference: str, other: str) -> HttpResponse:
+    """Compare two fiches and merge them. The other one's URL then redirects to the survivor."""
+    contribution, near = workspace.get_item_or_404(request, reference), queries.find_by_reference(other)
+    if near is None or not rules.can_see(near, rules.Principal(user=current_user.get_member(request))):
         raise Http404(_("No fiche has this reference."))
     if request.method != "POST":
-        return render_merge(request, contribution, near)
-    stays = {each.reference: each for each in (contribution, near)}.get(request.POST.get("survivor", ""))
-    if stays is None:
-        return render_merge(request, contribution, near, refusal=_("Choose which of the two stays."), status=422)
-    leaves = near if stays.pk == contribution.pk else contribution
-    return merge_chosen(request, contribution, near, stays, leaves)
+        return _render_merge(request, contribution, near)
+    survivor = {each.reference: each for each in (contribution, near)}.get(request.POST.get("survivor", ""))
+    if survivor is None:
+        return _render_merge(request, contribution, near, error=_("Choose which of the two stays."), status=422)
+    duplicate = near if survivor.pk == contribution.pk else contribution
+    return _apply_merge(request, contribution, near, survivor, duplicate)
 
 
-def merge_chosen(
-    request: HttpRequest, contribution: Contribution, near: Contribution, stays: Contribution, leaves: Contribution
+def _apply_merge(
+    request: HttpRequest,
+    contribution: Contribution,
+    near: Contribution,
+    survivor: Contribution,
+    duplicate: Contribution,
 ) -> HttpResponse:
-    seen = request.POST.get(f"seen_{leaves.reference}", "")
+    seen = request.POST.get(f"seen_{duplicate.reference}", "")
     try:
-        lifecycle.merge(
-            contribution=leaves,
-            into=stays,
-            by=rules.By(user=who.member(request)),
+        lifecycle_actions.merge(
+            contribution=duplicate,
+            into=survivor,
+            by=rules.Principal(user=current_user.get_member(request)),
             seen=int(seen) if seen.isascii() and seen.isdigit() else None,
         )
-    except rules.NotPossible as refusal:
-        return render_merge(request, contribution, near, refusal=str(refusal), chosen=stays.reference, status=409)
-    sentence = _("Merged: “%(gone)s” now leads to “%(kept)s”.")
-    messages.success(request, sentence % {"gone": leaves.title, "kept": stays.title})
-    is_here = rules.can_read_contact(stays, who.member(request))
-    return redirect(desk.find_desk_page(stays if is_here else leaves, desk.tab(request)))
+    except rules.NotAllowedError as error:
+        return _render_merge(request, contribution, near, error=str(error), chosen=survivor.reference, status=409)
+    message = _("Merged: “%(gone)s” now leads to “%(kept)s”.")
+    messages.success(request, message % {"gone": duplicate.title, "kept": survivor.title})
+    can_see_survivor = rules.can_read_contact(survivor, current_user.get_member(request))
+    return redirect(workspace.build_item_url(survivor if can_see_survivor else duplicate, workspace.get_tab(request)))
 
 
-def render_merge(
+def _render_merge(
     request: HttpRequest,
     contribution: Contribution,
     near: Contribution,
     *,
-    refusal: str = "",
+    error: str = "",
     chosen: str = "",
     status: int = 200,
 ) -> HttpResponse:
-    user = who.member(request)
-    desk.stand(request, user)
-    last = {each.reference: queries.last_transition(each) for each in (contribution, near)}
+    user = current_user.get_member(request)
+    workspace.set_page_context(request, user)
+    last = {each.reference: queries.get_last_transition(each) for each in (contribution, near)}
     context = {
         "row": contribution,
         "near": near,
         "choices": [(each, last[each.reference]) for each in (contribution, near)],
-        "fields": changes.beside(contribution, near),
-        "refusal": refusal,
+        "fields": changes.diff_contributions(contribution, near),
+        "refusal": error,
         "chosen": chosen,
-        "suffix": desk.query(desk.tab(request)),
-        "part": desk.tab(request),
-        "back": desk.find_desk_page(contribution, desk.tab(request)),
-        "exercise": contribution.nature in desk.TRIALS,
+        "suffix": workspace.build_tab_query(workspace.get_tab(request)),
+        "part": workspace.get_tab(request),
+        "back": workspace.build_item_url(contribution, workspace.get_tab(request)),
+        "exercise": contribution.nature in workspace.EXERCISE_NATURES,
     }
     return render(request, "moderation/merge.html", context, status=status)

@@ -1,4 +1,4 @@
-"""The queue, with its first item already open where the screen is wide."""
+"""The moderation queue view."""
 
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse
@@ -6,13 +6,14 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from boucle.commons.moderation import rules
-from boucle.commons.moderation.views import desk
-from boucle.foundation.accounts.views import who
+from boucle.commons.moderation.views import workspace
+from boucle.foundation.accounts.views import current_user
 
 
 @never_cache
 @require_safe
 @login_required
-def queue(request: HttpRequest) -> HttpResponse:
-    rules.check_sit(who.member(request))
-    return desk.show_desk(request, None)
+def queue_list(request: HttpRequest) -> HttpResponse:
+    """Show the moderation queue, with its first item open on wide screens."""
+    rules.check_moderate(current_user.get_member(request))
+    return workspace.render_workspace(request, None)

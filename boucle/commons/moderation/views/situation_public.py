@@ -1,43 +1,49 @@
-"""The public page of a situation: what is said, what is there, and, once it is closed, what it left."""
+"""A situation's public page and archive download."""
 
 from django.http import Http404, HttpRequest, HttpResponse, StreamingHttpResponse
 from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
-from boucle.commons.moderation.exports import archive as exports
-from boucle.commons.moderation.queries import figures
-from boucle.commons.moderation.queries import situation as queries
-from boucle.commons.moderation.queries import situation_public as public
-from boucle.commons.moderation.views import situation_frame as frame
-from boucle.foundation.core import downloads, ready
-from boucle.foundation.situations.views import standing
+from boucle.commons.moderation.exports import archive
+from boucle.commons.moderation.queries import situation as moderation_situation
+from boucle.commons.moderation.queries import situation_public, stats
+from boucle.commons.moderation.views import situation_context
+from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
 
 @require_safe
-def show_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse:
-    """An open situation with its fiches; a closed one with its figures and its archive."""
+def situation_detail(request: HttpRequest, slug: str, name: str) -> HttpResponse:
+    """Show an open situation's fiches, or a closed one's statistics and archive."""
     territory = get_object_or_404(Territory, slug=slug)
-    situation = frame.find_shown_situation(territory, name)
-    standing.stand(request, territory, situation)
-    context = {"situation": situation, "formats": exports.FORMATS, "menu_folder": "boucle.during"}
+    situation = situation_context.get_visible_situation_or_404(territory, name)
+    layout.set_page_context(request, territory, situation)
+    context = {"situation": situation, "formats": archive.FORMATS, "menu_folder": "boucle.during"}
     if situation.is_closed:
-        figures_of_close = public.closing(situation)
-        shown = render(request, "moderation/situation_closed.html", context | {"closing": figures_of_close})
-        return ready.public(shown, territory)
-    scope = figures.Scope(territory, situation)
-    context |= {"themes": public.list_theme_lines(scope), "latest": public.latest(scope), "total": public.total(scope)}
-    return ready.public(render(request, "moderation/situation_public.html", context), territory)
+        summary = situation_public.build_closing_summary(situation)
+        response = render(request, "moderation/situation_closed.html", context | {"closing": summary})
+        return page_cache.mark_public(response, territory)
+    scope = stats.Scope(territory, situation)
+    context |= {
+        "themes": situation_public.count_by_theme(scope),
+        "latest": situation_public.list_latest(scope),
+        "total": situation_public.count_listed(scope),
+    }
+    return page_cache.mark_public(render(request, "moderation/situation_public.html", context), territory)
 
 
 @require_safe
-def archive(request: HttpRequest, slug: str, name: str, extension: str) -> HttpResponse | StreamingHttpResponse:
-    """The archive of a closed situation; an exercise has none: it never reaches open data."""
+def download_archive(
+    request: HttpRequest, slug: str, name: str, extension: str
+) -> HttpResponse | StreamingHttpResponse:
+    """Download a closed situation's archive. Exercises have none: they never reach open data."""
     territory = get_object_or_404(Territory, slug=slug)
-    situation = frame.find_shown_situation(territory, name)
-    if not situation.is_closed or not queries.can_hand_over(situation) or extension not in exports.FORMATS:
+    situation = situation_context.get_visible_situation_or_404(territory, name)
+    if not situation.is_closed or not moderation_situation.can_hand_over(situation) or extension not in archive.FORMATS:
         raise Http404
-    answer = StreamingHttpResponse(
-        exports.stream(queries.archive(situation), extension), content_type=exports.FORMATS[extension]
+    response = StreamingHttpResponse(
+        archive.stream(moderation_situation.select_archive(situation), extension),
+        content_type=archive.FORMATS[extension],
     )
-    return downloads.as_file(answer, f"{situation.slug}.{extension}")
+    return downloads.as_file(response, f"{situation.slug}.{extension}")

@@ -1,4 +1,4 @@
-"""The one-click answer to “is it still true?”: a link from a letter, a page, one button."""
+"""One-click confirmation, from an emailed link, that a fiche is still true."""
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
@@ -9,53 +9,53 @@ from django.views.decorators.http import require_http_methods
 from boucle.commons.moderation.actions import review
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations.views import standing
+from boucle.foundation.situations.views import layout
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def still_true(request: HttpRequest, token: str) -> HttpResponse:
-    """Reading the page changes nothing: programs that check letters open links."""
-    contribution = find_by_token(token)
+def confirm_still_true(request: HttpRequest, token: str) -> HttpResponse:
+    """Confirm that a fiche is still true. GET changes nothing, because mail scanners follow links."""
+    contribution = _find_by_token(token)
     if contribution is None:
-        return render_question(
-            request, None, refusal=_("This link is too old or incomplete: take the one of your last letter.")
+        return _render_confirmation(
+            request, None, error=_("This link is too old or incomplete: take the one of your last letter.")
         )
-    standing.stand(request, contribution.territory, None)
+    layout.set_page_context(request, contribution.territory, None)
     if request.method != "POST":
-        return render_question(request, contribution)
+        return _render_confirmation(request, contribution)
     try:
         contribution = review.confirm_still_true(contribution=contribution)
-    except rules.NotPossible as refusal:
-        return render_question(request, contribution, refusal=str(refusal), status=409)
-    return render_question(request, contribution, is_done=True)
+    except rules.NotAllowedError as error:
+        return _render_confirmation(request, contribution, error=str(error), status=409)
+    return _render_confirmation(request, contribution, is_done=True)
 
 
-def find_by_token(token: str) -> Contribution | None:
-    """The fiche of a link; None when the link is forged or too old. Raises Http404 when its author had it deleted."""
-    uid = review.read_token(token)
+def _find_by_token(token: str) -> Contribution | None:
+    """Return None if the token is forged or expired; raise Http404 if the fiche was erased."""
+    uid = review.parse_token(token)
     if uid is None:
         return None
-    contribution = queries.full().filter(uid=uid, erased_at__isnull=True).first()
+    contribution = queries.list_with_related().filter(uid=uid, erased_at__isnull=True).first()
     if contribution is None:
         raise Http404(_("This fiche was deleted by its author."))
     return contribution
 
 
-def render_question(
+def _render_confirmation(
     request: HttpRequest,
     contribution: Contribution | None,
     *,
     is_done: bool = False,
-    refusal: str = "",
+    error: str = "",
     status: int = 200,
 ) -> HttpResponse:
     context = {
         "row": contribution,
         "is_done": is_done,
-        "asked_on": review.asked_on(contribution) if contribution is not None and is_done else None,
-        "refusal": refusal,
-        "url_name": registry.kind(contribution.kind).url_name if contribution else "",
-        "private_url": queries.private_path(contribution) if contribution else "",
+        "asked_on": review.compute_request_date(contribution) if contribution is not None and is_done else None,
+        "refusal": error,
+        "url_name": registry.get_kind(contribution.kind).url_name if contribution else "",
+        "private_url": queries.build_private_path(contribution) if contribution else "",
     }
     return render(request, "moderation/still_true.html", context, status=status if contribution else 404)

@@ -1,23 +1,30 @@
-"""Writes of open data: imports of files, keys of programs."""
+"""Open data writes: file imports, API keys and API submissions."""
 
-from boucle.commons.opendata.actions.keys import count_call, create_key, drop_old_calls, revoke_key
-from boucle.commons.opendata.actions.propose import follow_path
-from boucle.commons.opendata.actions.read import Choices, drop_run, drop_stale_runs, read_file, set_choices, stop
-from boucle.commons.opendata.actions.take import go, take_batch, try_run
+from boucle.commons.opendata.actions.batches import process_batch, start_dry_run, start_import
+from boucle.commons.opendata.actions.keys import count_call, create_key, purge_old_calls, revoke_key
+from boucle.commons.opendata.actions.propose import build_follow_path
+from boucle.commons.opendata.actions.runs import (
+    ImportChoices,
+    create_run,
+    delete_run,
+    purge_stale_runs,
+    save_choices,
+    stop_run,
+)
 
 __all__ = [
-    "Choices",
+    "ImportChoices",
+    "build_follow_path",
     "count_call",
     "create_key",
-    "drop_old_calls",
-    "drop_run",
-    "drop_stale_runs",
-    "follow_path",
-    "go",
-    "read_file",
+    "create_run",
+    "delete_run",
+    "process_batch",
+    "purge_old_calls",
+    "purge_stale_runs",
     "revoke_key",
-    "set_choices",
-    "stop",
-    "take_batch",
-    "try_run",
+    "save_choices",
+    "start_dry_run",
+    "start_import",
+    "stop_run",
 ]

@@ -1,4 +1,4 @@
-"""Keys of programs: made once, shown once, counted by the hour."""
+"""Create and revoke API keys, and enforce their hourly rate limit."""
 
 from datetime import datetime, timedelta
 
@@ -10,60 +10,57 @@ from boucle.commons.opendata.models import ApiCall, ApiKey
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.territories.models import Territory
 
-PREFIX = "boucle_"  # so that a scanner of leaked secrets recognises one
+PREFIX = "boucle_"  # recognisable by secret scanners
 HOUR = timedelta(hours=1)
-COUNT_ONE_MORE = (
+INCREMENT_CALLS_SQL = (
     "INSERT INTO opendata_apicall (key_id, hour, count) VALUES (%s, %s, 1)"
     " ON CONFLICT (key_id, hour) DO UPDATE SET count = opendata_apicall.count + 1 RETURNING count"
 )
 
 
 def create_key(*, name: str, territory: Territory | None = None, per_hour: int = 60) -> str:
-    """Makes a key and returns its secret, which is kept nowhere. Raises rules.Refused for a name that is taken."""
-    secret = PREFIX + ids.secret()
+    """Create a key and return its secret; only a hash is stored. Raises ImportRefusedError on a duplicate name."""
+    secret = PREFIX + ids.generate_secret()
     name = text.clean_line(name)[:80]
     if not name or per_hour < 1:
-        raise rules.Refused(_("A key needs a name, and may write at least once an hour."))
+        raise rules.ImportRefusedError(_("A key needs a name, and may write at least once an hour."))
     try:
         with transaction.atomic():
             ApiKey.objects.create(
                 name=name,
-                secret_hash=ids.digest(secret),
+                secret_hash=ids.hash_secret(secret),
                 territory=territory,
                 per_hour=per_hour,
                 created_at=clock.now(),
             )
     except IntegrityError:
-        raise rules.Refused(_("A key is already called “%(name)s”.") % {"name": name}) from None
+        raise rules.ImportRefusedError(_("A key is already called “%(name)s”.") % {"name": name}) from None
     return secret
 
 
 def revoke_key(*, name: str) -> None:
-    """Ends a key. Raises rules.Refused for a name that no key has."""
+    """Raises ImportRefusedError if no active key has this name."""
     if not ApiKey.objects.filter(name=name, revoked_at__isnull=True).update(revoked_at=clock.now()):
-        raise rules.Refused(_("No key is called “%(name)s”.") % {"name": name})
+        raise rules.ImportRefusedError(_("No key is called “%(name)s”.") % {"name": name})
 
 
 @transaction.atomic
 def count_call(*, key: ApiKey) -> None:
-    """Counts one write of a key; what was counted stays, whatever becomes of the write.
-
-    Raises rules.TooMany when the hour is used up.
-    """
+    """Count one write, whether or not it succeeds. Raises RateLimitError over the hourly limit."""
     now = clock.now()
     hour = now.replace(minute=0, second=0, microsecond=0)
     with connection.cursor() as cursor:
-        cursor.execute(COUNT_ONE_MORE, [key.pk, connection.ops.adapt_datetimefield_value(hour)])
+        cursor.execute(INCREMENT_CALLS_SQL, [key.pk, connection.ops.adapt_datetimefield_value(hour)])
         [counted] = cursor.fetchone()
     if counted > key.per_hour:
-        raise rules.TooMany(seconds_to(hour + HOUR, now))
+        raise rules.RateLimitError(_seconds_until(hour + HOUR, now))
 
 
-def seconds_to(moment: datetime, now: datetime) -> int:
-    return max(1, round((moment - now).total_seconds()))
+def _seconds_until(deadline: datetime, now: datetime) -> int:
+    return max(1, round((deadline - now).total_seconds()))
 
 
-def drop_old_calls() -> int:
-    """Forgets counts of hours that are over; returns how many."""
+def purge_old_calls() -> int:
+    """Delete the counters of past hours; return how many."""
     count, _details = ApiCall.objects.filter(hour__lt=clock.now() - 2 * HOUR).delete()
     return count

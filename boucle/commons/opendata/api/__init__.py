@@ -1,1 +1,1 @@
-"""The programming interface, `/api/v1/`: reads are open, writes need a key, a private link follows its own fiche."""
+"""The REST API, `/api/v1/`: reads are open, submissions need a key, tracking needs the fiche's secret."""

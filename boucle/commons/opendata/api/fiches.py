@@ -1,4 +1,4 @@
-"""Fiches: the list with the filters of the page, one of them, and a new one."""
+"""API endpoints to list, get and submit fiches."""
 
 import uuid
 from typing import Any
@@ -11,20 +11,20 @@ from django.utils.translation import gettext_noop
 from ninja import Body, Router
 
 from boucle.commons.opendata import actions, exports
-from boucle.commons.opendata.actions import propose as actions_propose
+from boucle.commons.opendata.actions import propose as opendata_propose
 from boucle.commons.opendata.api import inputs
-from boucle.commons.opendata.api.problems import Invalid
-from boucle.commons.opendata.exports import columns, pages
+from boucle.commons.opendata.api.problems import InvalidInputError
+from boucle.commons.opendata.exports import columns, json_page
 from boucle.commons.opendata.queries import records
-from boucle.commons.search.lists import reading
+from boucle.commons.search.lists import parser
 from boucle.foundation.core import ids
-from boucle.foundation.lifecycle import queries as lifecycle
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 
 router = Router(tags=["fiches"])
-NOT_CONTENT = ("kind", "territory", "situation", "contact")
+ENVELOPE_FIELDS = ("kind", "territory", "situation", "contact")
 
 
 @router.get(
@@ -41,19 +41,21 @@ def fiches(
     request: HttpRequest,
     territory: str = "",
     kind: str = "",
-    format: str = "json",  # noqa: A002  # the name of the parameter on the page too
+    format: str = "json",  # noqa: A002  # same name as on the list page
 ) -> HttpResponseBase:
     if format not in exports.FORMATS:
-        raise Invalid({"format": [_("“format” is one of: %(formats)s.") % {"formats": ", ".join(exports.FORMATS)}]})
-    search_filter, sentences = reading.read_filter(request.GET, inputs.territory_of(territory), known_kind(kind))
-    if sentences:
-        raise Invalid({"filters": sentences})
-    return exports.respond(request, search_filter, format)
+        raise InvalidInputError(
+            {"format": [_("“format” is one of: %(formats)s.") % {"formats": ", ".join(exports.FORMATS)}]}
+        )
+    search_filter, errors = parser.parse_filter(request.GET, inputs.resolve_territory(territory), _parse_kind(kind))
+    if errors:
+        raise InvalidInputError({"filters": errors})
+    return exports.export_response(request, search_filter, format)
 
 
-def known_kind(value: str) -> str:
+def _parse_kind(value: str) -> str:
     if value and value not in registry.KINDS:
-        raise Invalid({"kind": [_("The kind “%(kind)s” is not known.") % {"kind": value}]})
+        raise InvalidInputError({"kind": [_("The kind “%(kind)s” is not known.") % {"kind": value}]})
     return value or min(registry.KINDS.values(), key=lambda kind: kind.number).code
 
 
@@ -66,25 +68,25 @@ def known_kind(value: str) -> str:
     operation_id="fiche",
 )
 def fiche(request: HttpRequest, identifier: str) -> Any:
-    contribution = by_identifier(identifier)
+    contribution = _find_by_identifier(identifier)
     if contribution is None:
         raise Http404
-    survivor = lifecycle.survivor(contribution)
+    survivor = lifecycle_queries.resolve_merged(contribution)
     if survivor.pk != contribution.pk:
         response = HttpResponse(status=301)
         response["Location"] = reverse("opendata:api-1:fiche", args=[str(survivor.uid)])
         return response
-    record = records.record(contribution)
+    record = records.get_record(contribution)
     if record is None:
         raise Http404
-    return columns.values(record)
+    return columns.serialize_record(record)
 
 
-def by_identifier(value: str) -> Contribution | None:
+def _find_by_identifier(value: str) -> Contribution | None:
     try:
-        return lifecycle.full().filter(uid=uuid.UUID(value)).first()
+        return lifecycle_queries.list_with_related().filter(uid=uuid.UUID(value)).first()
     except ValueError:
-        return lifecycle.by_reference(value) if len(value) == ids.REFERENCE_LENGTH else None
+        return lifecycle_queries.find_by_reference(value) if len(value) == ids.REFERENCE_LENGTH else None
 
 
 @router.post(
@@ -100,27 +102,29 @@ def by_identifier(value: str) -> Contribution | None:
 def propose(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> HttpResponse:  # type: ignore[type-arg]  # noqa: B008
     key = request.auth  # type: ignore[attr-defined]  # set by the bearer
     actions.count_call(key=key)
-    territory = inputs.territory_of(str(sent.get("territory", "")))
-    if key.territory is not None and not territories.is_within(territory.pk, key.territory.pk):
-        raise Invalid({"territory": [_("This key writes in %(name)s only.") % {"name": key.territory.name}]})
-    kind = known_kind(str(sent.get("kind", "")))
-    situation = inputs.situation_of(territory, str(sent.get("situation", "")))
-    content = {name: value for name, value in sent.items() if name not in NOT_CONTENT}
-    form = inputs.valid_form(kind, content, territory, situation)
-    made = actions_propose.propose_by_program(
+    territory = inputs.resolve_territory(str(sent.get("territory", "")))
+    if key.territory is not None and not territories_queries.is_within(territory.pk, key.territory.pk):
+        raise InvalidInputError({"territory": [_("This key writes in %(name)s only.") % {"name": key.territory.name}]})
+    kind = _parse_kind(str(sent.get("kind", "")))
+    situation = inputs.resolve_situation(territory, str(sent.get("situation", "")))
+    content = {name: value for name, value in sent.items() if name not in ENVELOPE_FIELDS}
+    form = inputs.build_valid_form(kind, content, territory, situation)
+    proposed = opendata_propose.propose_via_api(
         key=key,
         kind=kind,
         territory=form.place,
         content=form.content(),
         situation=situation,
-        contact=inputs.contact_of(sent.get("contact") or {}),
-        idempotency_key=inputs.idempotency_key(request),
+        contact=inputs.parse_contact(sent.get("contact") or {}),
+        idempotency_key=inputs.get_idempotency_key(request),
     )
-    return answer(request, made.contribution, made.secret, is_new=made.is_new)
+    return _build_proposal_response(request, proposed.contribution, proposed.secret, is_new=proposed.is_new)
 
 
-def answer(request: HttpRequest, contribution: Contribution, secret: str, *, is_new: bool) -> HttpResponse:
-    path = actions.follow_path(contribution.kind, secret) if secret else ""
+def _build_proposal_response(
+    request: HttpRequest, contribution: Contribution, secret: str, *, is_new: bool
+) -> HttpResponse:
+    path = actions.build_follow_path(contribution.kind, secret) if secret else ""
     content = {
         "id": str(contribution.uid),
         "reference": contribution.reference,
@@ -128,7 +132,9 @@ def answer(request: HttpRequest, contribution: Contribution, secret: str, *, is_
         "secret": secret or None,
         "follow_url": settings.ORIGIN.rstrip("/") + path if path else None,
     }
-    response = HttpResponse(pages.encode(content), status=201 if is_new else 200, content_type="application/json")
+    response = HttpResponse(
+        json_page.encode_json(content), status=201 if is_new else 200, content_type="application/json"
+    )
     response["Cache-Control"] = "no-store"
     response["Location"] = reverse("opendata:api-1:fiche", args=[str(contribution.uid)])
     return response

@@ -1,4 +1,4 @@
-"""Following one's own fiche: the secret of its private link is the only identity."""
+"""API endpoints for a fiche's author, authenticated by the secret of its private link."""
 
 from typing import Any
 
@@ -8,8 +8,8 @@ from django.utils.translation import gettext_noop
 from ninja import Body, Router
 
 from boucle.commons.opendata.api import inputs
-from boucle.commons.opendata.api.problems import Invalid
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.commons.opendata.api.problems import InvalidInputError
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.models import Contribution
 
@@ -24,7 +24,7 @@ router = Router(tags=["follow"], auth=inputs.SecretBearer())
 )
 def follow(request: HttpRequest) -> dict[str, Any]:
     contribution, _secret = request.auth  # type: ignore[attr-defined]  # set by the bearer
-    return shown(contribution)
+    return _serialize_status(contribution)
 
 
 @router.put(
@@ -41,17 +41,19 @@ def revise(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> dict[str, 
     content = dict(sent)
     note, seen = str(content.pop("note", "") or "")[:1000], content.pop("seen", None)
     if seen is not None and not isinstance(seen, int):
-        raise Invalid({"seen": [_("The number of a step.")]})
-    form = inputs.valid_form(contribution.kind, content, home(contribution), contribution.situation)
-    by = rules.By(secret=secret)
-    revised = lifecycle.revise(contribution=contribution, content=form.content(), by=by, note=note, seen=seen)
-    return shown(revised)
+        raise InvalidInputError({"seen": [_("The number of a step.")]})
+    form = inputs.build_valid_form(
+        contribution.kind, content, _get_form_territory(contribution), contribution.situation
+    )
+    by = rules.Principal(secret=secret)
+    revised = lifecycle_actions.revise(contribution=contribution, content=form.content(), by=by, note=note, seen=seen)
+    return _serialize_status(revised)
 
 
 @router.post("/follow/verify", summary=gettext_noop("Say that it is still true"), operation_id="verify")
 def verify(request: HttpRequest) -> dict[str, Any]:
     contribution, secret = request.auth  # type: ignore[attr-defined]  # set by the bearer
-    return shown(lifecycle.verify(contribution=contribution, by=rules.By(secret=secret)))
+    return _serialize_status(lifecycle_actions.verify(contribution=contribution, by=rules.Principal(secret=secret)))
 
 
 @router.delete(
@@ -64,21 +66,21 @@ def verify(request: HttpRequest) -> dict[str, Any]:
 )
 def withdraw(request: HttpRequest, erase: bool = False) -> dict[str, Any]:
     contribution, secret = request.auth  # type: ignore[attr-defined]  # set by the bearer
-    by = rules.By(secret=secret)
+    by = rules.Principal(secret=secret)
     if erase:
-        lifecycle.erase(contribution=contribution, by=by)
+        lifecycle_actions.erase(contribution=contribution, by=by)
         return {"id": str(contribution.uid), "reference": contribution.reference, "state": "erased"}
-    return shown(lifecycle.withdraw(contribution=contribution, by=by))
+    return _serialize_status(lifecycle_actions.withdraw(contribution=contribution, by=by))
 
 
-def home(contribution: Contribution) -> Any:
-    """Where its form was opened: the territory of its situation, else its own."""
+def _get_form_territory(contribution: Contribution) -> Any:
+    """Return the situation's territory, else the fiche's own."""
     return contribution.situation.territory if contribution.situation else contribution.territory
 
 
-def shown(contribution: Contribution) -> dict[str, Any]:
+def _serialize_status(contribution: Contribution) -> dict[str, Any]:
     steps = list(contribution.transitions.order_by("number"))
-    waiting = queries.waiting_revision(contribution)
+    waiting = queries.get_pending_revision(contribution)
     return {
         "id": str(contribution.uid),
         "reference": contribution.reference,
@@ -86,7 +88,7 @@ def shown(contribution: Contribution) -> dict[str, Any]:
         "question": next((step.note for step in reversed(steps) if step.verb == "return"), None)
         if contribution.state == "returned"
         else None,
-        "content": queries.content(contribution),
+        "content": queries.get_content(contribution),
         "waiting_revision": waiting.content if waiting else None,
         "history": [
             {"number": step.number, "verb": step.verb, "at": step.at, "by": step.role, "reason": step.reason or None}

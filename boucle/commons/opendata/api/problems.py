@@ -1,4 +1,4 @@
-"""Refusals as problem details (RFC 9457): a status, a sentence, and the field that is concerned."""
+"""API errors as problem details (RFC 9457)."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -11,64 +11,64 @@ from ninja import NinjaAPI
 from ninja.errors import AuthenticationError, HttpError, ValidationError
 
 from boucle.commons.opendata import rules
-from boucle.foundation.lifecycle import rules as lifecycle
+from boucle.foundation.lifecycle import rules as lifecycle_rules
 
-TYPE = "application/problem+json"
+CONTENT_TYPE = "application/problem+json"
 
 
-class Invalid(Exception):
-    """What was sent is not valid; `errors` are sentences by field."""
+class InvalidInputError(Exception):
+    """`errors` maps field names to messages."""
 
     def __init__(self, errors: Mapping[str, list[str]]) -> None:
         super().__init__("invalid")
         self.errors = errors
 
 
-def problem(status: int, title: str, **more: Any) -> HttpResponse:
+def _build_problem(status: int, title: str, **more: Any) -> HttpResponse:
     content = {"type": "about:blank", "title": title, "status": status, **more}
-    return HttpResponse(orjson.dumps(content), status=status, content_type=TYPE)
+    return HttpResponse(orjson.dumps(content), status=status, content_type=CONTENT_TYPE)
 
 
-def register(api: NinjaAPI) -> None:
-    """Every exception of the interface as a problem: no page of HTML, no traceback."""
+def register_handlers(api: NinjaAPI) -> None:
+    """Map the API's exceptions to problem responses, never HTML or a traceback."""
 
     def on(exception: type[Exception], answer: Any) -> None:
         api.exception_handler(exception)(lambda request, error: answer(error))
 
-    on(Invalid, invalid)
-    on(ValidationError, misread)
-    on(Http404, lambda error: problem(404, str(error) or _("There is nothing here.")))
-    on(HttpError, lambda error: problem(error.status_code, str(error)))
-    on(BadRequest, lambda error: problem(400, str(error)))
-    on(AuthenticationError, lambda error: unknown_bearer())
-    on(PermissionDenied, lambda error: problem(403, str(error) or _("This is not for you.")))
-    on(lifecycle.NotPossible, lambda error: problem(409, str(error)))
-    on(rules.Refused, lambda error: problem(409, str(error)))
-    on(rules.TooMany, too_many)
+    on(InvalidInputError, handle_invalid_input)
+    on(ValidationError, _handle_validation_error)
+    on(Http404, lambda error: _build_problem(404, str(error) or _("There is nothing here.")))
+    on(HttpError, lambda error: _build_problem(error.status_code, str(error)))
+    on(BadRequest, lambda error: _build_problem(400, str(error)))
+    on(AuthenticationError, lambda error: _handle_unauthenticated())
+    on(PermissionDenied, lambda error: _build_problem(403, str(error) or _("This is not for you.")))
+    on(lifecycle_rules.NotAllowedError, lambda error: _build_problem(409, str(error)))
+    on(rules.ImportRefusedError, lambda error: _build_problem(409, str(error)))
+    on(rules.RateLimitError, _handle_rate_limit)
 
 
-def invalid(error: Invalid) -> HttpResponse:
-    errors = [{"field": name, "message": each} for name, several in error.errors.items() for each in several]
-    return problem(422, _("Some fields need a correction."), errors=errors)
+def handle_invalid_input(error: InvalidInputError) -> HttpResponse:
+    errors = [{"field": name, "message": each} for name, messages in error.errors.items() for each in messages]
+    return _build_problem(422, _("Some fields need a correction."), errors=errors)
 
 
-def misread(error: ValidationError) -> HttpResponse:
-    """A parameter that ninja could not read: its name is the last part of its place."""
-    return invalid(Invalid({str(each["loc"][-1]): [str(each["msg"])] for each in error.errors}))
+def _handle_validation_error(error: ValidationError) -> HttpResponse:
+    """Report a parameter that django-ninja could not parse; its name is the last part of `loc`."""
+    return handle_invalid_input(InvalidInputError({str(each["loc"][-1]): [str(each["msg"])] for each in error.errors}))
 
 
-def too_many(error: rules.TooMany) -> HttpResponse:
-    response = problem(429, str(error))
+def _handle_rate_limit(error: rules.RateLimitError) -> HttpResponse:
+    response = _build_problem(429, str(error))
     response["Retry-After"] = str(error.seconds)
     return response
 
 
-def unknown_bearer() -> HttpResponse:
-    response = problem(401, _("The header “Authorization: Bearer …” is missing, or its key is not known."))
+def _handle_unauthenticated() -> HttpResponse:
+    response = _build_problem(401, _("The header “Authorization: Bearer …” is missing, or its key is not known."))
     response["WWW-Authenticate"] = "Bearer"
     return response
 
 
 def not_found(request: HttpRequest, path: str) -> HttpResponse:
-    """Any other address under `/api/v1/`."""
-    return problem(404, _("There is nothing here. /api/ describes the addresses."))
+    """Return a 404 problem for any other URL under `/api/v1/`."""
+    return _build_problem(404, _("There is nothing here. /api/ describes the addresses."))

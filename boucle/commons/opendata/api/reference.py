@@ -1,10 +1,10 @@
-"""docs/reference/api.md, written from the description of the interface."""
+"""Generate docs/reference/api.md from the OpenAPI schema."""
 
 from typing import Any
 
 from django.utils import translation
 
-from boucle.commons.opendata.api import describe
+from boucle.commons.opendata.api import openapi_schema
 
 HEAD = """# The programming interface
 
@@ -20,27 +20,31 @@ Written from the code, compared by tests/docs/test_opendata.py (`BOUCLE_WRITE_DO
 """
 
 
-def markdown() -> str:
-    """The whole page, in English."""
+def render_markdown() -> str:
+    """Always in English."""
     with translation.override("en"):
-        schema = describe.described()
+        schema = openapi_schema.build_schema()
         operations = [
-            operation(path, verb, content) for path, verbs in schema["paths"].items() for verb, content in verbs.items()
+            _render_operation(path, verb, content)
+            for path, verbs in schema["paths"].items()
+            for verb, content in verbs.items()
         ]
         schemas = schema["components"]["schemas"]
-        proposals = [proposal(name, content) for name, content in schemas.items() if name.startswith("Proposal_")]
+        proposals = [
+            _render_proposal(name, content) for name, content in schemas.items() if name.startswith("Proposal_")
+        ]
         return HEAD + "\n".join([*operations, *proposals])
 
 
-def operation(path: str, verb: str, content: dict[str, Any]) -> str:
+def _render_operation(path: str, verb: str, content: dict[str, Any]) -> str:
     needs = " Needs a bearer." if content.get("security") else ""
     names = [f"`{each['name']}`" for each in content.get("parameters", [])]
     parameters = f"\nParameters: {', '.join(names)}.\n" if names else ""
-    said = " ".join(part for part in (content["summary"] + ".", content["description"]) if part)
-    return f"## `{verb.upper()} {path}`\n\n{said}{needs}\n{parameters}"
+    description = " ".join(part for part in (content["summary"] + ".", content["description"]) if part)
+    return f"## `{verb.upper()} {path}`\n\n{description}{needs}\n{parameters}"
 
 
-def proposal(name: str, content: dict[str, Any]) -> str:
+def _render_proposal(name: str, content: dict[str, Any]) -> str:
     rows = [
         f"| `{field}` | {shape['type']} | {'yes' if field in content['required'] else ''} | {shape['description']} |"
         for field, shape in content["properties"].items()

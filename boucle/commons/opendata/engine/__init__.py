@@ -1,1 +1,1 @@
-"""Reading files and guessing what their columns mean: plain values in, plain values out."""
+"""Pure functions that guess an import file's mapping and normalise its rows."""

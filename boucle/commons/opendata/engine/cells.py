@@ -1,4 +1,4 @@
-"""Cells as the forms of fiches take them: decimal commas, days, long titles, what stands in for what is missing."""
+"""Normalise import cells for the fiche forms: decimal commas, dates, booleans, long titles."""
 
 import hashlib
 import re
@@ -6,58 +6,58 @@ from collections.abc import Iterable, Mapping
 from datetime import date
 
 from boucle.foundation.core import text
-from boucle.foundation.files.cells import days, marks
-from boucle.foundation.files.cells.reading import Reading
+from boucle.foundation.files.cells import dates, scalars
+from boucle.foundation.files.cells.result import ParsedCell
 
 DECIMAL = re.compile(r"^[+-]?\d{1,3}[.,]\d+$|^[+-]?\d{1,3}$")
-TITLE = 120
+MAX_TITLE_LENGTH = 120
 
 
-def degrees(value: str) -> str:
-    """A latitude or longitude with a point: `45,77` becomes `45.77`; anything else stays for the form to refuse."""
+def normalize_degrees(value: str) -> str:
+    """`45,77` becomes `45.77`; anything else is left for the form to reject."""
     squeezed = value.replace("\u00a0", "").replace(" ", "").replace("°", "")
     return squeezed.replace(",", ".") if DECIMAL.match(squeezed) else value
 
 
-def read_start(value: str) -> Reading[str]:
-    """A day as the form takes it: `31/12/2026` becomes `2026-12-31`; what is no day stays for the form to refuse."""
-    return write_day(value, days.read_day(value))
+def parse_start_date(value: str) -> ParsedCell[str]:
+    """`31/12/2026` becomes `2026-12-31`; an unclear date is left for the form to reject."""
+    return _to_iso_date(value, dates.parse_date(value))
 
 
-def read_end(value: str) -> Reading[str]:
-    return write_day(value, days.read_day(value, is_end=True))
+def parse_end_date(value: str) -> ParsedCell[str]:
+    return _to_iso_date(value, dates.parse_date(value, is_end=True))
 
 
-def write_day(value: str, reading: Reading[date]) -> Reading[str]:
-    day = value if reading.is_unclear else reading.value.isoformat() if reading.value else ""
-    return Reading(day, reading.note, reading.values)
+def _to_iso_date(value: str, parsed: ParsedCell[date]) -> ParsedCell[str]:
+    day = value if parsed.is_unclear else parsed.value.isoformat() if parsed.value else ""
+    return ParsedCell(day, parsed.note, parsed.values)
 
 
-def truth(value: str) -> str:
-    """Yes or no as the form takes it, for which every other word is a yes."""
-    return "false" if marks.read_truth(value) is False else "true"
+def normalize_boolean(value: str) -> str:
+    """Return "true" or "false": the form would read any other word as true."""
+    return "false" if scalars.parse_boolean(value) is False else "true"
 
 
-def cut_title(title: str) -> tuple[str, str]:
-    """A title that fits, cut between two words, and the whole of it when it did not."""
+def truncate_title(title: str) -> tuple[str, str]:
+    """Return (title cut at a word boundary, full title if it was cut else "")."""
     title = text.clean_line(title)
-    if len(title) <= TITLE:
+    if len(title) <= MAX_TITLE_LENGTH:
         return title, ""
-    return title[: TITLE - 1].rsplit(" ", 1)[0].rstrip(" ,;:") + "…", title
+    return title[: MAX_TITLE_LENGTH - 1].rsplit(" ", 1)[0].rstrip(" ,;:") + "…", title
 
 
-def list_cells(cells: Mapping[str, str], columns: Iterable[str]) -> str:
-    """These columns, one a line: what a row without description still says."""
-    kept = [(name, cells[name]) for name in columns if cells.get(name)]
-    return "\n".join(f"- {name} : {value}" for name, value in kept)
+def format_cell_list(cells: Mapping[str, str], columns: Iterable[str]) -> str:
+    """Format these columns as a Markdown list, to replace a missing description."""
+    filled = [(name, cells[name]) for name in columns if cells.get(name)]
+    return "\n".join(f"- {name} : {value}" for name, value in filled)
 
 
-def postal_code(value: str) -> str:
-    """`1000` stays Belgian; a French code that a spreadsheet shortened (`1000` of 01000) is told by its commune."""
+def normalize_postal_code(value: str) -> str:
+    """Add no leading zero: `1000` may be Belgian or a shortened 01000, which its commune decides."""
     return value.split(".")[0].strip()
 
 
 def make_row_key(values: Iterable[object]) -> str:
-    """What recognises a row that has no identifier: its title and place, folded."""
-    said = "\n".join(" ".join(text.words(str(value))) for value in values)
-    return "sha256:" + hashlib.sha256(said.encode()).hexdigest()[:40]
+    """Hash the folded title and place of a row that has no identifier."""
+    folded = "\n".join(" ".join(text.tokenize(str(value))) for value in values)
+    return "sha256:" + hashlib.sha256(folded.encode()).hexdigest()[:40]

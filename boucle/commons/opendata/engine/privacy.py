@@ -1,9 +1,9 @@
-"""Recognises lists of people, and personal details in what a row would publish."""
+"""Detect lists of people, and personal details in what a row would publish."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
 
-from boucle.commons.opendata.engine import words
+from boucle.commons.opendata.engine import synonyms
 from boucle.foundation import files
 
 # In a list of people, the private target that replaces a public one; empty: the column is left out.
@@ -19,7 +19,7 @@ PERSON_HEADER = re.compile(
     r"\b(prenoms?|(first|last|full|given|family) ?name|surname|voornaam|achternaam|vorname|nachname|civilite|naissance"
     r"|nom (de famille|d usage))\b|^(nom (du |de la |de l )?)?(benevole|volontaire|habitant|adherent|personne)$"
 )
-CONTACT_WORDS = words.PERSONS - {"benevole", "adherent", "personne"}  # who answers for an organisation
+CONTACT_WORDS = synonyms.PERSON_WORDS - {"benevole", "adherent", "personne"}  # roles in an organisation
 MOBILE = r"(?<!\d)(?<!\d[.,])(?:(?:\+|00)(?:33 ?(?:\(0\) ?)?[67]|32 ?(?:\(0\) ?)?4)|0%s)(?:[\s./-]?\d){8}(?!\d)"
 FRENCH_MOBILE, BELGIAN_MOBILE = re.compile(MOBILE % "[67]"), re.compile(MOBILE % "[467]")  # 04 is a landline in France
 WEBMAIL = re.compile(
@@ -48,32 +48,36 @@ CONTACT_FIELDS = ("public_phone", "public_email", "address", "lat", "point")
 
 
 def is_list_of_people(mapping: Mapping[str, str], columns: Iterable[str], rows: Sequence[Mapping[str, str]]) -> bool:
-    """By its headers, or because its titles are people's names. "Prénom du responsable" describes an organisation."""
-    headers = (name for name in map(files.fold_name, columns) if not CONTACT_WORDS & set(name.split()))
+    """Judge by the headers, or by titles that are personal names. "Prénom du responsable" does not count."""
+    headers = (name for name in map(files.normalize_header, columns) if not CONTACT_WORDS & set(name.split()))
     return any(map(PERSON_HEADER.search, headers)) or bool(_find_name_columns(mapping, rows))
 
 
 def make_private(
     mapping: Mapping[str, str], columns: Iterable[str], rows: Sequence[Mapping[str, str]]
 ) -> dict[str, str]:
-    """The guessed mapping of a list of people, without anything public that names, reaches or locates them."""
+    """Adapt a guessed mapping so that nothing public names, reaches or locates the people listed."""
     private = dict(mapping)
     for column, target in mapping.items():
         if target in PRIVATE_TARGETS:
-            is_taken = target == "public_email" and "contact_email" in private.values()  # two addresses make none
+            # Two joined emails would be invalid.
+            is_taken = target == "public_email" and "contact_email" in private.values()
             private[column] = "" if is_taken else PRIVATE_TARGETS[target]
-        elif files.fold_name(column) in REMARK_HEADERS:
+        elif files.normalize_header(column) in REMARK_HEADERS:
             private[column] = ""
     private |= dict.fromkeys(_find_name_columns(mapping, rows), "contact_name")
     for column in columns:
-        if column not in private and set(files.fold_name(column).split()) - words.LINKING <= words.NAMES:
+        if (
+            column not in private
+            and set(files.normalize_header(column).split()) - synonyms.LINKING_WORDS <= synonyms.NAME_WORDS
+        ):
             private[column] = "contact_name"
     if "title" not in private.values():
         private |= dict(
             [
                 (column, "title")
                 for column, target in private.items()
-                if target == "text" and files.fold_name(column) in ACTIVITY_HEADERS
+                if target == "text" and files.normalize_header(column) in ACTIVITY_HEADERS
             ][:1]
         )
     return {column: target for column, target in private.items() if target}
@@ -98,7 +102,7 @@ def _find_name_columns(mapping: Mapping[str, str], rows: Sequence[Mapping[str, s
 
 def _is_person_name(value: str) -> bool:
     """True for "Mme Roux", "Anne Roux" or "ROUX Anne", but not "Salle Jean Moulin" or "Chez Anne"."""
-    parts = [files.fold_name(part).partition(" ")[0] for part in value.split()]
+    parts = [files.normalize_header(part).partition(" ")[0] for part in value.split()]
     if not 2 <= len(parts) <= 4:
         return False
     is_surname_first = len(parts) == 2 and parts[1] in GIVEN_NAMES and parts[0] not in PLACE_WORDS

@@ -1,10 +1,10 @@
-"""The list page in other formats: `exports.respond(request, filter, "csv")`."""
+"""Export a list page as JSON, CSV, GeoJSON or Atom: `exports.export_response(request, filter, "csv")`."""
 
-from boucle.commons.opendata.exports.respond import FORMATS, links, respond, wanted
+from boucle.commons.opendata.exports.responses import FORMATS, export_response, list_export_links, parse_format
 
 __all__ = [
     "FORMATS",
-    "links",
-    "respond",
-    "wanted",
+    "export_response",
+    "list_export_links",
+    "parse_format",
 ]

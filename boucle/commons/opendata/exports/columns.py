@@ -1,4 +1,4 @@
-"""The published columns: shared by every kind, then those of each kind. docs/reference/export-columns.md lists them."""
+"""Export columns, shared and per kind; listed in docs/reference/export-columns.md."""
 
 from collections.abc import Callable, Mapping
 from functools import lru_cache
@@ -13,39 +13,39 @@ from boucle.foundation.lifecycle import queries, registry
 from boucle.foundation.lifecycle.registry import Column
 
 
-def field(name: str) -> Callable[[Any], Any]:
+def _build_getter(name: str) -> Callable[[Any], Any]:
     return attrgetter(name)
 
 
-def url(record: Record) -> str:
-    return settings.ORIGIN.rstrip("/") + queries.kind_address(record.kind, record.reference)
+def build_record_url(record: Record) -> str:
+    return settings.ORIGIN.rstrip("/") + queries.build_detail_path(record.kind, record.reference)
 
 
-SHARED = (
+SHARED_COLUMNS = (
     Column("id", _("identifier that never changes (UUIDv7)"), lambda record: str(record.uid)),
-    Column("reference", _("short reference, said aloud or typed"), field("reference")),
-    Column("kind", _("kind of fiche"), field("kind")),
-    Column("title", _("title"), field("title")),
-    Column("text", _("description, Markdown"), field("text")),
-    Column("theme", _("theme, see /api/v1/themes"), field("theme")),
-    Column("territory", _("code of the commune or territory (INSEE, NIS)"), field("territory_code")),
-    Column("territory_name", _("its name"), field("territory_name")),
-    Column("address", _("public address"), field("address")),
-    Column("lat", _("latitude, degrees, WGS 84"), field("lat")),
-    Column("lon", _("longitude, degrees, WGS 84"), field("lon")),
-    Column("url", _("its page"), url),
-    Column("state", _("state: always published in open data"), field("state")),
-    Column("published_at", _("first published, UTC"), field("published_at")),
-    Column("verified_at", _("last said to be true, UTC"), field("verified_at")),
-    Column("review_on", _("day of its next check"), field("review_on")),
-    Column("licence", _("licence, SPDX identifier"), field("licence")),
-    Column("source", _("where it comes from"), field("source")),
-    Column("nature", _("real or planned; exercises never leave"), field("nature")),
-    Column("language", _("language of the text"), field("language")),
+    Column("reference", _("short reference, said aloud or typed"), _build_getter("reference")),
+    Column("kind", _("kind of fiche"), _build_getter("kind")),
+    Column("title", _("title"), _build_getter("title")),
+    Column("text", _("description, Markdown"), _build_getter("text")),
+    Column("theme", _("theme, see /api/v1/themes"), _build_getter("theme")),
+    Column("territory", _("code of the commune or territory (INSEE, NIS)"), _build_getter("territory_code")),
+    Column("territory_name", _("its name"), _build_getter("territory_name")),
+    Column("address", _("public address"), _build_getter("address")),
+    Column("lat", _("latitude, degrees, WGS 84"), _build_getter("lat")),
+    Column("lon", _("longitude, degrees, WGS 84"), _build_getter("lon")),
+    Column("url", _("its page"), build_record_url),
+    Column("state", _("state: always published in open data"), _build_getter("state")),
+    Column("published_at", _("first published, UTC"), _build_getter("published_at")),
+    Column("verified_at", _("last said to be true, UTC"), _build_getter("verified_at")),
+    Column("review_on", _("day of its next check"), _build_getter("review_on")),
+    Column("licence", _("licence, SPDX identifier"), _build_getter("licence")),
+    Column("source", _("where it comes from"), _build_getter("source")),
+    Column("nature", _("real or planned; exercises never leave"), _build_getter("nature")),
+    Column("language", _("language of the text"), _build_getter("language")),
 )
 
-# https://hxlstandard.org: an optional second row by which humanitarian partners join files
-HXL: Mapping[str, str] = {
+# https://hxlstandard.org: an optional second header row, used by humanitarian partners to join files.
+HXL_TAGS: Mapping[str, str] = {
     "id": "#meta+id",
     "reference": "#meta+code",
     "kind": "#activity+type",
@@ -77,22 +77,21 @@ HXL: Mapping[str, str] = {
 }
 
 
-def every() -> list[Column]:
-    """The shared columns, then those of every kind in the order of their numbers; a name used twice is written once."""
+def list_columns() -> list[Column]:
+    """Return the shared columns, then each kind's by kind number, without duplicate names."""
     kinds = sorted(registry.KINDS.values(), key=lambda kind: kind.number)
-    named = [*SHARED, *(column for kind in kinds for column in kind.columns)]
+    named = [*SHARED_COLUMNS, *(column for kind in kinds for column in kind.columns)]
     return list({column.name: column for column in reversed(named)}.values())[::-1]
 
 
 @lru_cache
-def readers(kind: str) -> tuple[tuple[str, ...], tuple[Callable[[Any], Any], ...]]:
-    """The names of the columns of a kind, and how to read each from a record."""
-    own = {column.name: column.read for column in registry.kind(kind).columns}
-    found = {**{column.name: column.read for column in SHARED}, **own}
+def get_column_getters(kind: str) -> tuple[tuple[str, ...], tuple[Callable[[Any], Any], ...]]:
+    """Return a kind's column names and their getters."""
+    own = {column.name: column.read for column in registry.get_kind(kind).columns}
+    found = {**{column.name: column.read for column in SHARED_COLUMNS}, **own}
     return tuple(found), tuple(found.values())
 
 
-def values(record: Record) -> dict[str, Any]:
-    """One record as names and values, in the order of the columns of its kind."""
-    names, reads = readers(record.kind)
-    return dict(zip(names, [read(record) for read in reads], strict=True))
+def serialize_record(record: Record) -> dict[str, Any]:
+    names, getters = get_column_getters(record.kind)
+    return dict(zip(names, [read(record) for read in getters], strict=True))

@@ -1,4 +1,4 @@
-"""docs/reference/export-columns.md, written from the columns themselves."""
+"""Generate docs/reference/export-columns.md from the column definitions."""
 
 from collections.abc import Sequence
 
@@ -17,15 +17,15 @@ in CSV a list is separated by `|`.
 """
 
 
-def markdown() -> str:
-    """The whole page, in English."""
+def render_markdown() -> str:
+    """Always in English."""
     with translation.override("en"):
-        tables = [write_columns_table("Every kind", columns.SHARED)]
+        tables = [_render_columns_table("Every kind", columns.SHARED_COLUMNS)]
         kinds = sorted(registry.KINDS.values(), key=lambda kind: kind.number)
-        tables += [write_columns_table(f"Kind `{kind.code}`", kind.columns) for kind in kinds if kind.url_name]
+        tables += [_render_columns_table(f"Kind `{kind.code}`", kind.columns) for kind in kinds if kind.url_name]
         return HEAD + "\n".join(tables)
 
 
-def write_columns_table(title: str, listed: Sequence[Column]) -> str:
-    rows = [f"| `{column.name}` | {column.meaning} | {columns.HXL.get(column.name, '')} |" for column in listed]
+def _render_columns_table(title: str, listed: Sequence[Column]) -> str:
+    rows = [f"| `{column.name}` | {column.meaning} | {columns.HXL_TAGS.get(column.name, '')} |" for column in listed]
     return "\n".join([f"## {title}", "", "| column | meaning | HXL |", "|---|---|---|", *rows, ""])

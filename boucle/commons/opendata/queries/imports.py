@@ -1,4 +1,4 @@
-"""Reads for imports: what a file's columns may become, which themes may be meant, how far a run is."""
+"""Import reads: column targets, available themes, samples and progress."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -10,90 +10,92 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext, override
 from django.utils.translation import gettext_lazy as _
 
-from boucle.commons.opendata.engine import mapping, words
-from boucle.commons.opendata.engine.cells import cut_title
+from boucle.commons.opendata.engine import mapping, synonyms
+from boucle.commons.opendata.engine.cells import truncate_title
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 
-OWN_TARGETS = {
-    words.ID: _("identifier in the file"),
-    words.POSTAL_CODE: _("postal code"),
-    words.KEYWORDS: _("keywords"),
-    words.DETAILS: _("details, shown where a row has no description"),
+IMPORT_ONLY_TARGETS = {
+    synonyms.ID: _("identifier in the file"),
+    synonyms.POSTAL_CODE: _("postal code"),
+    synonyms.KEYWORDS: _("keywords"),
+    synonyms.DETAILS: _("details, shown where a row has no description"),
     "contact_name": _("who to reach, never shown"),
     "contact_email": _("private e-mail, never shown"),
     "contact_phone": _("private telephone, never shown"),
     "contact_street": _("home address, never shown"),
-    words.SOURCE: _("where the row comes from, shown"),
+    synonyms.SOURCE: _("where the row comes from, shown"),
 }
-NOT_OFFERED = {
+EXCLUDED_FIELDS = {
     "territory", "always", "opens", "closes", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday",
     "sunday",
 }  # fmt: skip
-SAMPLE = 5
-PRIVACY_SAMPLE = 50
-MOST_CATEGORIES = 200
+SAMPLE_SIZE = 5
+PRIVACY_SAMPLE_SIZE = 50
+MAX_CATEGORIES = 200
 
 
-def form_class(kind: str) -> type[forms.Form]:
-    """The form by which this kind is written: the page's, the API's and the import's."""
-    found: type[forms.Form] = import_string(registry.kind(kind).form_class)
+def get_form_class(kind: str) -> type[forms.Form]:
+    """Return the kind's form, shared by its page, the API and imports."""
+    found: type[forms.Form] = import_string(registry.get_kind(kind).form_class)
     return found
 
 
-def importable_kinds() -> list[registry.Kind]:
+def list_importable_kinds() -> list[registry.Kind]:
     return [kind for kind in sorted(registry.KINDS.values(), key=lambda kind: kind.number) if kind.form_class]
 
 
-def targets(kind: str) -> dict[str, Any]:
-    """What a column may become, with its label: the fields of the kind's form, and what only a file has."""
-    fields = form_class(kind).base_fields
-    labels = registry.kind(kind).labels
-    own = {name: labels.get(name) or field.label or name for name, field in fields.items() if name not in NOT_OFFERED}
-    return {**own, **OWN_TARGETS}
+def get_targets(kind: str) -> dict[str, Any]:
+    """Map each possible column target to its label: the kind's form fields, plus import-only ones."""
+    fields = get_form_class(kind).base_fields
+    labels = registry.get_kind(kind).labels
+    own = {
+        name: labels.get(name) or field.label or name for name, field in fields.items() if name not in EXCLUDED_FIELDS
+    }
+    return {**own, **IMPORT_ONLY_TARGETS}
 
 
-def list_choices(kind: str) -> dict[str, dict[str, list[str]]]:
-    """For each field with a list of values, except themes: what each value is called, in both languages."""
-    fields = form_class(kind).base_fields.items()
+def get_choice_labels(kind: str) -> dict[str, dict[str, list[str]]]:
+    """Map each choice field except `theme` to its values' French and English labels."""
+    fields = get_form_class(kind).base_fields.items()
     listed: dict[str, Any] = {
         name: field for name, field in fields if isinstance(field, forms.ChoiceField) and name != "theme"
     }
-    choices: dict[str, dict[str, list[str]]] = {name: {} for name in listed if name not in NOT_OFFERED}
+    choices: dict[str, dict[str, list[str]]] = {name: {} for name in listed if name not in EXCLUDED_FIELDS}
     for language in ("fr", "en"):
         with override(language):
-            for name, called in choices.items():
+            for name, labels_by_value in choices.items():
                 for value, label in listed[name].choices:
-                    called.setdefault(str(value), []).append(str(label))
-    return {name: called for name, called in choices.items() if called}
+                    labels_by_value.setdefault(str(value), []).append(str(label))
+    return {name: labels_by_value for name, labels_by_value in choices.items() if labels_by_value}
 
 
-def theme_words(situation: Situation | None) -> list[mapping.ThemeWords]:
-    """The themes that a row may have: those of the situation and those below them, or all."""
+def list_theme_names(situation: Situation | None) -> list[mapping.ThemeNames]:
+    """Return the situation's themes and their descendants, or all themes."""
 
-    def walk(branches: Sequence[situations.Branch], above: str) -> Iterator[mapping.ThemeWords]:
+    def walk(branches: Sequence[situations_queries.Branch], parent: str) -> Iterator[mapping.ThemeNames]:
         for branch in branches:
-            yield mapping.ThemeWords(branch.theme.slug, above, (branch.theme.name_fr, branch.theme.name_en))
+            yield mapping.ThemeNames(branch.theme.slug, parent, (branch.theme.name_fr, branch.theme.name_en))
             yield from walk(branch.children, branch.theme.slug)
 
-    return list(walk(situations.offered_themes(situation), ""))
+    return list(walk(situations_queries.list_offered_themes(situation), ""))
 
 
-def samples(run: ImportRun) -> list[ImportRow]:
-    return list(run.rows.filter(problem="")[:SAMPLE])
+def list_sample_rows(run: ImportRun) -> list[ImportRow]:
+    return list(run.rows.filter(problem="")[:SAMPLE_SIZE])
 
 
 def list_sample_cells(run: ImportRun) -> list[dict[str, str]]:
-    return list(run.rows.filter(problem="").values_list("cells", flat=True)[:PRIVACY_SAMPLE])
+    return list(run.rows.filter(problem="").values_list("cells", flat=True)[:PRIVACY_SAMPLE_SIZE])
 
 
-def say_notes(run: ImportRun) -> list[str]:
-    """What was understood of the file, in the reader's language."""
-    notes = [gettext(sentence) % values for sentence, values in run.notes]
+def format_notes(run: ImportRun) -> list[str]:
+    """Return the run's parser and privacy notes in the active language."""
+    notes = [gettext(message) % values for message, values in run.notes]
     if run.lists_people:
         notes.append(gettext("This looks like a list of people: their contact details are private by default."))
     if (
@@ -105,53 +107,53 @@ def say_notes(run: ImportRun) -> list[str]:
     return notes
 
 
-def survey_rows(run: ImportRun) -> tuple[list[str], list[str]]:
-    """The categories that the file uses, in its order, at most two hundred; and what recognises no row alone: titles
-    that come more than once, identifiers that several things share."""
+def scan_rows(run: ImportRun) -> tuple[list[str], list[str]]:
+    """Return the file's categories (up to MAX_CATEGORIES, in order) and its ambiguous titles and identifiers."""
     categories: dict[str, None] = {}
     titles: Counter[str] = Counter()
-    named: dict[str, int] = {}  # identifier → the first title under it, as a number that takes less room
+    named: dict[str, int] = {}  # identifier → hash of its first title, to save memory
     shared: dict[str, None] = {}
     columns = {
         target: [column for column, each in run.mapping.items() if each == target]
-        for target in ("theme", "title", words.ID)
+        for target in ("theme", "title", synonyms.ID)
     }
     for cells in run.rows.filter(problem="").values_list("cells", flat=True).iterator(chunk_size=500):
-        said = ", ".join(cells[column] for column in columns["theme"] if cells.get(column))
-        if said and len(categories) < MOST_CATEGORIES:
-            categories.setdefault(said)
-        title = "".join(cut_title(cells[column])[0] for column in columns["title"] if cells.get(column))
+        content = ", ".join(cells[column] for column in columns["theme"] if cells.get(column))
+        if content and len(categories) < MAX_CATEGORIES:
+            categories.setdefault(content)
+        title = "".join(truncate_title(cells[column])[0] for column in columns["title"] if cells.get(column))
         titles.update([title] if title else [])
-        for column in columns[words.ID]:
+        for column in columns[synonyms.ID]:
             if cells.get(column) and named.setdefault(cells[column], hash(title)) != hash(title):
                 shared.setdefault(cells[column])
     return list(categories), [*(title for title, count in titles.items() if count > 1), *shared]
 
 
-def guess_usual_theme(run: ImportRun, themes: Sequence[mapping.ThemeWords]) -> str:
-    """What a list without a column of themes is about: most of its first rows, else its name; else empty."""
-    telling = [column for column, target in run.mapping.items() if target in ("title", "text", words.KEYWORDS)]
-    rows = run.rows.filter(problem="").values_list("cells", flat=True)[:MOST_CATEGORIES]
-    said = [" ".join(cells[column] for column in telling if cells.get(column)) for cells in rows]
-    guessed = Counter(mapping.guess_theme(each, themes) for each in said)
+def guess_default_theme(run: ImportRun, themes: Sequence[mapping.ThemeNames]) -> str:
+    """For a file without a theme column: the majority theme of its first rows, else that of its source name."""
+    text_columns = [column for column, target in run.mapping.items() if target in ("title", "text", synonyms.KEYWORDS)]
+    rows = run.rows.filter(problem="").values_list("cells", flat=True)[:MAX_CATEGORIES]
+    content = [" ".join(cells[column] for column in text_columns if cells.get(column)) for cells in rows]
+    guessed = Counter(mapping.guess_theme(each, themes) for each in content)
     del guessed[""]
     slug, count = next(iter(guessed.most_common(1)), ("", 0))
-    return slug if 2 * count > len(said) else mapping.guess_theme(run.source, themes) or slug
+    return slug if 2 * count > len(content) else mapping.guess_theme(run.source, themes) or slug
 
 
-def counts(run: ImportRun) -> dict[str, int]:
-    """Rows by outcome, and `waiting`: those not looked at yet. They add up to `run.total`."""
+def count_outcomes(run: ImportRun) -> dict[str, int]:
+    """Count rows by outcome, plus the unprocessed ones as `waiting`; they sum to `run.total`."""
     each = {outcome.value: Count("pk", filter=Q(outcome=outcome.value)) for outcome in Outcome}
     found: dict[str, int] = run.rows.aggregate(**each, waiting=Count("pk", filter=Q(outcome="")))
     return found
 
 
-def runs_to_do() -> list[int]:
+def list_pending_run_ids() -> list[int]:
     return list(
-        ImportRun.objects.filter(stage__in=[Stage.TRYING, Stage.WAITING]).order_by("id").values_list("pk", flat=True)
+        ImportRun.objects.filter(stage__in=[Stage.DRY_RUNNING, Stage.WAITING])
+        .order_by("id")
+        .values_list("pk", flat=True)
     )
 
 
-def report(run: ImportRun) -> Iterator[ImportRow]:
-    """Every row in the file's order, a few at a time."""
+def iter_report_rows(run: ImportRun) -> Iterator[ImportRow]:
     return run.rows.select_related("contribution").order_by("number").iterator(chunk_size=500)

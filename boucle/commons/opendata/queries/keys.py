@@ -1,18 +1,18 @@
-"""Who a bearer is: the key of a program, or the secret of one fiche."""
+"""Resolve a bearer token to an API key or a fiche."""
 
 from boucle.commons.opendata.models import ApiKey
 from boucle.foundation.core import ids
-from boucle.foundation.lifecycle import queries as lifecycle
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
 
 
-def key_of(token: str) -> ApiKey | None:
-    """The key that this is, unless it was revoked."""
+def find_api_key(token: str) -> ApiKey | None:
+    """Revoked keys are ignored."""
     keys = ApiKey.objects.select_related("territory")
-    return keys.filter(secret_hash=ids.digest(token), revoked_at__isnull=True).first()
+    return keys.filter(secret_hash=ids.hash_secret(token), revoked_at__isnull=True).first()
 
 
-def followed(token: str) -> tuple[Contribution, str] | None:
-    """The fiche whose secret this is, with the secret itself: whoever holds it acts as its author."""
-    contribution = lifecycle.by_secret(token)
+def find_by_secret(token: str) -> tuple[Contribution, str] | None:
+    """Return (fiche, secret), or None; the holder of the secret acts as the author."""
+    contribution = lifecycle_queries.find_by_secret(token)
     return (contribution, token) if contribution is not None else None

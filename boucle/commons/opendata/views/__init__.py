@@ -1,1 +1,1 @@
-"""Pages of open data: the import of files."""
+"""File import views."""

@@ -1,4 +1,4 @@
-"""A file on its way in: choose it, say what its columns mean, try, import, read the report."""
+"""Import wizard: upload, mapping, dry run, import and report."""
 
 import uuid
 from collections.abc import Iterator
@@ -12,80 +12,80 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.commons.opendata import actions, queries, rules
 from boucle.commons.opendata.enums import Outcome, Stage
-from boucle.commons.opendata.forms import ColumnsForm, FileForm
+from boucle.commons.opendata.forms import MappingForm, UploadForm
 from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import csv_writer, downloads
-from boucle.foundation.situations import queries as situations
-from boucle.foundation.situations.views import standing
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 METHODS = ["GET", "HEAD", "POST"]
-WORKING = (Stage.TRYING, Stage.WAITING)
-SHOWN = 100  # rows on the page; the file of the report has them all
-RECENT = 10
+RUNNING_STAGES = (Stage.DRY_RUNNING, Stage.WAITING)
+MAX_ROWS_SHOWN = 100  # the CSV report has them all
+MAX_RECENT_RUNS = 10
 
 
 @login_required
 @require_http_methods(METHODS)
-def choose_file(request: HttpRequest, slug: str) -> HttpResponse:
-    """Chooses a file; it is read at once, and nothing is written but its rows."""
-    territory = entrusted(request, slug)
-    form = FileForm(request.POST if request.method == "POST" else None, request.FILES or None, territory=territory)
+def upload_file(request: HttpRequest, slug: str) -> HttpResponse:
+    """Upload a file and parse it into an import run. No fiche is created yet."""
+    territory = require_import_territory(request, slug)
+    form = UploadForm(request.POST if request.method == "POST" else None, request.FILES or None, territory=territory)
     if request.method == "POST" and form.is_valid():
         try:
-            run = read_uploaded(form, territory, request)
+            run = _create_run_from_form(form, territory, request)
             return redirect("opendata:import_run", slug=slug, uid=run.uid)
-        except rules.Refused as error:
+        except rules.ImportRefusedError as error:
             form.add_error("file", str(error))
-    runs = ImportRun.objects.filter(territory=territory)[:RECENT]
+    runs = ImportRun.objects.filter(territory=territory)[:MAX_RECENT_RUNS]
     status = 422 if form.errors else 200
     return render(request, "opendata/import.html", {"form": form, "runs": runs}, status=status)
 
 
-def read_uploaded(form: FileForm, territory: Territory, request: HttpRequest) -> ImportRun:
-    chosen = form.cleaned_data
+def _create_run_from_form(form: UploadForm, territory: Territory, request: HttpRequest) -> ImportRun:
+    cleaned = form.cleaned_data
     assert isinstance(request.user, User), "login_required lets nobody else in"
-    return actions.read_file(
-        file=chosen["file"].file,
-        name=chosen["file"].name or "",
+    return actions.create_run(
+        file=cleaned["file"].file,
+        name=cleaned["file"].name or "",
         territory=territory,
-        situation=chosen["situation"],
-        kind=chosen["kind"],
+        situation=cleaned["situation"],
+        kind=cleaned["kind"],
         user=request.user,
-        sheet=chosen["sheet"],
+        sheet=cleaned["sheet"],
     )
 
 
 @login_required
 @require_http_methods(METHODS)
-def run_page(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
-    """What the file is at: its columns wait, it is worked on, or its report is there."""
-    run = entrusted_run(request, slug, uid)
-    if run.stage in WORKING:
-        return render(request, "opendata/import_progress.html", progress(run))
+def run_detail(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
+    """Show an import's mapping form, progress or report, depending on its stage."""
+    run = _get_run_or_404(request, slug, uid)
+    if run.stage in RUNNING_STAGES:
+        return render(request, "opendata/import_progress.html", _build_progress_context(run))
     if run.stage in (Stage.DONE, Stage.STOPPED):
-        return render(request, "opendata/import_report.html", report(run))
-    form = ColumnsForm(request.POST if request.method == "POST" else None, run=run)
+        return render(request, "opendata/import_report.html", _build_report_context(run))
+    form = MappingForm(request.POST if request.method == "POST" else None, run=run)
     if request.method == "POST" and form.is_valid():
         try:
-            return decide_columns(request, run, form)
-        except rules.Refused as error:
+            return _save_and_start(request, run, form)
+        except rules.ImportRefusedError as error:
             form.add_error(None, str(error))
-    context = {**report(run), "form": form, "columns": list_column_choices(form, run)}
+    context = {**_build_report_context(run), "form": form, "columns": _list_column_choices(form, run)}
     return render(request, "opendata/import_columns.html", context, status=422 if form.errors else 200)
 
 
-def decide_columns(request: HttpRequest, run: ImportRun, form: ColumnsForm) -> HttpResponse:
-    actions.set_choices(run=run, choices=form.choices())
-    (actions.go if "go" in request.POST else actions.try_run)(run=run)
+def _save_and_start(request: HttpRequest, run: ImportRun, form: MappingForm) -> HttpResponse:
+    actions.save_choices(run=run, choices=form.choices())
+    (actions.start_import if "go" in request.POST else actions.start_dry_run)(run=run)
     return redirect("opendata:import_run", slug=run.territory.slug, uid=run.uid)
 
 
-def list_column_choices(form: ColumnsForm, run: ImportRun) -> list[dict[str, Any]]:
-    """Each column with its choice and what its first rows hold."""
-    rows = queries.samples(run)
+def _list_column_choices(form: MappingForm, run: ImportRun) -> list[dict[str, Any]]:
+    """Return each column with its form field and sample values."""
+    rows = queries.list_sample_rows(run)
     return [
         {"name": name, "field": field, "samples": [row.cells[name][:60] for row in rows if row.cells.get(name)][:3]}
         for name, field in form.column_fields()
@@ -94,72 +94,74 @@ def list_column_choices(form: ColumnsForm, run: ImportRun) -> list[dict[str, Any
 
 @login_required
 @require_safe
-def progress_part(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
-    """The progress bar alone; once the work is done it sends the page to the report."""
-    run = entrusted_run(request, slug, uid)
-    response = render(request, "opendata/import_bar.html", progress(run))
-    if run.stage not in WORKING:
+def run_progress(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
+    """Render the progress bar fragment, redirecting to the report when the run ends."""
+    run = _get_run_or_404(request, slug, uid)
+    response = render(request, "opendata/import_bar.html", _build_progress_context(run))
+    if run.stage not in RUNNING_STAGES:
         response["HX-Redirect"] = reverse("opendata:import_run", args=[slug, uid])
     return response
 
 
-def progress(run: ImportRun) -> dict[str, Any]:
-    counts = queries.counts(run)
+def _build_progress_context(run: ImportRun) -> dict[str, Any]:
+    counts = queries.count_outcomes(run)
     return {"run": run, "counts": counts, "done": run.total - counts["waiting"]}
 
 
-def report(run: ImportRun) -> dict[str, Any]:
-    counts = queries.counts(run)
+def _build_report_context(run: ImportRun) -> dict[str, Any]:
+    counts = queries.count_outcomes(run)
     rows = run.rows.exclude(sentence="").select_related("contribution").order_by("-has_personal_data", "number")
     return {
         "run": run,
         "outcomes": [(outcome, counts[outcome.value]) for outcome in Outcome],
-        "is_tried": run.stage == Stage.TRIED,
-        "told": list(rows[:SHOWN]),
+        "is_tried": run.stage == Stage.DRY_RUN_DONE,
+        "told": list(rows[:MAX_ROWS_SHOWN]),
         "told_total": rows.count(),
-        "notes": queries.say_notes(run),
+        "notes": queries.format_notes(run),
     }
 
 
 @login_required
 @require_safe
-def report_file(request: HttpRequest, slug: str, uid: uuid.UUID) -> StreamingHttpResponse:
-    """Every row of the file and what became of it, as CSV."""
-    run = entrusted_run(request, slug, uid)
-    response = StreamingHttpResponse(csv_writer.stream_rows(report_lines(run)), content_type=csv_writer.CONTENT_TYPE)
+def download_report(request: HttpRequest, slug: str, uid: uuid.UUID) -> StreamingHttpResponse:
+    """Download every row's outcome as CSV."""
+    run = _get_run_or_404(request, slug, uid)
+    response = StreamingHttpResponse(
+        csv_writer.stream_rows(_iter_report_lines(run)), content_type=csv_writer.CONTENT_TYPE
+    )
     return downloads.as_file(response, f"import-{run.pk}.csv")
 
 
-def report_lines(run: ImportRun) -> Iterator[list[object]]:
+def _iter_report_lines(run: ImportRun) -> Iterator[list[object]]:
     yield ["row", "outcome", "title", "sentence", "reference"]
-    for row in queries.report(run):
+    for row in queries.iter_report_rows(run):
         yield [row.number, row.outcome, row.title, row.sentence, row.contribution.reference if row.contribution else ""]
 
 
 @login_required
 @require_POST
-def forget(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
-    """Stops a run that works; forgets the file of one that does not. What it made stays."""
-    run = entrusted_run(request, slug, uid)
-    if run.stage in WORKING:
-        actions.stop(run=run)
+def stop_or_delete_run(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
+    """Stop a running import, or delete one that is not running. Imported fiches stay."""
+    run = _get_run_or_404(request, slug, uid)
+    if run.stage in RUNNING_STAGES:
+        actions.stop_run(run=run)
         return redirect("opendata:import_run", slug=slug, uid=uid)
-    actions.drop_run(run=run)
+    actions.delete_run(run=run)
     return redirect("opendata:import", slug=slug)
 
 
-def entrusted(request: HttpRequest, slug: str) -> Territory:
-    """Raises Http404, or PermissionDenied for whoever does not coordinate the territory."""
-    territory = territories.by_slug(slug)
+def require_import_territory(request: HttpRequest, slug: str) -> Territory:
+    """Return the territory and set the page context; raises Http404, or PermissionDenied for non-coordinators."""
+    territory = territories_queries.find_by_slug(slug)
     if territory is None:
         raise Http404
     rules.check_import(request.user, territory)
-    standing.stand(request, territory, situations.current(territory))
+    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
     return territory
 
 
-def entrusted_run(request: HttpRequest, slug: str, uid: uuid.UUID) -> ImportRun:
-    territory = entrusted(request, slug)
+def _get_run_or_404(request: HttpRequest, slug: str, uid: uuid.UUID) -> ImportRun:
+    territory = require_import_territory(request, slug)
     run = ImportRun.objects.select_related("territory", "situation").filter(territory=territory, uid=uid).first()
     if run is None:
         raise Http404

@@ -1,1 +1,1 @@
-"""How much a territory has, what people look for there, and how many pages are read."""
+"""Territory statistics: published content, searches and page views."""

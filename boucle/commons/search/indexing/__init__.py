@@ -1,1 +1,1 @@
-"""The index: shelves, documents and words of every contribution that is public."""
+"""Maintain the search index: index rows, documents and terms of public contributions."""

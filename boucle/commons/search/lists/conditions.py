@@ -1,4 +1,4 @@
-"""What narrows a shelf, as SQL that both engines read, for a filter of one kind or of all. `s` is the shelf's row."""
+"""Portable SQL conditions on the search index, whose row is aliased `s`."""
 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
@@ -16,13 +16,13 @@ from boucle.foundation.core import tiles
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.models import Territory
 
-TOP = 1 << 62  # above every key
-COUNTED = 1000  # beyond, a count is "more than 1,000": nobody reads so far, and counting would cost more than reading
+MAX_KEY = 1 << 62  # above every key
+COUNT_LIMIT = 1000  # beyond, show "more than 1,000": counting would cost more than reading
 Ranges = list[tuple[int, int]]
 
 
-class AnyFilter(Protocol):
-    """Rows of some lanes, in one territory and under one theme, and what narrows them."""
+class FilterProtocol(Protocol):
+    """What the SQL builders need from a single-kind or global filter."""
 
     @property
     def q(self) -> str: ...
@@ -34,7 +34,7 @@ class AnyFilter(Protocol):
     def narrowest(self) -> Territory: ...  # where the rows must lie
 
     @property
-    def lanes(self) -> tuple[int, ...]: ...  # see engine.lane
+    def lanes(self) -> tuple[int, ...]: ...  # see engine.compute_lane
 
     @property
     def theme(self) -> Theme | None: ...
@@ -52,10 +52,10 @@ class AnyFilter(Protocol):
     def box(self) -> tiles.Box | None: ...
 
     @property
-    def since(self) -> datetime | None: ...  # of the last check
+    def since(self) -> datetime | None: ...  # of the last verification
 
     @property
-    def until(self) -> datetime | None: ...  # of the last check, not included
+    def until(self) -> datetime | None: ...  # exclusive
 
     @property
     def extras(self) -> tuple[tuple[str, str], ...]: ...
@@ -69,13 +69,13 @@ class AnyFilter(Protocol):
     @property
     def after(self) -> Cursor | None: ...
 
-    def fitting(self) -> Sequence[QuerySet[Any]]: ...  # contributions that the extras keep, in pieces; none: all
+    def get_extra_querysets(self) -> Sequence[QuerySet[Any]]: ...  # rows that the extras match, OR-ed; empty: all
 
     def to_query(self, **changes: object) -> str: ...
 
 
 class FoundRow(NamedTuple):
-    """A row and what the order compares: its rank, its score, or minus its decimetres."""
+    """A contribution id and its sort key: rank, score, or negated distance in decimetres."""
 
     key: int
     id: int
@@ -87,25 +87,25 @@ def fetch_rows(sql: str, parameters: Sequence[Any]) -> list[Any]:
         return list(cursor.fetchall())
 
 
-def take_beside(rows: Iterable[FoundRow], after: Cursor | None, number: int) -> list[FoundRow]:
-    """The first rows after a cursor (before it, nearest first, when it goes back), out of all rows."""
+def slice_at_cursor(rows: Iterable[FoundRow], after: Cursor | None, number: int) -> list[FoundRow]:
+    """Return the first rows after the cursor or, going back, before it and nearest first."""
     if after is None:
         return sorted(rows, reverse=True)[:number]
-    mark = FoundRow(after.key, after.id)
+    anchor = FoundRow(after.key, after.id)
     if after.is_back:
-        return sorted(row for row in rows if row > mark)[:number]
-    return sorted((row for row in rows if row < mark), reverse=True)[:number]
+        return sorted(row for row in rows if row > anchor)[:number]
+    return sorted((row for row in rows if row < anchor), reverse=True)[:number]
 
 
 @dataclass
 class Conditions:
-    """Pieces of a WHERE joined by AND, with their parameters in order. Typed text is only ever a parameter."""
+    """WHERE clauses joined by AND, with their parameters. User input is only ever a parameter."""
 
     pieces: list[str] = field(default_factory=list)
     parameters: list[Any] = field(default_factory=list)
 
-    def add(self, piece: str, *parameters: Any) -> "Conditions":
-        self.pieces.append(piece)
+    def add(self, clause: str, *parameters: Any) -> "Conditions":
+        self.pieces.append(clause)
         self.parameters.extend(parameters)
         return self
 
@@ -117,32 +117,34 @@ class Conditions:
         return " AND ".join(self.pieces) or "1 = 1"
 
 
-def match_address(search_filter: AnyFilter) -> Conditions:
+def match_index_key(search_filter: FilterProtocol) -> Conditions:
     lanes = search_filter.lanes
     lane = "s.lane = %s" if len(lanes) == 1 else f"s.lane IN ({','.join(['%s'] * len(lanes))})"
-    return Conditions().add(f"{lane} AND s.territory_id = %s AND s.theme_id = %s", *lanes, *find_shelf(search_filter))
+    return Conditions().add(
+        f"{lane} AND s.territory_id = %s AND s.theme_id = %s", *lanes, *get_territory_and_theme(search_filter)
+    )
 
 
-def find_shelf(search_filter: AnyFilter) -> tuple[int, int]:
-    """Territory and theme (0 for all) under which every row that fits stands."""
+def get_territory_and_theme(search_filter: FilterProtocol) -> tuple[int, int]:
+    """Return the ids under which matching rows are indexed; theme 0 means all."""
     return search_filter.narrowest.pk, search_filter.theme.pk if search_filter.theme else 0
 
 
-def match_age(search_filter: AnyFilter) -> Conditions:
+def match_age(search_filter: FilterProtocol) -> Conditions:
     conditions, since, until = Conditions(), search_filter.since, search_filter.until
     if since is not None:
-        conditions.add("s.rank >= %s", count_milliseconds(since))
-    return conditions if until is None else conditions.add("s.rank < %s", count_milliseconds(until))
+        conditions.add("s.rank >= %s", to_milliseconds(since))
+    return conditions if until is None else conditions.add("s.rank < %s", to_milliseconds(until))
 
 
-def count_milliseconds(moment: datetime) -> int:
-    return round(moment.timestamp() * 1000)
+def to_milliseconds(timestamp: datetime) -> int:
+    return round(timestamp.timestamp() * 1000)
 
 
-def match_extras(search_filter: AnyFilter) -> Conditions:
-    """The filters of the kind, which speak of contributions, for that of the row."""
+def match_extras(search_filter: FilterProtocol) -> Conditions:
+    """Apply the kind's own filters as EXISTS subqueries on the row's contribution."""
     conditions = Conditions()
-    for rows in search_filter.fitting():
+    for rows in search_filter.get_extra_querysets():
         sql, parameters = rows.filter(pk=RawSQL("s.contribution_id", ())).values("pk").query.sql_with_params()
         conditions.add(f"EXISTS ({sql})", *parameters)
     return (
@@ -152,73 +154,75 @@ def match_extras(search_filter: AnyFilter) -> Conditions:
     )
 
 
-def mark_fitting(
-    search_filter: AnyFilter, inner: str, parameters: Sequence[Any], columns: str
+def add_extras_column(
+    search_filter: FilterProtocol, inner: str, parameters: Sequence[Any], columns: str
 ) -> tuple[str, list[Any]]:
-    """The rows of a bounded query with, last, whether the filters of the kind keep them: however few they keep, no more
-    is read than the query says."""
-    kept = match_extras(search_filter)
-    return f"SELECT {columns}, ({kept.sql}) FROM ({inner}) s", [*kept.parameters, *parameters]
+    """Append to a bounded query a column telling whether the kind's filters match.
+
+    Unlike a WHERE, it never reads past the query's limit, however few rows match.
+    """
+    extras = match_extras(search_filter)
+    return f"SELECT {columns}, ({extras.sql}) FROM ({inner}) s", [*extras.parameters, *parameters]
 
 
-def match_area(search_filter: AnyFilter) -> Conditions:
-    """The box of the map, and the box around the circle that is asked for."""
+def _match_area(search_filter: FilterProtocol) -> Conditions:
+    """Match the map's box and the circle's bounding box."""
     conditions = Conditions()
     if search_filter.box is not None:
-        # The sign keeps the tile off the index: see `join_ranges`.
-        conditions.add("+s.tile >= 0 AND +s.tile < %s", engine.APPROXIMATE)
+        # Unary plus stops SQLite from using the tile index: see `join_ranges`.
+        conditions.add("+s.tile >= 0 AND +s.tile < %s", engine.APPROXIMATE_OFFSET)
         conditions = conditions.join(match_box(search_filter.box))
-    around = find_circle_box(search_filter)
+    around = _find_circle_box(search_filter)
     if around is not None:
         masked = match_box(around)
-        conditions.add(f"(+s.tile = {engine.NOWHERE} OR {masked.sql})", *masked.parameters)
+        conditions.add(f"(+s.tile = {engine.NO_TILE} OR {masked.sql})", *masked.parameters)
     return conditions
 
 
-def find_circle_box(search_filter: AnyFilter) -> tiles.Box | None:
+def _find_circle_box(search_filter: FilterProtocol) -> tiles.Box | None:
     if search_filter.point is None or search_filter.distance is None:
         return None
-    return tiles.around(*search_filter.point, search_filter.distance * 1000)
+    return tiles.box_around(*search_filter.point, search_filter.distance * 1000)
 
 
 def match_box(box: tiles.Box) -> Conditions:
-    """Exact to the tile (about 2 m): an order of masked Morton codes is an order of columns or rows."""
-    left, right, top, bottom = engine.box_masks(box)
-    conditions = Conditions().add("(s.tile & %s) BETWEEN %s AND %s", engine.COLUMN_BITS, left, right)
-    return conditions.add("(s.tile & %s) BETWEEN %s AND %s", engine.ROW_BITS, top, bottom)
+    """Exact to the tile (about 2 m): masked Morton codes sort by column or by row."""
+    left, right, top, bottom = engine.compute_box_masks(box)
+    conditions = Conditions().add("(s.tile & %s) BETWEEN %s AND %s", engine.COLUMN_MASK, left, right)
+    return conditions.add("(s.tile & %s) BETWEEN %s AND %s", engine.ROW_MASK, top, bottom)
 
 
-def list_ranges(box: tiles.Box, *, is_exact: bool) -> Ranges:
-    """The ranges of tiles that cover a box, and a little more; unless exact, with what only says its commune."""
+def list_tile_ranges(box: tiles.Box, *, is_exact: bool) -> Ranges:
+    """Return tile ranges covering at least a box; unless `is_exact`, also those of commune-only rows."""
     ranges = tiles.box_ranges(box)
     if is_exact:
         return ranges
-    return ranges + [(first + engine.APPROXIMATE, last + engine.APPROXIMATE) for first, last in ranges]
+    return ranges + [(first + engine.APPROXIMATE_OFFSET, last + engine.APPROXIMATE_OFFSET) for first, last in ranges]
 
 
-def list_area_ranges(search_filter: AnyFilter) -> Ranges | None:
-    """The ranges of the smaller of the areas asked for, or None when nothing bounds the place."""
+def list_area_ranges(search_filter: FilterProtocol) -> Ranges | None:
+    """Return the tile ranges of the map's box, else of the circle, else None."""
     if search_filter.box is not None:
-        return list_ranges(search_filter.box, is_exact=True)
-    around = find_circle_box(search_filter)
-    return None if around is None else [*list_ranges(around, is_exact=False), (engine.NOWHERE, engine.NOWHERE)]
+        return list_tile_ranges(search_filter.box, is_exact=True)
+    around = _find_circle_box(search_filter)
+    return None if around is None else [*list_tile_ranges(around, is_exact=False), (engine.NO_TILE, engine.NO_TILE)]
 
 
-def join_ranges(some: Ranges) -> tuple[str, str]:
-    """Tables and condition that read a shelf range after range. Written as a list of OR, SQLite would read it whole."""
-    values = ",".join(f"({first},{last})" for first, last in some)
+def join_ranges(ranges: Ranges) -> tuple[str, str]:
+    """Return tables and a condition that scan the index range by range; with ORs, SQLite would scan it all."""
+    values = ",".join(f"({first},{last})" for first, last in ranges)
     tables = f"(VALUES {values}) r CROSS JOIN search_shelf s"
     return tables, "s.tile BETWEEN r.column1 AND r.column2"
 
 
-def make_circle_test(search_filter: AnyFilter) -> Callable[[int], bool]:
-    """Whether a tile lies in the circle asked for. What has no place at all is for everybody in the territory."""
+def build_circle_test(search_filter: FilterProtocol) -> Callable[[int], bool]:
+    """Return a tile predicate for the requested circle; unlocated rows always pass."""
     if search_filter.point is None or search_filter.distance is None:
         return lambda tile: True
     circle = engine.Circle(search_filter.point, search_filter.distance * 1000)
-    return lambda tile: tile == engine.NOWHERE or circle.holds(tile)
+    return lambda tile: tile == engine.NO_TILE or circle.contains(tile)
 
 
-def match_narrowing(search_filter: AnyFilter) -> Conditions:
-    """Age and area: what the shelf itself says. For the filters of the kind, see `mark_fitting`."""
-    return match_age(search_filter).join(match_area(search_filter))
+def match_age_and_area(search_filter: FilterProtocol) -> Conditions:
+    """The conditions that the index can answer; for the kind's filters, see `add_extras_column`."""
+    return match_age(search_filter).join(_match_area(search_filter))

@@ -1,4 +1,4 @@
-"""One query that reads rows with everything that a list, a page or an export says of them."""
+"""Load list rows with their kind's row, theme and territory in one raw query."""
 
 import functools
 from collections.abc import Sequence
@@ -11,7 +11,7 @@ from django.db import connection
 from django.db.models import Field, Model
 
 from boucle.commons.search import engine
-from boucle.foundation.core import rows, tiles
+from boucle.foundation.core import fast_select, tiles
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -20,15 +20,14 @@ from boucle.foundation.territories.models import Territory
 
 Point = tuple[float, float]
 
-# Of a contribution, what no list shows: left out of every row, and read by itself where somebody asks for it.
-UNREAD = frozenset(
+# Fields that no list shows; Django loads them on access.
+DEFERRED_FIELDS = frozenset(
     "secret_hash form_key author held_by held_until asked_territory asked_theme asked_at due_at climbs".split()
 )
 
 
 class ListRow:
-    """One published contribution in a list. `contribution` is its model, its kind's row, theme and territory joined:
-    no further query."""
+    """A published contribution in a list; `contribution` builds the model and its relations with no query."""
 
     __slots__ = ("__dict__", "distance_m", "projection", "values")
 
@@ -37,7 +36,7 @@ class ListRow:
         self.values = values
         lat, lon = self.lat, self.lon
         near = point is not None and lat is not None and lon is not None
-        self.distance_m = round(tiles.distance(*point, lat, lon)) if near and point and lat and lon else None
+        self.distance_m = round(tiles.distance_metres(*point, lat, lon)) if near and point and lat and lon else None
 
     def value(self, name: str) -> Any:
         return self.projection.read(self.values, name)
@@ -71,8 +70,8 @@ class ListRow:
 
     @property
     def summary(self) -> str:
-        """The first words of the text, plain."""
-        return engine.summary(str(self.value("c.text")))
+        """The start of the text, without Markdown."""
+        return engine.summarize(str(self.value("c.text")))
 
     @property
     def territory(self) -> str:
@@ -106,15 +105,15 @@ class ListRow:
 
     @cached_property
     def contribution(self) -> Contribution:
-        return self.projection.build(self.values)
+        return self.projection.build_contribution(self.values)
 
     @property
     def own(self) -> Any:
-        """The row of its kind: `row.own.hours`."""
+        """The kind's own row: `row.own.hours`."""
         return getattr(self.contribution, self.contribution.kind)
 
     def public(self) -> dict[str, Any]:
-        """The short form of the JSON list."""
+        """Short JSON form."""
         return {
             "uid": self.uid,
             "reference": self.reference,
@@ -132,12 +131,12 @@ class ListRow:
 
 
 class Projection:
-    """The columns of one kind: contribution (c), kind's own (k), theme (h), territory (t)."""
+    """Columns of one kind, by alias: contribution (c), kind (k), theme (h), territory (t)."""
 
     def __init__(self, kind: registry.Kind) -> None:
         self.kind = kind
         self.parts: list[tuple[str, type[Model], list[Field[Any, Any]]]] = [
-            (alias, model, [field for field in model._meta.concrete_fields if is_shown(alias, field)])
+            (alias, model, [field for field in model._meta.concrete_fields if _is_selected(alias, field)])
             for alias, model in (
                 ("c", Contribution),
                 ("k", kind.model),
@@ -147,7 +146,7 @@ class Projection:
         ]
         columns = [(f"{alias}.{field.column}", field) for alias, _, fields in self.parts for field in fields]
         self.at = {name: index for index, (name, _) in enumerate(columns)}
-        self.converters = {name: rows.converter(field) for name, field in columns}
+        self.converters = {name: fast_select.get_converter(field) for name, field in columns}
         self.lat, self.lon = self.at["c.lat"], self.at["c.lon"]
         self.select = f"SELECT {', '.join(quote_column(name) for name, _ in columns)} {self.joins()}"
 
@@ -166,38 +165,37 @@ class Projection:
         return value if convert is None else convert(value)
 
     def fetch(self, ids: Sequence[int]) -> dict[int, Sequence[Any]]:
-        """Values by id, of those among `ids` that are public at this moment."""
+        """Return raw values by id, for the currently published among `ids`."""
         if not ids:
             return {}
-        marks = ",".join(["%s"] * len(ids))
+        placeholders = ",".join(["%s"] * len(ids))
         with connection.cursor() as cursor:
-            cursor.execute(f"{self.select} WHERE c.id IN ({marks}) AND c.state = '{State.PUBLISHED}'", list(ids))
+            cursor.execute(f"{self.select} WHERE c.id IN ({placeholders}) AND c.state = '{State.PUBLISHED}'", list(ids))
             return {values[0]: values for values in cursor.fetchall()}
 
     def rows(self, ids: Sequence[int], point: Point | None = None) -> list[ListRow]:
-        """Rows in the order of `ids`."""
+        """In the order of `ids`."""
         found = self.fetch(ids)
         return [ListRow(self, found[id_], point) for id_ in ids if id_ in found]
 
-    def build(self, values: Sequence[Any]) -> Contribution:
-        """The contribution's model with its relations filled in."""
-        made: dict[str, Any] = {}
+    def build_contribution(self, values: Sequence[Any]) -> Contribution:
+        instances: dict[str, Any] = {}
         start = 0
         for alias, model, fields in self.parts:
             part = values[start : start + len(fields)]
             names = [field.attname for field in fields]
             start += len(fields)
-            read = [self.read(values, f"{alias}.{field.column}") for field in fields]
-            made[alias] = None if part[0] is None else model.from_db(connection.alias, names, read)
-        contribution: Contribution = made["c"]
-        contribution.territory, contribution.theme = made["t"], made["h"]
-        contribution._state.fields_cache[self.kind.code] = made["k"]
-        made["k"]._state.fields_cache["contribution"] = contribution
+            converted = [self.read(values, f"{alias}.{field.column}") for field in fields]
+            instances[alias] = None if part[0] is None else model.from_db(connection.alias, names, converted)
+        contribution: Contribution = instances["c"]
+        contribution.territory, contribution.theme = instances["t"], instances["h"]
+        contribution._state.fields_cache[self.kind.code] = instances["k"]
+        instances["k"]._state.fields_cache["contribution"] = contribution
         return contribution
 
 
-def is_shown(alias: str, field: "Field[Any, Any]") -> bool:
-    return alias != "c" or field.name not in UNREAD
+def _is_selected(alias: str, field: "Field[Any, Any]") -> bool:
+    return alias != "c" or field.name not in DEFERRED_FIELDS
 
 
 def quote_column(name: str) -> str:
@@ -206,5 +204,5 @@ def quote_column(name: str) -> str:
 
 
 @functools.cache
-def find_projection(kind: str) -> Projection:
-    return Projection(registry.kind(kind))
+def get_projection(kind: str) -> Projection:
+    return Projection(registry.get_kind(kind))

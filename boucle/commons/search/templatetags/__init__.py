@@ -1,1 +1,1 @@
-"""Template words of the search."""
+"""Search template tags."""

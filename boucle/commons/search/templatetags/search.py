@@ -1,11 +1,11 @@
-"""What stands beside a contribution, on the page of any kind."""
+"""The related content tag, for any kind's detail page."""
 
 from typing import Any
 
 from django import template
 from django.template import Context
 
-from boucle.commons.search.words import likeness
+from boucle.commons.search.fulltext import similarity
 from boucle.foundation.lifecycle.models import Contribution
 
 register = template.Library()
@@ -13,6 +13,6 @@ register = template.Library()
 
 @register.inclusion_tag("search/beside.html", takes_context=True)
 def beside(context: Context, one: Contribution, besides: str = "") -> dict[str, Any]:
-    """What says nearly the same in the territory of the page; nothing where nothing does."""
+    """List similar contributions in the page's territory, if any."""
     place = context.get("territory") or one.territory
-    return {"rows": likeness.list_beside(one, place, besides=besides)}
+    return {"rows": similarity.list_related_results(one, place, besides=besides)}

@@ -1,1 +1,1 @@
-"""What a dispatcher follows: no need is forgotten."""
+"""The dispatcher's board, where every need is followed up."""

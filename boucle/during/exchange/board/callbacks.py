@@ -4,10 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from boucle.during.exchange.enums import Event
-from boucle.during.exchange.matching import pages
+from boucle.during.exchange.matching import disclosure
 from boucle.during.exchange.models import Notification
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 
 # A warning or a cancellation may be read out after another volunteer was found, so it names whom it is about.
 EVENTS_WITH_DETAILS = (Event.AGREED, Event.CHANGED, Event.UPCOMING, Event.PAUSED, Event.ENDED)
@@ -16,19 +16,19 @@ EVENTS_WITH_DETAILS = (Event.AGREED, Event.CHANGED, Event.UPCOMING, Event.PAUSED
 @dataclass(frozen=True)
 class Callback:
     notification: Notification
-    shown: pages.ShownMatch | None  # what they would read on their private page
+    match_details: disclosure.VisibleMatch | None  # what their private page would show
 
 
 def prepare_callbacks(notifications: Iterable[Notification], reader: User) -> list[Callback]:
-    """For a page that shows their numbers: the reading is logged."""
+    """Build callbacks for a page that shows phone numbers, and log the access."""
     callbacks = [
         Callback(
-            each,
-            pages.show_match(each.match, is_helper=each.is_for_helper)
-            if each.match and each.event in EVENTS_WITH_DETAILS
+            item,
+            disclosure.build_visible_match(item.match, is_helper=item.is_for_helper)
+            if item.match and item.event in EVENTS_WITH_DETAILS
             else None,
         )
-        for each in notifications
+        for item in notifications
     ]
-    lifecycle.note_reading(contacts={each.notification.contact for each in callbacks}, reader=reader)
+    lifecycle_actions.log_contact_access(contacts={item.notification.contact for item in callbacks}, reader=reader)
     return callbacks

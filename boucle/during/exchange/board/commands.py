@@ -1,4 +1,4 @@
-"""What the buttons of a need's staff page do."""
+"""Handlers of the buttons on a need's staff page."""
 
 from collections.abc import Callable
 
@@ -8,17 +8,18 @@ from django.http import QueryDict
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import claim_need, lock_need, lower_urgency
-from boucle.during.exchange.asking import actions as asking
-from boucle.during.exchange.asking.forms import CaresForm
-from boucle.during.exchange.enums import RUNNING, Stage, Trust
-from boucle.during.exchange.matching import actions, notes, notifications, reports, searching
+from boucle.during.exchange.enums import ACTIVE_STATUSES, Stage, TrustLevel
+from boucle.during.exchange.matching import candidates
+from boucle.during.exchange.matching.actions import notes, notifications, reports, workflow
 from boucle.during.exchange.models import Match, Need, Offer
-from boucle.during.exchange.volunteers.actions import give_trust
+from boucle.during.exchange.needs import actions as needs_actions
+from boucle.during.exchange.needs.forms import SensitivitiesForm
+from boucle.during.exchange.volunteers.actions import set_trust
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 
 # These record a fact, and do not mean that the dispatcher has read the request.
-UNACKNOWLEDGED = ("called", "unanswered", "report", "write")
+NON_ACKNOWLEDGING_COMMANDS = ("called", "unanswered", "report", "write")
 
 
 class DeadlineForm(forms.Form):
@@ -30,23 +31,23 @@ def run_command(name: str, data: QueryDict, need: Need, user: User, *, seen: str
     """Acting on a need acknowledges it, and makes the dispatcher its owner if it had none.
 
     `seen` is the length of the alarm text that the page showed: nobody dismisses an alarm that they have not read."""
-    if name in UNACKNOWLEDGED or "notification" in data:  # the callback list does not show the request
+    if name in NON_ACKNOWLEDGING_COMMANDS or "notification" in data:  # the callback list does not show the request
         COMMANDS[name](data, need, user)
-        if name not in UNACKNOWLEDGED:
+        if name not in NON_ACKNOWLEDGING_COMMANDS:
             _record_call(data, need, user, is_reached=True)
         return
     with transaction.atomic():
         need = lock_need(need)
         if need.is_urgent and seen and seen != str(len(need.danger_text)):
-            raise NotPossible(_("Nothing was saved: new information has arrived. Read it first."))
+            raise NotAllowedError(_("Nothing was saved: new information has arrived. Read it first."))
         COMMANDS[name](data, need, user)
         claim_need(need=need, user=need.owner or user)
 
 
-def parse_trust(data: QueryDict) -> Trust:
-    if data.get("trust", "") not in map(str, Trust.values):
-        raise NotPossible(_("Choose a verification level."))
-    return Trust(int(str(data["trust"])))
+def parse_trust(data: QueryDict) -> TrustLevel:
+    if data.get("trust", "") not in map(str, TrustLevel.values):
+        raise NotAllowedError(_("Choose a verification level."))
+    return TrustLevel(int(str(data["trust"])))
 
 
 def _parse_id(data: QueryDict, name: str) -> int:
@@ -57,16 +58,16 @@ def _parse_id(data: QueryDict, name: str) -> int:
 def _get_offer(data: QueryDict) -> Offer:
     offer = Offer.objects.filter(pk=_parse_id(data, "offer")).first()
     if offer is None:
-        raise NotPossible(_("This offer was taken back: choose another one."))
+        raise NotAllowedError(_("This offer was taken back: choose another one."))
     return offer
 
 
 def _get_match(data: QueryDict, need: Need) -> Match:
     """The match that the page showed, so that a late answer is not applied to the next volunteer."""
     pk = _parse_id(data, "match")
-    match = (need.matches.filter(pk=pk) if pk else need.matches.filter(standing__in=RUNNING)).first()
+    match = (need.matches.filter(pk=pk) if pk else need.matches.filter(standing__in=ACTIVE_STATUSES)).first()
     if match is None:
-        raise NotPossible(_("Nobody is asked at the moment."))
+        raise NotAllowedError(_("Nobody is asked at the moment."))
     return match
 
 
@@ -75,15 +76,15 @@ def _is_helper(data: QueryDict) -> bool:
 
 
 def _answer(data: QueryDict, need: Need, *, agrees: bool) -> None:
-    actions.answer_match(match=_get_match(data, need), is_helper=_is_helper(data), agrees=agrees)
+    workflow.answer_match(match=_get_match(data, need), is_helper=_is_helper(data), agrees=agrees)
 
 
 def _record_outcome(data: QueryDict, need: Need, *, happened: bool) -> None:
-    actions.say_outcome(match=_get_match(data, need), is_helper=_is_helper(data), happened=happened)
+    workflow.record_outcome(match=_get_match(data, need), is_helper=_is_helper(data), happened=happened)
 
 
 def _close(data: QueryDict, need: Need, user: User, stage: Stage) -> None:
-    actions.close_need(need, stage, service=data.get("service", ""), outcome=data.get("outcome", ""), user=user)
+    workflow.close_need(need, stage, service=data.get("service", ""), outcome=data.get("outcome", ""), user=user)
 
 
 def _decide_reports(data: QueryDict, need: Need, user: User, *, keeps_apart: bool) -> None:
@@ -92,9 +93,9 @@ def _decide_reports(data: QueryDict, need: Need, user: User, *, keeps_apart: boo
 
 
 def _cancel(data: QueryDict, need: Need, user: User) -> None:
-    match = actions.lock_match(_get_match(data, need))
-    if match.standing in RUNNING:
-        actions.end_match(match, _("cancelled by a dispatcher"))
+    match = workflow.lock_match(_get_match(data, need))
+    if match.standing in ACTIVE_STATUSES:
+        workflow.end_match(match, _("cancelled by a dispatcher"))
 
 
 def _record_call(data: QueryDict, need: Need, user: User, *, is_reached: bool) -> None:
@@ -106,40 +107,40 @@ def _record_call(data: QueryDict, need: Need, user: User, *, is_reached: bool) -
 def _change_deadline(data: QueryDict, need: Need, user: User) -> None:
     form = DeadlineForm(data)
     if not form.is_valid():
-        raise NotPossible(_("Write a day, such as 28/11/2026."))
-    asking.change_deadline(need=need, day=form.cleaned_data["due_on"], at=form.cleaned_data["due_time"])
+        raise NotAllowedError(_("Write a day, such as 28/11/2026."))
+    needs_actions.change_deadline(need=need, day=form.cleaned_data["due_on"], time_of_day=form.cleaned_data["due_time"])
 
 
-def _review_cares(data: QueryDict, need: Need, user: User) -> None:
-    form = CaresForm(data)
+def _review_sensitivities(data: QueryDict, need: Need, user: User) -> None:
+    form = SensitivitiesForm(data)
     if _parse_id(data, "revision") != need.contribution.number:
-        raise NotPossible(_("Nothing was saved: new information has arrived. Read it first."))
+        raise NotAllowedError(_("Nothing was saved: new information has arrived. Read it first."))
     if not form.is_valid() or not form.cleaned_data["cares"]:
-        raise NotPossible(_("Tick what the help involves, or “none of these”."))
-    asking.review_cares(need=need, cares=form.cleaned_data["cares"], user=user)
+        raise NotAllowedError(_("Tick what the help involves, or “none of these”."))
+    needs_actions.review_sensitivities(need=need, cares=form.cleaned_data["cares"], user=user)
 
 
 def _verify(data: QueryDict, need: Need, user: User) -> None:
     """Only volunteers whom this need's page lists: they may live outside the dispatcher's territory."""
     offer = _get_offer(data)
-    if offer not in [each.offer for each in searching.find_strangers(need)]:
-        raise NotPossible(_("This offer was taken back: choose another one."))
-    give_trust(offer=offer, user=user, trust=parse_trust(data))
+    if offer not in [candidate.offer for candidate in candidates.find_unverified_candidates(need)]:
+        raise NotAllowedError(_("This offer was taken back: choose another one."))
+    set_trust(offer=offer, user=user, trust=parse_trust(data))
 
 
 COMMANDS: dict[str, Callable[[QueryDict, Need, User], object]] = {
     "claim": lambda data, need, user: claim_need(need=need, user=user),
     "lower": lambda data, need, user: lower_urgency(need=need, user=user),
-    "cares": _review_cares,
+    "cares": _review_sensitivities,
     "deadline": _change_deadline,
-    "propose": lambda data, need, user: actions.propose_match(
+    "propose": lambda data, need, user: workflow.propose_match(
         need=need, offer=_get_offer(data), user=user, summary=data.get("summary", "")
     ),
     "yes": lambda data, need, user: _answer(data, need, agrees=True),
     "no": lambda data, need, user: _answer(data, need, agrees=False),
     "happened": lambda data, need, user: _record_outcome(data, need, happened=True),
     "missed": lambda data, need, user: _record_outcome(data, need, happened=False),
-    "write": lambda data, need, user: notes.write_note(
+    "write": lambda data, need, user: notes.send_note(
         match=_get_match(data, need), is_helper=_is_helper(data), text=data.get("text", "")
     ),
     "report": lambda data, need, user: reports.report_match(
@@ -151,7 +152,7 @@ COMMANDS: dict[str, Callable[[QueryDict, Need, User], object]] = {
     "met": lambda data, need, user: _close(data, need, user, Stage.MET),
     "refer": lambda data, need, user: _close(data, need, user, Stage.REFERRED),
     "unmet": lambda data, need, user: _close(data, need, user, Stage.UNMET),
-    "reopen": lambda data, need, user: actions.reopen_need(need=need),
+    "reopen": lambda data, need, user: workflow.reopen_need(need=need),
     "apart": lambda data, need, user: _decide_reports(data, need, user, keeps_apart=True),
     "fine": lambda data, need, user: _decide_reports(data, need, user, keeps_apart=False),
     "trust": _verify,

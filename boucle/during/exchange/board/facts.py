@@ -1,4 +1,4 @@
-"""What a situation shows of its needs, for whoever draws lessons from it."""
+"""Statistics on a situation's needs, for its debrief."""
 
 from statistics import median
 
@@ -10,25 +10,25 @@ from boucle.during.exchange.models import Match, Need
 from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations.models import Situation
 
-HOUR = 3600
+SECONDS_PER_HOUR = 3600
 
 
 def list_facts(situation: Situation) -> list[Fact]:
-    """None where nobody asked for anything."""
+    """Return an empty list if there were no needs."""
     stages = list(Need.objects.filter(contribution__situation=situation).values_list("stage", flat=True))
     if not stages:
         return []
-    address = reverse("exchange:board", args=[situation.territory.slug])
+    url = reverse("exchange:board", args=[situation.territory.slug])
     agreed = Match.objects.filter(need__contribution__situation=situation).exclude(agreed_at=None)
     waits = [
-        (match.agreed_at - match.need.contribution.created_at).total_seconds() / HOUR
+        (match.agreed_at - match.need.contribution.created_at).total_seconds() / SECONDS_PER_HOUR
         for match in agreed.select_related("need__contribution")
         if match.agreed_at is not None
     ]
-    middle = round(median(waits), 1) if waits else None
-    all_of_them = _("out of %(number)d") % {"number": len(stages)}
+    median_wait = round(median(waits), 1) if waits else None
+    total_label = _("out of %(number)d") % {"number": len(stages)}
     return [
-        Fact(_("needs of neighbours that were met"), stages.count(Stage.MET), all_of_them, address),
-        Fact(_("needs of neighbours that stayed unmet"), stages.count(Stage.UNMET), all_of_them, address),
-        Fact(_("from a need to a neighbour who says yes"), middle, _("hours"), address),
+        Fact(_("needs of neighbours that were met"), stages.count(Stage.MET), total_label, url),
+        Fact(_("needs of neighbours that stayed unmet"), stages.count(Stage.UNMET), total_label, url),
+        Fact(_("from a need to a neighbour who says yes"), median_wait, _("hours"), url),
     ]

@@ -1,4 +1,4 @@
-"""The pages of a dispatcher: the board, a need typed during a call, and one need followed to its end."""
+"""Dispatcher views: the board, callbacks, needs taken by phone, and a need's detail page."""
 
 from collections.abc import Callable
 
@@ -12,35 +12,34 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.during.exchange.asking import actions as asking
-from boucle.during.exchange.asking.forms import CallForm, CaresForm
-from boucle.during.exchange.asking.views import PAGES
-from boucle.during.exchange.board import commands, listing
+from boucle.during.exchange.board import commands, queries
 from boucle.during.exchange.board.callbacks import prepare_callbacks
-from boucle.during.exchange.deciding.queries import find_least_trust, find_phone, list_cares
-from boucle.during.exchange.enums import NO_CARE, RUNNING, Stage, Trust
-from boucle.during.exchange.matching import searching
-from boucle.during.exchange.matching.actions import PrivateSummary
-from boucle.during.exchange.matching.notes import WithheldNote
+from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Stage, TrustLevel
+from boucle.during.exchange.matching import candidates as matching_candidates
+from boucle.during.exchange.matching.actions.notes import WithheldNoteError
+from boucle.during.exchange.matching.actions.workflow import PrivateSummaryError
 from boucle.during.exchange.models import Match, Need
+from boucle.during.exchange.needs import actions as needs_actions
+from boucle.during.exchange.needs.forms import PhoneRequestForm, SensitivitiesForm
+from boucle.during.exchange.needs.views import PAGES
+from boucle.during.exchange.policy.queries import find_phone, get_required_trust, list_cares
 from boucle.during.exchange.queries import annotate_warnings, get_unattended_since
-from boucle.foundation.accounts import rules as accounts
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact, Contribution
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations import queries as situations
-from boucle.foundation.situations.views import standing
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 CALLBACKS_ON_BOARD = 5
 
 
-def for_dispatcher(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
-    """For somebody who is signed in; kept by no cache."""
+def login_required_no_cache(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
     return never_cache(login_required(view))
 
 
@@ -49,75 +48,82 @@ def get_user(request: HttpRequest) -> User:
     return request.user
 
 
-def enter_board(request: HttpRequest, slug: str) -> Territory:
-    """Of a territory that is open or not yet. Raises Http404 for none, PermissionDenied for whoever may not see it."""
-    place = territories.by_slug(slug)
-    if place is None:
+def get_board_territory(request: HttpRequest, slug: str) -> Territory:
+    """Return the territory, open or not, and set the page context. Raise Http404 or PermissionDenied."""
+    territory = territories_queries.find_by_slug(slug)
+    if territory is None:
         raise Http404
-    accounts.check(request.user, Right.SEE, territory_id=place.pk, theme_id=None)
-    standing.stand(request, place, situations.current(place))
-    return place
+    accounts_rules.check_right(request.user, Right.SEE, territory_id=territory.pk, theme_id=None)
+    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
+    return territory
 
 
 @require_safe
-@for_dispatcher
-def show_board(request: HttpRequest, slug: str) -> HttpResponseBase:
-    place = enter_board(request, slug)
+@login_required_no_cache
+def dispatch_board(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Show the dispatcher's board: open needs, callbacks, closed needs and shortages."""
+    territory = get_board_territory(request, slug)
     context = {
-        "place": place,
-        "page": Paginator(listing.select_board(place, request.user), listing.PAGE_SIZE).get_page(
+        "place": territory,
+        "page": Paginator(queries.select_board(territory, request.user), queries.PAGE_SIZE).get_page(
             request.GET.get("page")
         ),
-        "callbacks": Paginator(listing.select_callbacks(place, request.user), CALLBACKS_ON_BOARD).page(1),
-        "phone": find_phone(place),
-        "over": listing.list_over(place, request.user),
-        "shortages": listing.list_shortages(place, request.user),
-        "ask_address": request.build_absolute_uri(reverse("exchange:offer_help", args=[place.slug])),
+        "callbacks": Paginator(queries.select_callbacks(territory, request.user), CALLBACKS_ON_BOARD).page(1),
+        "phone": find_phone(territory),
+        "over": queries.list_recently_closed(territory, request.user),
+        "shortages": queries.list_shortages(territory, request.user),
+        "ask_address": request.build_absolute_uri(reverse("exchange:offer_help", args=[territory.slug])),
     }
     return render(request, "exchange/board/board.html", context)
 
 
 @require_safe
-@for_dispatcher
-def list_callbacks(request: HttpRequest, slug: str) -> HttpResponseBase:
-    place, user = enter_board(request, slug), get_user(request)
-    page = Paginator(listing.select_callbacks(place, user), listing.PAGE_SIZE).get_page(request.GET.get("page"))
-    context = {"place": place, "page": page, "callbacks": prepare_callbacks(page, user)}
+@login_required_no_cache
+def callback_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List the calls that staff must make to requesters and volunteers."""
+    territory, user = get_board_territory(request, slug), get_user(request)
+    page = Paginator(queries.select_callbacks(territory, user), queries.PAGE_SIZE).get_page(request.GET.get("page"))
+    context = {"place": territory, "page": page, "callbacks": prepare_callbacks(page, user)}
     return render(request, "exchange/board/callbacks.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_dispatcher
-def write_for_caller(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Typed while the person is on the telephone, or from a slip of paper."""
-    place = enter_board(request, slug)
-    form = CallForm(attempts.typed(request), territory=place)
-    made: list[lifecycle.Proposed] = []
+@login_required_no_cache
+def create_need_for_caller(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Record a need on somebody's behalf, from a phone call or a paper slip."""
+    territory = get_board_territory(request, slug)
+    form = PhoneRequestForm(form_actions.get_post_data(request), territory=territory)
+    results: list[lifecycle_actions.ProposalResult] = []
 
-    def write() -> None:
-        made.append(
-            asking.take_need(
+    def save() -> None:
+        results.append(
+            needs_actions.submit_need(
                 territory=form.place,
                 content=form.content(),
                 contact=form.contact(),
                 user=get_user(request),
                 is_by_agent=True,
-                follow=PAGES.find_path,
+                follow=PAGES.build_private_path,
                 alarm=form.alarm,
             )
         )
 
-    if attempts.attempt(form, write):
-        if made[0].is_new:
+    if form_actions.run_form_action(form, save):
+        if results[0].is_new:
             messages.success(request, _("The request is recorded."))
         else:
             messages.info(request, _("This person had asked for the same thing already: here it is."))
-        return redirect("exchange:dispatch", made[0].contribution.reference)
-    return render(request, "exchange/board/call.html", {"place": place, "form": form}, status=attempts.status_of(form))
+        return redirect("exchange:dispatch", results[0].contribution.reference)
+    return render(
+        request,
+        "exchange/board/call.html",
+        {"place": territory, "form": form},
+        status=form_actions.get_form_status(form),
+    )
 
 
-def find_need(request: HttpRequest, reference: str) -> tuple[Need, User]:
-    """Raises Http404 for none, PermissionDenied for whoever may not follow it."""
+def _get_need_and_user(request: HttpRequest, reference: str) -> tuple[Need, User]:
+    """Return the need and the user, and set the page context. Raise Http404 or PermissionDenied."""
     need = Need.objects.select_related("contribution__territory", "contribution__theme").filter(
         contribution__reference=reference
     )
@@ -125,28 +131,31 @@ def find_need(request: HttpRequest, reference: str) -> tuple[Need, User]:
     if found is None:
         raise Http404
     row = found.contribution
-    accounts.check(request.user, Right.SEE, territory_id=row.territory_id, theme_id=row.theme_id)
-    standing.dress(request, row.territory)
+    accounts_rules.check_right(request.user, Right.SEE, territory_id=row.territory_id, theme_id=row.theme_id)
+    layout.set_nearest_page_context(request, row.territory)
     return found, get_user(request)
 
 
 @require_safe
-@for_dispatcher
-def show_need(request: HttpRequest, reference: str) -> HttpResponseBase:
+@login_required_no_cache
+def need_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Show a need with its matches, callbacks and candidate volunteers."""
     erased = Contribution.objects.filter(kind="need", reference=reference).exclude(erased_at=None).first()
     if erased:  # emails to staff still link here
-        accounts.check(request.user, Right.SEE, territory_id=erased.territory_id, theme_id=erased.theme_id)
+        accounts_rules.check_right(request.user, Right.SEE, territory_id=erased.territory_id, theme_id=erased.theme_id)
         messages.info(request, _("This request was deleted at its author’s request."))
         return redirect("exchange:board", erased.territory.slug)
-    return render(request, "exchange/board/need.html", _build_need_context(request, *find_need(request, reference)))
+    return render(
+        request, "exchange/board/need.html", _build_need_context(request, *_get_need_and_user(request, reference))
+    )
 
 
 def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[str, object]:
-    """Contact details take one more press, and are logged; an emergency or a report shows them at once."""
+    """Contact details are shown on request, or at once for an emergency or a report; each access is logged."""
     cares, reference = list_cares(need), need.contribution.reference
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
-    _name_helpers(matches, user)
-    running = next((match for match in matches if match.standing in RUNNING), None)
+    _set_helper_names(matches, user)
+    running = next((match for match in matches if match.standing in ACTIVE_STATUSES), None)
     reported = [match for match in matches if match.is_reported]
     notifications = list(need.notifications.select_related("letter", "contact", "called_by", "match"))
     context: dict[str, object] = {
@@ -158,53 +167,59 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
         "notifications": notifications,
         "callbacks": prepare_callbacks([each for each in notifications if each.is_callback], user),
         "cares": cares,
-        "cares_form": CaresForm(initial={"cares": [] if need.are_cares_unknown and not cares else cares or [NO_CARE]}),
-        "least_trust": find_least_trust(need),
+        "cares_form": SensitivitiesForm(
+            initial={"cares": [] if need.are_cares_unknown and not cares else cares or [NOT_SENSITIVE]}
+        ),
+        "least_trust": get_required_trust(need),
         "may_claim": need.owner != user or get_unattended_since(need) is not None,
         "press": f"{reverse('exchange:press', args=[reference])}?seen={len(need.danger_text)}",
     }
     if "who" in request.GET or need.is_urgent or reported:
         helpers = [match.offer_id for match in matches if match.is_reported or match == running]
         helper_contacts = list(Contact.objects.filter(contribution__in=helpers))
-        lifecycle.note_reading(contacts=helper_contacts, reader=user)
-        contacts = lifecycle.read_contacts(contribution=need.contribution, reader=user)
+        lifecycle_actions.log_contact_access(contacts=helper_contacts, reader=user)
+        contacts = lifecycle_actions.access_contacts(contribution=need.contribution, reader=user)
         context |= {"shows_contacts": True, "contacts": contacts, "helpers": helper_contacts}
     if need.stage == Stage.WAITING and need.is_open:
-        candidates, strangers = searching.find_candidates(need), searching.find_strangers(need)
-        context |= {"candidates": candidates, "strangers": strangers, "trusts": Trust.choices}
+        candidates, unverified = (
+            matching_candidates.find_candidates(need),
+            matching_candidates.find_unverified_candidates(need),
+        )
+        context |= {"candidates": candidates, "strangers": unverified, "trusts": TrustLevel.choices}
     return context
 
 
-def _name_helpers(matches: list[Match], reader: User) -> None:
-    """A report taken by phone must be filed against the right volunteer."""
+def _set_helper_names(matches: list[Match], reader: User) -> None:
+    """Set `helper_name` on the matches, so that a report taken by phone is filed against the right volunteer."""
     met = [match.offer_id for match in matches if match.agreed_at]
     contacts = {each.contribution_id: each for each in Contact.objects.filter(contribution__in=met)}
-    lifecycle.note_reading(contacts=contacts.values(), reader=reader)
+    lifecycle_actions.log_contact_access(contacts=contacts.values(), reader=reader)
     for match in matches:
         match.helper_name = contacts[match.offer_id].name if match.offer_id in contacts else ""
 
 
 @require_POST
-@for_dispatcher
-def press(request: HttpRequest, reference: str) -> HttpResponseBase:
-    need, user = find_need(request, reference)
+@login_required_no_cache
+def run_need_command(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Run a dispatcher's command on a need."""
+    need, user = _get_need_and_user(request, reference)
     row, name = need.contribution, request.POST.get("do", "")
-    accounts.check(user, Right.DECIDE, territory_id=row.territory_id, theme_id=row.theme_id)
+    accounts_rules.check_right(user, Right.DECIDE, territory_id=row.territory_id, theme_id=row.theme_id)
     if name not in commands.COMMANDS:
         raise Http404
     seen = request.GET.get("seen", "")
     try:
         commands.run_command(name, request.POST, need, user, seen=seen)
-    except PrivateSummary as error:
+    except PrivateSummaryError as error:
         context = {**_build_need_context(request, need, user), "summary": request.POST["summary"], "error": str(error)}
-        return render(request, "exchange/board/need.html", context, status=attempts.REFUSED)
-    except WithheldNote as error:
+        return render(request, "exchange/board/need.html", context, status=form_actions.STATUS_INVALID)
+    except WithheldNoteError as error:
         messages.error(request, str(error))
         context = {**_build_need_context(request, need, user), "draft": request.POST["text"]}
-        return render(request, "exchange/board/need.html", context, status=attempts.REFUSED)
-    except NotPossible as error:
+        return render(request, "exchange/board/need.html", context, status=form_actions.STATUS_INVALID)
+    except NotAllowedError as error:
         messages.error(request, str(error))
     else:
         messages.success(request, _("It is saved."))
-    place = territories.by_slug(request.POST.get("callbacks", ""))
-    return redirect("exchange:callbacks", place.slug) if place else redirect("exchange:dispatch", reference)
+    territory = territories_queries.find_by_slug(request.POST.get("callbacks", ""))
+    return redirect("exchange:callbacks", territory.slug) if territory else redirect("exchange:dispatch", reference)

@@ -1,1 +1,1 @@
-"""Ringing those who are alone, during a heat wave, a cold spell or a cut: each one once, and nobody forgotten."""
+"""Welfare call campaigns to isolated people during a heat wave, a cold spell or an outage."""

@@ -1,4 +1,4 @@
-"""Pages of those who ring: the campaigns of a territory, one of them, one person at a time."""
+"""Views of welfare call campaigns and of individual calls."""
 
 from typing import Any
 
@@ -14,25 +14,25 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.exchange import queries
 from boucle.during.exchange.actions import claim_callee
-from boucle.during.exchange.board.views import enter_board, for_dispatcher
+from boucle.during.exchange.board.views import get_board_territory, login_required_no_cache
 from boucle.during.exchange.calls import actions
 from boucle.during.exchange.enums import Access, Outcome
 from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
-from boucle.during.exchange.register import actions as register
+from boucle.during.exchange.register import actions as register_actions
 from boucle.during.exchange.register.forms import RegisterFileField
-from boucle.during.exchange.register.parsing import PHONE
+from boucle.during.exchange.register.parser import PHONE
 from boucle.during.exchange.register.views import import_file, render_import_report
-from boucle.foundation.accounts import rules as accounts
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import who
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.fields import LineField, TextField
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations.views import standing
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
 PAGE_SIZE = 100
-DELAYS = {"again_later": 3, "again_tomorrow": 20}  # hours
+RETRY_DELAY_HOURS = {"again_later": 3, "again_tomorrow": 20}
 
 
 class CampaignForm(forms.Form):
@@ -61,63 +61,74 @@ class CampaignForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_dispatcher
-def show_campaigns(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Those of a territory, and a new one from a list."""
-    place = enter_board(request, slug)
-    form = CampaignForm(attempts.typed(request), request.FILES or None)
+@login_required_no_cache
+def campaign_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's call campaigns, and start one from the register or a file."""
+    territory = get_board_territory(request, slug)
+    form = CampaignForm(form_actions.get_post_data(request), request.FILES or None)
     responses: list[HttpResponseBase] = []
-    if attempts.attempt(form, lambda: responses.append(_begin_campaign(request, place, form.cleaned_data))):
+    if form_actions.run_form_action(
+        form, lambda: responses.append(_start_campaign(request, territory, form.cleaned_data))
+    ):
         return responses[0]
     campaigns = [
-        (campaign, actions.count_outcomes(campaign)) for campaign in Campaign.objects.filter(territory=place)[:50]
+        (campaign, actions.count_outcomes(campaign)) for campaign in Campaign.objects.filter(territory=territory)[:50]
     ]
-    context = {"place": place, "form": form, "campaigns": campaigns, "registered": _select_register(place).count()}
-    return render(request, "exchange/calls/campaigns.html", context, status=attempts.status_of(form))
+    context = {
+        "place": territory,
+        "form": form,
+        "campaigns": campaigns,
+        "registered": _select_register(territory).count(),
+    }
+    return render(request, "exchange/calls/campaigns.html", context, status=form_actions.get_form_status(form))
 
 
-def _begin_campaign(request: HttpRequest, place: Territory, data: dict[str, Any]) -> HttpResponseBase:
-    report = import_file(request, place, data["list"]) if data["list"] else None
-    campaign = actions.begin_campaign(
-        territory=place,
-        user=who.member(request),
+def _start_campaign(request: HttpRequest, territory: Territory, data: dict[str, Any]) -> HttpResponseBase:
+    report = import_file(request, territory, data["list"]) if data["list"] else None
+    campaign = actions.start_campaign(
+        territory=territory,
+        user=current_user.get_member(request),
         name=data["name"],
         script=data["script"],
-        people=report["people"] if report else _select_register(place),
+        people=report["people"] if report else _select_register(territory),
     )
     return (
-        render_import_report(request, place, report, campaign) if report else redirect("exchange:campaign", campaign.pk)
+        render_import_report(request, territory, report, campaign)
+        if report
+        else redirect("exchange:campaign", campaign.pk)
     )
 
 
-def _select_register(place: Territory) -> QuerySet[RegisteredPerson]:
-    return RegisteredPerson.objects.filter(territory=place)
+def _select_register(territory: Territory) -> QuerySet[RegisteredPerson]:
+    return RegisteredPerson.objects.filter(territory=territory)
 
 
-def find_campaign(request: HttpRequest, number: int) -> tuple[Campaign, User]:
+def _get_campaign_and_user(request: HttpRequest, number: int) -> tuple[Campaign, User]:
     campaign = Campaign.objects.select_related("territory").filter(pk=number).first()
     if campaign is None:
         raise Http404
-    accounts.check(request.user, Right.SEE, territory_id=campaign.territory_id, theme_id=None)
+    accounts_rules.check_right(request.user, Right.SEE, territory_id=campaign.territory_id, theme_id=None)
     assert isinstance(request.user, User)
-    standing.dress(request, campaign.territory)
+    layout.set_nearest_page_context(request, campaign.territory)
     return campaign, request.user
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_dispatcher
-def show_campaign(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Everybody by name, the most worrying first."""
-    campaign, user = find_campaign(request, number)
+@login_required_no_cache
+def campaign_detail(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List a campaign's callees, most worrying first. A POST adds the people of the register who are missing."""
+    campaign, user = _get_campaign_and_user(request, number)
     missing = _select_register(campaign.territory).exclude(contact__in=campaign.callees.values("contact"))
     if request.method == "POST":
-        attempts.act(request, _("It is noted."), lambda: actions.add_people(campaign=campaign, people=missing))
+        form_actions.run_with_message(
+            request, _("It is noted."), lambda: actions.add_people(campaign=campaign, people=missing)
+        )
         return redirect("exchange:campaign", campaign.pk)
     counts = campaign.counts or actions.count_outcomes(campaign)
     callees = queries.select_callees().filter(campaign=campaign).select_related("contact").prefetch_related("attempts")
     page = Paginator(callees, PAGE_SIZE).get_page(request.GET.get("page"))
     contacts = [callee.contact for callee in page]
-    register.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=contacts)
+    register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=contacts)
     context = {
         "campaign": campaign,
         "counts": [(outcome.label, counts[outcome]) for outcome in Outcome if counts.get(outcome)],
@@ -131,10 +142,11 @@ def show_campaign(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 @require_POST
-@for_dispatcher
-def take_next_call(request: HttpRequest, number: int) -> HttpResponseBase:
-    campaign, user = find_campaign(request, number)
-    callee = actions.take_next(campaign=campaign, user=user)
+@login_required_no_cache
+def claim_next_call(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Claim the next callee who is due and redirect to their call page."""
+    campaign, user = _get_campaign_and_user(request, number)
+    callee = actions.claim_next_callee(campaign=campaign, user=user)
     if callee is None:
         messages.success(request, _("No call is due right now. Check the list below for visits and later calls."))
         return redirect("exchange:campaign", campaign.pk)
@@ -142,19 +154,19 @@ def take_next_call(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_dispatcher
-def show_call(request: HttpRequest, number: int) -> HttpResponseBase:
-    """One person: whom to ring, what to say, what came of it."""
+@login_required_no_cache
+def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show a callee and the script, and record the call's outcome."""
     callee = Callee.objects.select_related("campaign", "contact").filter(pk=number).first()
     if callee is None:
         raise Http404
-    campaign, user = find_campaign(request, callee.campaign_id)
+    campaign, user = _get_campaign_and_user(request, callee.campaign_id)
     if "claim" in request.POST:
         claim_callee(callee=callee, user=user)
         return redirect("exchange:one_call", callee.pk)
     if request.POST.get("outcome") in (*Outcome.values, "later") and request.POST["outcome"] != Outcome.WAITING:
         return _record_call(request, callee, user)
-    register.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=[callee.contact])
+    register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=[callee.contact])
     context = {
         "callee": callee,
         "campaign": campaign,
@@ -168,11 +180,11 @@ def show_call(request: HttpRequest, number: int) -> HttpResponseBase:
 
 def _record_call(request: HttpRequest, callee: Callee, user: User) -> HttpResponseBase:
     choice = request.POST["outcome"]
-    saved = actions.note_call(
+    saved = actions.record_call(
         callee=callee,
         outcome=Outcome.AGAIN if choice == "later" else Outcome(choice),
         heard=request.POST.get("heard", ""),
-        hours=DELAYS.get(request.POST.get("when", ""), 0),
+        hours=RETRY_DELAY_HOURS.get(request.POST.get("when", ""), 0),
         user=user,
         has_answered=choice == "later",
         knows_emergency="knows_emergency" in request.POST,
@@ -186,10 +198,13 @@ def _record_call(request: HttpRequest, callee: Callee, user: User) -> HttpRespon
 
 
 @require_POST
-@for_dispatcher
+@login_required_no_cache
 def end_campaign(request: HttpRequest, number: int) -> HttpResponseBase:
-    campaign, user = find_campaign(request, number)
-    accounts.check(user, Right.DECIDE, territory_id=campaign.territory_id, theme_id=None)
-    done, handed_to = _("The campaign has ended. The register is kept."), request.POST.get("handed_to", "")
-    attempts.act(request, done, lambda: actions.end_campaign(campaign=campaign, handed_to=handed_to))
+    """End a call campaign."""
+    campaign, user = _get_campaign_and_user(request, number)
+    accounts_rules.check_right(user, Right.DECIDE, territory_id=campaign.territory_id, theme_id=None)
+    success_message, handed_to = _("The campaign has ended. The register is kept."), request.POST.get("handed_to", "")
+    form_actions.run_with_message(
+        request, success_message, lambda: actions.end_campaign(campaign=campaign, handed_to=handed_to)
+    )
     return redirect("exchange:campaign", campaign.pk)

@@ -1,1 +1,1 @@
-"""Circles: a building, a street, a village. Opened by a resident, joined by its code, read by its members only."""
+"""Circles: private groups of neighbours (a building, a street, a village), joined with a code."""

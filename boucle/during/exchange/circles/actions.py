@@ -1,4 +1,4 @@
-"""A circle is opened and joined; its members ask one another, and the commune when nobody there can."""
+"""Create, join and leave circles; post notes and manage members."""
 
 import secrets
 
@@ -8,58 +8,58 @@ from django.utils.translation import gettext as _
 from boucle.during.exchange.actions import flag_circle_note, forward_circle_reply
 from boucle.during.exchange.models import Circle, CircleNote, Member
 from boucle.foundation.core import clock, ids
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text as core_text
 from boucle.foundation.danger import detector
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
-CODE_LENGTH = 6  # signs: a thousand million codes, so that nobody finds one by trying
-MOST_MEMBERS, LONGEST_NOTE = 300, 1000
+CODE_LENGTH = 6  # characters: a billion codes, too many to guess
+MAX_MEMBERS, MAX_NOTE_LENGTH = 300, 1000
 
 
 @transaction.atomic
-def open_circle(*, territory: Territory, name: str, nickname: str) -> tuple[Circle, str]:
-    """And the secret of whoever opened it, who may take notes out."""
-    called = texts.clean_line(name)[:80]
-    if not called:
-        raise NotPossible(_("Say which building, street or village it is for."))
+def create_circle(*, territory: Territory, name: str, nickname: str) -> tuple[Circle, str]:
+    """Create a circle; return it with the secret of its creator, who moderates it."""
+    clean_name = core_text.clean_line(name)[:80]
+    if not clean_name:
+        raise NotAllowedError(_("Say which building, street or village it is for."))
     code = "".join(secrets.choice(ids.ALPHABET) for _each in range(CODE_LENGTH))
-    circle = Circle.objects.create(territory=territory, name=called, code=code, opened_at=clock.now())
-    return circle, join_circle(circle=circle, nickname=nickname, keeps=True)
+    circle = Circle.objects.create(territory=territory, name=clean_name, code=code, opened_at=clock.now())
+    return circle, join_circle(circle=circle, nickname=nickname, is_moderator=True)
 
 
 @transaction.atomic
-def join_circle(*, circle: Circle, nickname: str, keeps: bool = False) -> str:
-    """Gives the secret that their device keeps."""
-    name = texts.clean_line(nickname)[:40]
+def join_circle(*, circle: Circle, nickname: str, is_moderator: bool = False) -> str:
+    """Add a member and return the secret to store on their device."""
+    name = core_text.clean_line(nickname)[:40]
     if not name:
-        raise NotPossible(_("Choose a name that your neighbours know."))
-    if circle.members.count() >= MOST_MEMBERS:
-        raise NotPossible(_("This circle is full: open another one for your part of the street."))
-    secret = ids.secret()
+        raise NotAllowedError(_("Choose a name that your neighbours know."))
+    if circle.members.count() >= MAX_MEMBERS:
+        raise NotAllowedError(_("This circle is full: open another one for your part of the street."))
+    secret = ids.generate_secret()
     try:
         with transaction.atomic():
             Member.objects.create(
                 circle=circle,
                 nickname=name,
-                secret_hash=ids.digest(secret),
-                keeps=keeps,
+                secret_hash=ids.hash_secret(secret),
+                keeps=is_moderator,
                 is_pending=circle.needs_approval,
                 joined_at=clock.now(),
             )
-    except IntegrityError as taken:
-        raise NotPossible(_("Somebody here has this nickname: choose another one.")) from taken
+    except IntegrityError as error:
+        raise NotAllowedError(_("Somebody here has this nickname: choose another one.")) from error
     return secret
 
 
 @transaction.atomic
-def write_note(*, member: Member, text: str, answers: CircleNote | None = None) -> CircleNote:
-    words = texts.clean(text)
-    is_alarming = bool(words) and detector.may_be_in_danger(words)
-    if not words or (len(words) > LONGEST_NOTE and not is_alarming):
-        raise NotPossible(_("Write up to %(most)d signs.") % {"most": LONGEST_NOTE})
+def post_note(*, member: Member, text: str, answers: CircleNote | None = None) -> CircleNote:
+    cleaned = core_text.clean(text)
+    is_alarming = bool(cleaned) and detector.may_be_in_danger(cleaned)
+    if not cleaned or (len(cleaned) > MAX_NOTE_LENGTH and not is_alarming):
+        raise NotAllowedError(_("Write up to %(most)d signs.") % {"most": MAX_NOTE_LENGTH})
     note = CircleNote.objects.create(
-        circle=member.circle, member=member, text=words[:LONGEST_NOTE], answers=answers, at=clock.now()
+        circle=member.circle, member=member, text=cleaned[:MAX_NOTE_LENGTH], answers=answers, at=clock.now()
     )
     if is_alarming:
         flag_circle_note(note=note)
@@ -68,20 +68,20 @@ def write_note(*, member: Member, text: str, answers: CircleNote | None = None) 
     return note
 
 
-def settle_note(*, note: CircleNote, member: Member) -> None:
-    """Whoever asked has what they need; whoever opened the circle may take out what does not belong there."""
+def resolve_or_delete_note(*, note: CircleNote, member: Member) -> None:
+    """Mark the note settled if the member wrote it; delete it if the member moderates the circle."""
     if note.member_id == member.pk:
         note.is_settled = True
         note.save(update_fields=["is_settled"])
     elif member.keeps:
         note.delete()
     else:
-        raise NotPossible(_("Only whoever wrote it, or opened the circle, can do that."))
+        raise NotAllowedError(_("Only whoever wrote it, or opened the circle, can do that."))
 
 
 @transaction.atomic
 def leave_circle(*, member: Member) -> None:
-    """With everything that they wrote. The longest-standing member takes over from a keeper."""
+    """Delete the member and their notes. The longest-standing member succeeds a moderator."""
     circle = member.circle
     member.delete()
     successor = circle.members.order_by("-keeps", "is_pending", "pk").first()
@@ -93,17 +93,17 @@ def leave_circle(*, member: Member) -> None:
 
 @transaction.atomic
 def remove_member(*, member: Member, by: Member) -> None:
-    """They still know the code, so newcomers need approval from now on."""
-    _check_keeper(member, by)
+    """Remove a member. They still know the code, so newcomers need approval from now on."""
+    _check_moderator(member, by)
     Circle.objects.filter(pk=member.circle_id).update(needs_approval=True)
     member.delete()
 
 
 def approve_member(*, member: Member, by: Member) -> None:
-    _check_keeper(member, by)
+    _check_moderator(member, by)
     Member.objects.filter(pk=member.pk, is_pending=True).update(is_pending=False, joined_at=clock.now())
 
 
-def _check_keeper(member: Member, by: Member) -> None:
+def _check_moderator(member: Member, by: Member) -> None:
     if not by.keeps or by.circle_id != member.circle_id or by == member:
-        raise NotPossible(_("Only the person in charge of the circle can do that."))
+        raise NotAllowedError(_("Only the person in charge of the circle can do that."))

@@ -1,4 +1,4 @@
-"""The pages of a circle: open, join, read, ask, leave."""
+"""Views of neighbour circles."""
 
 from pathlib import Path
 from typing import Any
@@ -16,17 +16,17 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.during.exchange.circles import actions
 from boucle.during.exchange.models import Circle, CircleNote, Member
-from boucle.foundation.core import ids, ready, tokens
+from boucle.foundation.core import ids, page_cache, tokens
 from boucle.foundation.core.fields import LineField
-from boucle.foundation.documents import engine as documents
+from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
-from boucle.foundation.guard import rules as guard
+from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations.views import standing
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 
 NOTES_PER_PAGE = 50
-POSTER = Path(__file__).parents[1] / "templates" / "exchange" / "poster.typ"
+POSTER_TEMPLATE = Path(__file__).parents[1] / "templates" / "exchange" / "poster.typ"
 
 
 class JoinForm(GuardedForm):
@@ -38,7 +38,7 @@ class JoinForm(GuardedForm):
     )
 
 
-class OpenForm(JoinForm):
+class CreateCircleForm(JoinForm):
     name = LineField(
         label=gettext_lazy("Which building, street or village?"),
         help_text=gettext_lazy("As on the letter boxes: “12 rue du Lavoir”."),
@@ -48,82 +48,86 @@ class OpenForm(JoinForm):
     field_order = ("name", "nickname")
 
 
-def find_circle(request: HttpRequest, code: str) -> Circle:
-    circle = Circle.objects.select_related("territory").filter(code=ids.clean_code(code)).first()
+def _get_circle_or_404(request: HttpRequest, code: str) -> Circle:
+    circle = Circle.objects.select_related("territory").filter(code=ids.normalize_code(code)).first()
     if circle is None:
         raise Http404
-    standing.dress(request, circle.territory)
+    layout.set_nearest_page_context(request, circle.territory)
     return circle
 
 
-def find_member(request: HttpRequest, circle: Circle) -> Member | None:
+def _find_member(request: HttpRequest, circle: Circle) -> Member | None:
     secret = request.COOKIES.get(f"boucle_circle_{circle.code}", "")
-    return circle.members.filter(secret_hash=ids.digest(secret)).first() if secret else None
+    return circle.members.filter(secret_hash=ids.hash_secret(secret)).first() if secret else None
 
 
-def remember(circle: Circle, secret: str) -> HttpResponse:
-    """Their device opens the circle from then on."""
-    address = reverse("exchange:circle", args=[circle.code])
-    response = redirect(address)
-    tokens.set_device_cookie(response, f"boucle_circle_{circle.code}", secret, path=address)
+def _redirect_with_member_cookie(circle: Circle, secret: str) -> HttpResponse:
+    url = reverse("exchange:circle", args=[circle.code])
+    response = redirect(url)
+    tokens.set_device_cookie(response, f"boucle_circle_{circle.code}", secret, path=url)
     return response
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def open_circle(request: HttpRequest, slug: str) -> HttpResponseBase:
-    place = standing.enter_territory(request, slug)
-    form = OpenForm(attempts.typed(request), visitor=guard.visitor(request))
-    made: list[tuple[Circle, str]] = []
+def create_circle(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Create a circle of neighbours."""
+    territory = layout.enter_territory(request, slug)
+    form = CreateCircleForm(form_actions.get_post_data(request), visitor=guard_rules.get_visitor(request))
+    created: list[tuple[Circle, str]] = []
 
     def create() -> None:
-        typed = form.cleaned_data
-        made.append(actions.open_circle(territory=place, name=typed["name"], nickname=typed["nickname"]))
+        submitted = form.cleaned_data
+        created.append(
+            actions.create_circle(territory=territory, name=submitted["name"], nickname=submitted["nickname"])
+        )
 
-    if attempts.attempt(form, create):
-        return remember(*made[0])
-    context = {"place": place, "form": form, "title": _("Open a circle"), "button": _("Open the circle")}
-    context["must_prove"] = form.visitor.is_warm
-    return ready.private(
-        standing.render_page(request, "exchange/circles/join.html", context, status=attempts.status_of(form))
+    if form_actions.run_form_action(form, create):
+        return _redirect_with_member_cookie(*created[0])
+    context = {"place": territory, "form": form, "title": _("Open a circle"), "button": _("Open the circle")}
+    context["must_prove"] = form.visitor.is_busy
+    return page_cache.mark_private(
+        layout.render_page(request, "exchange/circles/join.html", context, status=form_actions.get_form_status(form))
     )
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def type_code(request: HttpRequest) -> HttpResponseBase:
-    """For whoever reads the poster."""
-    typed = ids.clean_code(request.POST.get("code", ""))
-    if typed and Circle.objects.filter(code=typed).exists():
-        return redirect("exchange:circle", typed)
-    sentence = _("No circle has this code: look at the poster once more.") if request.method == "POST" else ""
-    context = {"typed": request.POST.get("code", "")[:20], "sentence": sentence}
-    return render(request, "exchange/circles/code.html", context, status=422 if sentence else 200)
+def enter_code(request: HttpRequest) -> HttpResponseBase:
+    """Find a circle by the code on its poster."""
+    submitted = ids.normalize_code(request.POST.get("code", ""))
+    if submitted and Circle.objects.filter(code=submitted).exists():
+        return redirect("exchange:circle", submitted)
+    error = _("No circle has this code: look at the poster once more.") if request.method == "POST" else ""
+    context = {"typed": request.POST.get("code", "")[:20], "sentence": error}
+    return render(request, "exchange/circles/code.html", context, status=422 if error else 200)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def show_circle(request: HttpRequest, code: str) -> HttpResponseBase:
-    """Joins, then shows what neighbours ask and say."""
-    circle = find_circle(request, code)
-    member = find_member(request, circle)
+def circle_detail(request: HttpRequest, code: str) -> HttpResponseBase:
+    """Show a circle's notes to a member, or the join form to anybody else."""
+    circle = _get_circle_or_404(request, code)
+    member = _find_member(request, circle)
     if member is None:
-        form = JoinForm(attempts.typed(request), visitor=guard.visitor(request))
+        form = JoinForm(form_actions.get_post_data(request), visitor=guard_rules.get_visitor(request))
         joined: list[str] = []
-        if attempts.attempt(
+        if form_actions.run_form_action(
             form,
             lambda: joined.append(actions.join_circle(circle=circle, nickname=form.cleaned_data["nickname"])),
         ):
-            return remember(circle, joined[0])
+            return _redirect_with_member_cookie(circle, joined[0])
         context: dict[str, Any] = {
             "place": circle.territory,
             "form": form,
             "title": circle.name,
             "button": _("Join the circle"),
         }
-        context["must_prove"] = form.visitor.is_warm
-        page = standing.render_page(request, "exchange/circles/join.html", context, status=attempts.status_of(form))
-        return ready.private(page)
+        context["must_prove"] = form.visitor.is_busy
+        page = layout.render_page(
+            request, "exchange/circles/join.html", context, status=form_actions.get_form_status(form)
+        )
+        return page_cache.mark_private(page)
     notes = _select_threads(member).select_related("member", "need").prefetch_related("replies__member")
     context = {
         "circle": circle,
@@ -134,16 +138,16 @@ def show_circle(request: HttpRequest, code: str) -> HttpResponseBase:
         "place": circle.territory,
     }
     template = "exchange/circles/pending.html" if member.is_pending else "exchange/circles/circle.html"
-    return ready.private(standing.render_page(request, template, context))
+    return page_cache.mark_private(layout.render_page(request, template, context))
 
 
 def _select_threads(member: Member) -> QuerySet[CircleNote]:
-    """Only what was written since they joined: its authors knew who would read it."""
+    """Only threads started since the member joined: their authors knew who would read them."""
     return member.circle.notes.filter(answers=None, at__gte=member.joined_at)
 
 
-def find_member_or_404(request: HttpRequest, code: str) -> Member:
-    member = find_member(request, find_circle(request, code))
+def _get_member_or_404(request: HttpRequest, code: str) -> Member:
+    member = _find_member(request, _get_circle_or_404(request, code))
     if member is None or member.is_pending:
         raise Http404
     return member
@@ -151,52 +155,57 @@ def find_member_or_404(request: HttpRequest, code: str) -> Member:
 
 @never_cache
 @require_POST
-def write(request: HttpRequest, code: str) -> HttpResponseBase:
-    """A note of a member, or an answer to one."""
-    member = find_member_or_404(request, code)
+def post_note(request: HttpRequest, code: str) -> HttpResponseBase:
+    """Post a note or a reply in a circle."""
+    member = _get_member_or_404(request, code)
     number = request.POST.get("answers", "")
     answers = (
         _select_threads(member).filter(pk=int(number)).first() if number.isdecimal() and len(number) < 16 else None
     )
-    attempts.act(
-        request, "", lambda: actions.write_note(member=member, text=request.POST.get("text", ""), answers=answers)
+    form_actions.run_with_message(
+        request, "", lambda: actions.post_note(member=member, text=request.POST.get("text", ""), answers=answers)
     )
     return redirect("exchange:circle", member.circle.code)
 
 
 @never_cache
 @require_POST
-def settle(request: HttpRequest, code: str, number: int) -> HttpResponseBase:
-    member = find_member_or_404(request, code)
+def resolve_or_delete_note(request: HttpRequest, code: str, number: int) -> HttpResponseBase:
+    """Mark one's own note as settled or, as moderator, delete another member's."""
+    member = _get_member_or_404(request, code)
     note = CircleNote.objects.filter(circle=member.circle, pk=number).first()
     if note is not None:
-        attempts.act(request, _("It is saved."), lambda: actions.settle_note(note=note, member=member))
+        form_actions.run_with_message(
+            request, _("It is saved."), lambda: actions.resolve_or_delete_note(note=note, member=member)
+        )
     return redirect("exchange:circle", member.circle.code)
 
 
 @never_cache
 @require_POST
 def manage_member(request: HttpRequest, code: str, number: int) -> HttpResponseBase:
-    keeper = find_member_or_404(request, code)
-    member = get_object_or_404(keeper.circle.members, pk=number)
+    """Approve or remove a member of a circle."""
+    moderator = _get_member_or_404(request, code)
+    member = get_object_or_404(moderator.circle.members, pk=number)
     action = actions.approve_member if request.POST.get("do") == "approve" else actions.remove_member
-    attempts.act(request, _("It is saved."), lambda: action(member=member, by=keeper))
-    return redirect("exchange:circle", keeper.circle.code)
+    form_actions.run_with_message(request, _("It is saved."), lambda: action(member=member, by=moderator))
+    return redirect("exchange:circle", moderator.circle.code)
 
 
 @never_cache
 @require_POST
-def quit_circle(request: HttpRequest, code: str) -> HttpResponseBase:
-    member = find_member_or_404(request, code)
+def leave_circle(request: HttpRequest, code: str) -> HttpResponseBase:
+    """Leave a circle, which deletes the member's notes."""
+    member = _get_member_or_404(request, code)
     actions.leave_circle(member=member)
-    return redirect("exchange:start", standing.find_place(request).slug)
+    return redirect("exchange:start", layout.get_request_territory(request).slug)
 
 
 @require_safe
-def print_poster(request: HttpRequest, code: str) -> HttpResponse:
-    """For the stairwell."""
-    circle = find_member_or_404(request, code).circle
-    address = request.build_absolute_uri(reverse("exchange:circle", args=[circle.code]))
+def download_poster(request: HttpRequest, code: str) -> HttpResponse:
+    """Download the circle's poster, with its code, as a PDF."""
+    circle = _get_member_or_404(request, code).circle
+    url = request.build_absolute_uri(reverse("exchange:circle", args=[circle.code]))
     content = {
         "language": (get_language() or "fr")[:2],
         "name": circle.name,
@@ -208,5 +217,5 @@ def print_poster(request: HttpRequest, code: str) -> HttpResponse:
             "what": _("Ask for a hand, lend a tool, look after one another during the cuts."),
         },
     }
-    pdf = exports.pdf(POSTER, content, {"code.svg": documents.qr_picture(address).encode()})
-    return ready.private(HttpResponse(pdf, content_type="application/pdf"))
+    pdf = exports.render_pdf(POSTER_TEMPLATE, content, {"code.svg": documents_engine.render_qr_svg(url).encode()})
+    return page_cache.mark_private(HttpResponse(pdf, content_type="application/pdf"))

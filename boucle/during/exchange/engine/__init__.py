@@ -1,1 +1,1 @@
-"""Who could help whom, on plain numbers."""
+"""Matching algorithms and text checks, without Django."""

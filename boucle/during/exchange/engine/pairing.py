@@ -1,7 +1,7 @@
-"""Needs and offers: what each pair costs, the best offers for one need, and the pairs that cost least together.
+"""Match needs with offers: pair costs, the best offers for one need, and the cheapest overall assignment.
 
-The cost of a pair is its distance × the moments × the load of whoever helps, within the same theme. Among equals,
-whoever was never asked comes first. To leave a need unmet costs more each day that it waits.
+Within a theme, a pair costs distance × availability penalty × the volunteer's load. Among equals, a volunteer who was
+never asked comes first. The cost of leaving a need unmet grows each day it waits.
 """
 
 from typing import NamedTuple
@@ -11,20 +11,20 @@ from scipy.spatial import cKDTree
 
 from boucle.during.exchange.engine import auction
 
-KILOMETRES_A_DEGREE = 111.2
-NEAREST = 16  # offers that are compared for each need, by distance
-AT_THE_DOOR = 0.3  # kilometres under which distance no longer counts
-OTHER_MOMENT = 2.0  # times the cost, where no moment suits both: they may still agree on one
-EACH_TIME = 0.1  # more for each time that somebody was asked
-UNMET, EACH_DAY = 40.0, 4.0  # cost of a need that is left, and of each day that it waited
-APART = 0.005  # kilometres
-LARGEST_REACH = 100.0  # kilometres
-MOST_SEATS = 3  # people whom somebody is proposed to at once, however many they can help
-CLOSE_ENOUGH = 0.01  # share of the cost that may be lost for speed
+KM_PER_DEGREE = 111.2
+NEAREST_OFFERS = 16  # compared for each need
+MIN_DISTANCE_KM = 0.3  # shorter distances cost the same
+TIME_MISMATCH_FACTOR = 2.0  # no common time slot, but they may still agree on one
+PENALTY_PER_REQUEST = 0.1  # for each time the volunteer was asked
+UNMET_COST, UNMET_COST_PER_DAY = 40.0, 4.0
+JITTER_KM = 0.005
+MAX_REACH_KM = 100.0
+MAX_SLOTS = 3  # simultaneous proposals to one volunteer, whatever their capacity
+COST_TOLERANCE = 0.01  # fraction of the cost traded for speed
 
 
 class Needs(NamedTuple):
-    """One line each. `theme`: bits of the themes that fit; `trust`: the least that is asked."""
+    """Arrays with one row per need. `theme` is a bitmask; `trust` is the minimum verification level."""
 
     lat: np.ndarray
     lon: np.ndarray
@@ -35,7 +35,7 @@ class Needs(NamedTuple):
 
 
 class Offers(NamedTuple):
-    """One line each. `free`: people whom they can still help; `helped`: whom they help already."""
+    """Arrays with one row per offer. `free` is the remaining capacity; `helped` is the current load."""
 
     lat: np.ndarray
     lon: np.ndarray
@@ -54,95 +54,99 @@ class Pairs(NamedTuple):
     cost: np.ndarray
 
 
-def place_people(lat: np.ndarray, lon: np.ndarray, middle: float) -> np.ndarray:
-    """Kilometres on a plane; right to 1 % within some hundred kilometres."""
-    return np.column_stack((lon * KILOMETRES_A_DEGREE * np.cos(np.radians(middle)), lat * KILOMETRES_A_DEGREE))
+def _project_to_km(lat: np.ndarray, lon: np.ndarray, mean_lat: float) -> np.ndarray:
+    """Project coordinates to kilometres on a plane; accurate to 1 % within a few hundred kilometres."""
+    return np.column_stack((lon * KM_PER_DEGREE * np.cos(np.radians(mean_lat)), lat * KM_PER_DEGREE))
 
 
-def measure_distances(needs: Needs, offers: Offers, need: np.ndarray, offer: np.ndarray) -> np.ndarray:
-    """Kilometres of each pair, as the crow flies."""
-    middle = float(np.mean(needs.lat)) if len(needs.lat) else 0.0
-    ours, theirs = place_people(needs.lat, needs.lon, middle), place_people(offers.lat, offers.lon, middle)
-    return np.asarray(np.hypot(*(ours[need] - theirs[offer]).T))
+def compute_distances(needs: Needs, offers: Offers, need: np.ndarray, offer: np.ndarray) -> np.ndarray:
+    """Return the straight-line distance of each pair, in kilometres."""
+    mean_lat = float(np.mean(needs.lat)) if len(needs.lat) else 0.0
+    need_xy, offer_xy = _project_to_km(needs.lat, needs.lon, mean_lat), _project_to_km(offers.lat, offers.lon, mean_lat)
+    return np.asarray(np.hypot(*(need_xy[need] - offer_xy[offer]).T))
 
 
-def measure_costs(needs: Needs, offers: Offers, need: np.ndarray, offer: np.ndarray) -> np.ndarray:
-    """Of each pair; infinite where it cannot be."""
-    distance = measure_distances(needs, offers, need, offer)
-    cost = np.maximum(distance, AT_THE_DOOR)
-    cost *= np.where(needs.moments[need] & offers.moments[offer], 1.0, OTHER_MOMENT)
+def compute_costs(needs: Needs, offers: Offers, need: np.ndarray, offer: np.ndarray) -> np.ndarray:
+    """Return the cost of each pair; infinite if it is not feasible."""
+    distance = compute_distances(needs, offers, need, offer)
+    cost = np.maximum(distance, MIN_DISTANCE_KM)
+    cost *= np.where(needs.moments[need] & offers.moments[offer], 1.0, TIME_MISMATCH_FACTOR)
     cost *= 1 + offers.helped[offer]
-    cost *= 1 + EACH_TIME * np.minimum(offers.asked[offer], 10)
-    can = (
+    cost *= 1 + PENALTY_PER_REQUEST * np.minimum(offers.asked[offer], 10)
+    is_feasible = (
         (needs.theme[need] & offers.theme[offer] != 0)
         & (offers.trust[offer] >= needs.trust[need])
         & (offers.free[offer] > 0)
         & (distance <= offers.reach[offer])
     )
-    return np.where(can, cost, np.inf)
+    return np.where(is_feasible, cost, np.inf)
 
 
-def rank_offers(needs: Needs, offers: Offers, number: int = 5) -> Pairs:
-    """The best offers for one need, the best first."""
+def rank_offers(needs: Needs, offers: Offers, limit: int = 5) -> Pairs:
+    """Return the best offers for one need, best first."""
     offer = np.arange(len(offers.lat))
-    cost = measure_costs(needs, offers, np.zeros_like(offer), offer)
-    if number < len(cost):
-        offer = np.argpartition(cost, number)[:number]
+    cost = compute_costs(needs, offers, np.zeros_like(offer), offer)
+    if limit < len(cost):
+        offer = np.argpartition(cost, limit)[:limit]
     offer = offer[np.isfinite(cost[offer])]
     offer = offer[np.lexsort((offer, cost[offer]))]
     return Pairs(np.zeros_like(offer), offer, cost[offer])
 
 
-def list_pairs(needs: Needs, offers: Offers, nearest: int = NEAREST) -> Pairs:
-    """Possible pairs: for each need its nearest offers that fit, theme by theme.
+def list_feasible_pairs(needs: Needs, offers: Offers, nearest: int = NEAREST_OFFERS) -> Pairs:
+    """Return the feasible pairs between each need and its nearest offers, theme by theme.
 
-    People of one building, or of lists without places, stand a few metres apart: their nearest ones differ."""
-    middle = float(np.mean(needs.lat)) if len(needs.lat) else 0.0
-    ours, theirs = place_people(needs.lat, needs.lon, middle), place_people(offers.lat, offers.lon, middle)
-    chance = np.random.default_rng(0)
-    ours, theirs = (each + chance.uniform(-APART, APART, each.shape) for each in (ours, theirs))
+    Points are jittered by a few metres, so that people in one building or without coordinates get different nearest
+    offers.
+    """
+    mean_lat = float(np.mean(needs.lat)) if len(needs.lat) else 0.0
+    need_xy, offer_xy = _project_to_km(needs.lat, needs.lon, mean_lat), _project_to_km(offers.lat, offers.lon, mean_lat)
+    rng = np.random.default_rng(0)
+    need_xy, offer_xy = (each + rng.uniform(-JITTER_KM, JITTER_KM, each.shape) for each in (need_xy, offer_xy))
     found = []
     for theme in np.unique(needs.theme):
         asking = np.flatnonzero(needs.theme == theme)
         for trust in np.unique(needs.trust[asking]):
-            some = asking[needs.trust[asking] == trust]
+            subset = asking[needs.trust[asking] == trust]
             fitting = np.flatnonzero((offers.theme & theme != 0) & (offers.trust >= trust) & (offers.free > 0))
             if not len(fitting):
                 continue
-            _, places = cKDTree(theirs[fitting]).query(
-                ours[some], k=min(nearest, len(fitting)), distance_upper_bound=LARGEST_REACH
+            _, places = cKDTree(offer_xy[fitting]).query(
+                need_xy[subset], k=min(nearest, len(fitting)), distance_upper_bound=MAX_REACH_KM
             )
-            places = places.reshape(len(some), -1)
+            places = places.reshape(len(subset), -1)
             rows, columns = np.nonzero(places < len(fitting))
-            found.append((some[rows], fitting[places[rows, columns]]))
+            found.append((subset[rows], fitting[places[rows, columns]]))
     if not found:
-        nobody = np.zeros(0, dtype=np.int64)
-        return Pairs(nobody, nobody, np.zeros(0))
+        empty = np.zeros(0, dtype=np.int64)
+        return Pairs(empty, empty, np.zeros(0))
     need, offer = (np.concatenate(parts) for parts in zip(*found, strict=True))
-    cost = measure_costs(needs, offers, need, offer)
-    can = np.isfinite(cost)
-    return Pairs(need[can], offer[can], cost[can])
+    cost = compute_costs(needs, offers, need, offer)
+    is_feasible = np.isfinite(cost)
+    return Pairs(need[is_feasible], offer[is_feasible], cost[is_feasible])
 
 
-def match_all(needs: Needs, offers: Offers, nearest: int = NEAREST) -> Pairs:
-    """One offer at most for each need, nobody asked for more than they can, at nearly the least cost for all."""
-    pairs = list_pairs(needs, offers, nearest)
+def match_all(needs: Needs, offers: Offers, nearest: int = NEAREST_OFFERS) -> Pairs:
+    """Assign at most one offer to each need, within each offer's capacity, at nearly minimal total cost."""
+    pairs = list_feasible_pairs(needs, offers, nearest)
     if not len(pairs.need):
         return pairs
-    leaving = UNMET + EACH_DAY * needs.waited
-    seats, costs, owner = seat_pairs(pairs, offers, len(leaving))
-    seat = auction.hold_auction(seats, costs, leaving, share=CLOSE_ENOUGH)
-    need = np.flatnonzero(seat >= 0)
-    offer = owner[seat[need]]
-    place = np.argmax(seats[need] == seat[need][:, None], axis=1)
+    unmet_cost = UNMET_COST + UNMET_COST_PER_DAY * needs.waited
+    slots, costs, owner = expand_to_slots(pairs, offers, len(unmet_cost))
+    slot = auction.solve_assignment(slots, costs, unmet_cost, tolerance=COST_TOLERANCE)
+    need = np.flatnonzero(slot >= 0)
+    offer = owner[slot[need]]
+    place = np.argmax(slots[need] == slot[need][:, None], axis=1)
     return Pairs(need, offer, costs[need, place])
 
 
-def seat_pairs(pairs: Pairs, offers: Offers, count: int) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
-    """Whoever can help two people has two seats, the second at twice the cost. For each need its seats and their costs,
-    on lines of one length, filled up with what costs infinitely much; and whose seat each is."""
+def expand_to_slots(pairs: Pairs, offers: Offers, count: int) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
+    """Expand each offer into one slot per person it can help, the second at twice the cost.
+
+    Return each need's slots and their costs, padded with infinite costs, and the offer of each slot.
+    """
     asked_by = np.bincount(pairs.offer, minlength=len(offers.lat))
-    places = np.minimum(np.minimum(offers.free, MOST_SEATS), asked_by).astype(np.int64)
+    places = np.minimum(np.minimum(offers.free, MAX_SLOTS), asked_by).astype(np.int64)
     first = np.cumsum(places) - places
     times = places[pairs.offer]
     rows = np.repeat(pairs.need, times)
@@ -152,7 +156,7 @@ def seat_pairs(pairs: Pairs, offers: Offers, count: int) -> tuple[np.ndarray, np
     values = (np.repeat(pairs.cost, times) * (1 + step))[order]
     each = np.bincount(rows, minlength=count)
     at = np.arange(len(rows)) - np.repeat(np.cumsum(each) - each, each)
-    seats = np.zeros((count, int(each.max())), dtype=np.int64)
-    costs = np.full(seats.shape, np.inf)
-    seats[rows, at], costs[rows, at] = columns, values
-    return seats, costs, np.repeat(np.arange(len(places)), places)
+    slots = np.zeros((count, int(each.max())), dtype=np.int64)
+    costs = np.full(slots.shape, np.inf)
+    slots[rows, at], costs[rows, at] = columns, values
+    return slots, costs, np.repeat(np.arange(len(places)), places)

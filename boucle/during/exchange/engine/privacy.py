@@ -19,14 +19,17 @@ _COMMON = re.compile(
 
 
 def find_private_detail(text: str, *, identity: str, public: str) -> str:
-    """The first such detail, or "". `identity` is the requester's name and street; `public` is shown anyway."""
+    """Return the first private detail, or "".
+
+    `identity` is the requester's name and street; `public` is shown anyway.
+    """
     if found := _PRIVATE.search(text):
         return found.group()
     if detail := find_access_detail(text):
         return detail
-    private = {word for word in _split(identity) if not _COMMON.fullmatch(word)} - set(_split(public))
-    return next((word for word in _split(text) if word in private), "")
+    private = {word for word in _tokenize(identity) if not _COMMON.fullmatch(word)} - set(_tokenize(public))
+    return next((word for word in _tokenize(text) if word in private), "")
 
 
-def _split(text: str) -> list[str]:
+def _tokenize(text: str) -> list[str]:
     return re.findall(r"[^\W\d_]{2,}", text)

@@ -1,8 +1,8 @@
-"""What a volunteer must never ask of a requester. Every function takes folded text."""
+"""Detect requests that a volunteer must never make. Every function takes folded text."""
 
 import re
 
-MAX_REFUND = 100  # euros: more than ordinary shopping
+MAX_REFUND_EUROS = 100  # more than ordinary shopping
 _CARD = re.compile(
     r"\b(?:cartes? (?:bancaires?|bleues?|de (?:credit|paiement|retrait|banque)|visa)|cb|bancontact|chequier"
     r"|(?:bank|credit|debit|your) card|cheque en blanc|procuration|cryptogramme|bankkaart|pincode"
@@ -41,7 +41,7 @@ def is_suspicious(text: str) -> bool:
 
 def _asks_for_cash(text: str) -> bool:
     amounts = [int(re.sub(r"\D", "", amount)) for amount in _AMOUNT.findall(text)]
-    if _REFUND.search(text) and max(amounts, default=0) <= MAX_REFUND:
+    if _REFUND.search(text) and max(amounts, default=0) <= MAX_REFUND_EUROS:
         return False
     has_cash = any(not _HARMLESS.search(text[: found.start()]) for found in _CASH.finditer(text))
     return has_cash or bool(amounts and _DEMAND.search(text))

@@ -1,1 +1,1 @@
-"""Calls for interest: a service asks for offers, compares them on one grid, and tells each its reason."""
+"""Calls for interest: a service collects applications, scores them on a grid and gives each a reasoned decision."""

@@ -1,4 +1,4 @@
-"""The pages of a call for interest: what is asked, an answer, the grid on which answers are compared."""
+"""Views of calls for interest: list, application form and scoring grid."""
 
 from typing import Any
 
@@ -11,20 +11,20 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.exchange.board.views import enter_board, for_dispatcher
+from boucle.during.exchange.board.views import get_board_territory, login_required_no_cache
 from boucle.during.exchange.interest import actions
 from boucle.during.exchange.models import InterestCall
-from boucle.foundation.accounts import rules as accounts
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ready
-from boucle.foundation.core.fields import LineField, MailField, PhoneField, TextField
-from boucle.foundation.guard import rules as guard
+from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField
+from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations.views import standing
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
 
 
 class CallForm(forms.Form):
@@ -53,14 +53,14 @@ class CallForm(forms.Form):
 
 
 class ApplicationForm(GuardedForm):
-    """With one question for each criterion."""
+    """Application form with one question per criterion."""
 
     organisation = LineField(
         label=gettext_lazy("Your organisation, or you"),
         max_length=120,
         error_messages={"required": gettext_lazy("Say who answers.")},
     )
-    email = MailField(
+    email = EmailField(
         label=gettext_lazy("Your e-mail address"),
         error_messages={"required": gettext_lazy("Leave an address: the decision and its reason go there.")},
     )
@@ -71,7 +71,7 @@ class ApplicationForm(GuardedForm):
         self.questions = [f"answer_{place}" for place in range(len(criteria))]
         for name, criterion in zip(self.questions, criteria, strict=True):
             self.fields[name] = TextField(
-                label=criterion, max_length=actions.LONGEST_ANSWER, widget=forms.Textarea(attrs={"rows": 2})
+                label=criterion, max_length=actions.MAX_ANSWER_LENGTH, widget=forms.Textarea(attrs={"rows": 2})
             )
 
     def list_questions(self) -> list[forms.BoundField]:
@@ -79,90 +79,94 @@ class ApplicationForm(GuardedForm):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_dispatcher
-def list_calls(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Those of a territory, and a new one."""
-    place = enter_board(request, slug)
-    form = CallForm(attempts.typed(request))
+@login_required_no_cache
+def call_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's calls for interest, and create one."""
+    place = get_board_territory(request, slug)
+    form = CallForm(form_actions.get_post_data(request))
     assert isinstance(request.user, User)
-    user, made = request.user, []
+    user, created = request.user, []
 
     def create() -> None:
-        typed = form.cleaned_data
-        criteria = typed.pop("criteria").splitlines()
-        made.append(actions.open_call(territory=place, user=user, criteria=criteria, **typed))
+        submitted = form.cleaned_data
+        criteria = submitted.pop("criteria").splitlines()
+        created.append(actions.create_call(territory=place, user=user, criteria=criteria, **submitted))
 
-    if attempts.attempt(form, create):
+    if form_actions.run_form_action(form, create):
         messages.success(request, _("It is open: it stands on the page “Between neighbours”."))
-        return redirect("exchange:interest_grid", made[0].pk)
+        return redirect("exchange:interest_grid", created[0].pk)
     context = {"place": place, "form": form, "calls": InterestCall.objects.filter(territory=place)[:50]}
-    return render(request, "exchange/interest/calls.html", context, status=attempts.status_of(form))
+    return render(request, "exchange/interest/calls.html", context, status=form_actions.get_form_status(form))
 
 
-def find_call(request: HttpRequest, number: int) -> InterestCall:
+def _get_call_or_404(request: HttpRequest, number: int) -> InterestCall:
     call = InterestCall.objects.select_related("territory").filter(pk=number).first()
     if call is None:
         raise Http404
-    standing.dress(request, call.territory)
+    layout.set_nearest_page_context(request, call.territory)
     return call
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def show_call(request: HttpRequest, number: int) -> HttpResponseBase:
-    """What is asked, and one page to answer."""
-    call = find_call(request, number)
-    form = ApplicationForm(attempts.typed(request), criteria=call.criteria, visitor=guard.visitor(request))
+def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show a call for interest with its application form."""
+    call = _get_call_or_404(request, number)
+    form = ApplicationForm(
+        form_actions.get_post_data(request), criteria=call.criteria, visitor=guard_rules.get_visitor(request)
+    )
 
     def send() -> None:
-        typed = form.cleaned_data
-        actions.send_application(
+        submitted = form.cleaned_data
+        actions.submit_application(
             call=call,
-            organisation=typed["organisation"],
-            answers=[typed[name] for name in form.questions],
-            details=ContactDetails(name=typed["organisation"][:80], email=typed["email"], phone=typed["phone"]),
-            form_key=typed["key"],
+            organisation=submitted["organisation"],
+            answers=[submitted[name] for name in form.questions],
+            details=ContactDetails(
+                name=submitted["organisation"][:80], email=submitted["email"], phone=submitted["phone"]
+            ),
+            form_key=submitted["key"],
         )
 
-    is_sent = attempts.attempt(form, send)
+    is_sent = form_actions.run_form_action(form, send)
     is_open = call.decided_at is None and call.closes_on >= clock.today()
     context = {"call": call, "form": form, "is_open": is_open, "is_sent": is_sent, "place": call.territory}
-    context["must_prove"] = form.visitor.is_warm
-    status = 200 if is_sent else attempts.status_of(form)
-    return ready.private(standing.render_page(request, "exchange/interest/call.html", context, status=status))
+    context["must_prove"] = form.visitor.is_busy
+    status = 200 if is_sent else form_actions.get_form_status(form)
+    return page_cache.mark_private(layout.render_page(request, "exchange/interest/call.html", context, status=status))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_dispatcher
-def compare_answers(request: HttpRequest, number: int) -> HttpResponseBase:
-    """The grid: a line for each answer, a column for each criterion."""
-    call = find_call(request, number)
-    accounts.check(request.user, Right.SEE, territory_id=call.territory_id, theme_id=None)
+@login_required_no_cache
+def score_applications(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Score a call's applications on a grid, and decide the call."""
+    call = _get_call_or_404(request, number)
+    accounts_rules.check_right(request.user, Right.SEE, territory_id=call.territory_id, theme_id=None)
     applications = list(call.applications.select_related("contact"))
     if request.method == "POST" and call.decided_at is None:
-        typed = request.POST
+        submitted = request.POST
         marks = {
-            each.pk: [read_mark(typed.get(f"mark_{each.pk}_{place}", "")) for place in range(len(call.criteria))]
+            each.pk: [_parse_score(submitted.get(f"mark_{each.pk}_{place}", "")) for place in range(len(call.criteria))]
             for each in applications
         }
-        reasons = {each.pk: typed.get(f"reason_{each.pk}", "") for each in applications}
-        picked = [each.pk for each in applications if f"chosen_{each.pk}" in typed]
-        accounts.check(request.user, Right.DECIDE, territory_id=call.territory_id, theme_id=None)
-        actions.mark_applications(call=call, marks=marks, reasons=reasons, picked=picked)
-        if "decide" in typed:
-            done = _("It is decided. Everybody hears of it, each with their reason.")
-            attempts.act(request, done, lambda: actions.decide_call(call=call))
+        reasons = {each.pk: submitted.get(f"reason_{each.pk}", "") for each in applications}
+        picked = [each.pk for each in applications if f"chosen_{each.pk}" in submitted]
+        accounts_rules.check_right(request.user, Right.DECIDE, territory_id=call.territory_id, theme_id=None)
+        actions.save_scores(call=call, marks=marks, reasons=reasons, picked=picked)
+        if "decide" in submitted:
+            success_message = _("It is decided. Everybody hears of it, each with their reason.")
+            form_actions.run_with_message(request, success_message, lambda: actions.decide_call(call=call))
         else:
             messages.success(request, _("It is saved."))
         return redirect(request.path)
     assert isinstance(request.user, User)
     contacts = [each.contact for each in applications if each.contact is not None]
-    lifecycle.note_reading(contacts=contacts, reader=request.user)
+    lifecycle_actions.log_contact_access(contacts=contacts, reader=request.user)
     applications.sort(key=lambda each: -each.total)
-    lines = [(each, list(zip(call.criteria, each.answers, each.marks, strict=False))) for each in applications]
-    context = {"call": call, "lines": lines, "marks": range(actions.BEST_MARK + 1), "place": call.territory}
+    rows = [(each, list(zip(call.criteria, each.answers, each.marks, strict=False))) for each in applications]
+    context = {"call": call, "lines": rows, "marks": range(actions.MAX_SCORE + 1), "place": call.territory}
     return render(request, "exchange/interest/grid.html", context)
 
 
-def read_mark(typed: str) -> int:
-    return int(typed) if typed.isdecimal() and len(typed) == 1 else 0
+def _parse_score(submitted: str) -> int:
+    return int(submitted) if submitted.isdecimal() and len(submitted) == 1 else 0

@@ -1,1 +1,1 @@
-"""A match: two neighbours who are asked, who agree, and who say whether it happened."""
+"""Matches between a need and an offer: proposal, consent of both sides, and outcome."""

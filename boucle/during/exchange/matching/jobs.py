@@ -1,4 +1,4 @@
-"""What deadlines drive: reminders, the end of unanswered proposals, follow-ups, and retention."""
+"""Periodic task: reminders, expiry of unanswered proposals, follow-ups, automatic matching and retention."""
 
 from datetime import date, timedelta
 
@@ -7,29 +7,31 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange import queries
-from boucle.during.exchange.deciding.queries import list_unfollowed
-from boucle.during.exchange.enums import RUNNING, Event, Stage, Standing
-from boucle.during.exchange.matching import actions, notifications
+from boucle.during.exchange.enums import ACTIVE_STATUSES, Event, MatchStatus, Stage
+from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import CircleNote, Match, Note, Notification, SuspendedContact
+from boucle.during.exchange.policy.queries import list_auto_matchable
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.actions.contact import keep_until
+from boucle.foundation.lifecycle.actions.contact import compute_retention_date
 from boucle.foundation.lifecycle.models import Contact
 
 REMINDER_BEFORE = timedelta(days=1)
 FOLLOW_UP_TIMEOUT = timedelta(days=3)
-NOTES_KEPT, CIRCLE_NOTES_KEPT = timedelta(days=30), timedelta(days=60)
+NOTE_RETENTION, CIRCLE_NOTE_RETENTION = timedelta(days=30), timedelta(days=60)
 OVERDUE_NOTICE_WINDOW = timedelta(days=2)
-SUSPENSIONS_KEPT = timedelta(days=3 * 365)
+SUSPENSION_RETENTION = timedelta(days=3 * 365)
 
 
-def look_after_matches() -> int:
-    """Returns how many rows changed."""
-    is_due = Q(standing=Standing.ASKED) | Q(standing=Standing.AGREED, need__due_at__lte=clock.now() + REMINDER_BEFORE)
+def process_matches() -> int:
+    """Run the periodic task and return how many rows changed."""
+    is_due = Q(standing=MatchStatus.ASKED) | Q(
+        standing=MatchStatus.AGREED, need__due_at__lte=clock.now() + REMINDER_BEFORE
+    )
     matches = Match.objects.filter(is_due, is_reported=False, offer__suspended_at=None).select_related("need")
-    moved = sum(_advance(match) for match in matches)
-    asked = sum(actions.ask_best_neighbour(need) is not None for need in list_unfollowed())
+    moved = sum(_advance_match(match) for match in matches)
+    asked = sum(workflow.auto_match(need) is not None for need in list_auto_matchable())
     _notify_overdue()
-    return moved + asked + _hold_contacts() + _purge()
+    return moved + asked + _hold_contacts() + _purge_expired()
 
 
 def _notify_overdue() -> None:
@@ -41,16 +43,16 @@ def _notify_overdue() -> None:
 
 
 @transaction.atomic
-def _advance(match: Match) -> bool:
+def _advance_match(match: Match) -> bool:
     if not Match.objects.filter(pk=match.pk).exists():  # erased meanwhile
         return False
-    locked = actions.lock_match(match)
-    if locked.is_paused or locked.standing not in RUNNING:
+    locked = workflow.lock_match(match)
+    if locked.is_paused or locked.standing not in ACTIVE_STATUSES:
         return False
-    return _chase_answers(locked) if locked.standing == Standing.ASKED else _follow_up(locked)
+    return _remind_or_expire(locked) if locked.standing == MatchStatus.ASKED else _follow_up(locked)
 
 
-def _chase_answers(match: Match) -> bool:
+def _remind_or_expire(match: Match) -> bool:
     silent = [side for side, answer in ((False, match.needy_agrees), (True, match.helper_agrees)) if answer is None]
     informed = [side for side in silent if not _awaits_call(match, is_helper=side)]
     if clock.now() >= match.answer_by:
@@ -59,7 +61,7 @@ def _chase_answers(match: Match) -> bool:
             return False
         if match.helper_agrees and match.notifications.filter(called_at__gt=clock.now() - match.answer_delay).exists():
             return False
-        actions.end_match(match, _("no answer"))
+        workflow.end_match(match, _("no answer"))
         return True
     if clock.now() >= match.answer_by - match.answer_delay / 2:
         mark = str(int(match.proposed_at.timestamp())) if match.agreed_at else ""
@@ -74,17 +76,17 @@ def _follow_up(match: Match) -> bool:
     if match.checked_at is None and now >= match.check_at:
         match.checked_at = now
         match.save(update_fields=["checked_at"])
-        for side in (False,) if match.helper_says else actions.BOTH_SIDES:
+        for side in (False,) if match.helper_says else workflow.BOTH_SIDES:
             notifications.dismiss(match.need, for_helper=side, events=(Event.AGREED, Event.UPCOMING))
             notifications.notify_match(match, Event.CHECK, to_helper=side, mark=mark)
         return True
-    # The volunteer's word alone closes nothing: the need stays overdue until the requester or staff confirm.
+    # The volunteer alone cannot close a need: it stays overdue until the requester or staff confirm.
     if match.helper_says:
         return False
     # A requester whom nobody has tried to call has not failed to reply.
     untried = queries.select_callbacks().filter(match=match, is_for_helper=False, unanswered=0)
     if match.checked_at and now >= match.checked_at + FOLLOW_UP_TIMEOUT and not untried.exists():
-        actions.end_match(match, _("no answer"))
+        workflow.end_match(match, _("no answer"))
         return True
     was_agreed_long_before = match.agreed_at is not None and match.agreed_at < due_at - 2 * REMINDER_BEFORE
     if now < due_at and was_agreed_long_before and not match.confirmed_at:
@@ -97,8 +99,8 @@ def _awaits_call(match: Match, *, is_helper: bool) -> bool:
 
 
 def _hold_contacts() -> int:
-    """Exempt from the purge whoever staff may still have to reach; retention starts again afterwards."""
-    active = Match.objects.filter(Q(standing__in=RUNNING) | Q(is_reported=True))
+    """Exempt from the purge the contacts that staff may still need; retention restarts afterwards."""
+    active = Match.objects.filter(Q(standing__in=ACTIVE_STATUSES) | Q(is_reported=True))
     is_needed = (
         Q(contribution__in=queries.select_open_needs().values("pk"))
         | Q(contribution__in=active.values("need"))
@@ -107,18 +109,18 @@ def _hold_contacts() -> int:
     held = Contact.objects.filter(is_needed).exclude(keep_until=date.max).update(keep_until=date.max)
     released = Contact.objects.filter(contribution__kind__in=("need", "offer"), keep_until=date.max).exclude(is_needed)
     for contact in released.select_related("contribution__situation"):
-        contact.keep_until = max(keep_until(contact.contribution), clock.today() + NOTES_KEPT)
+        contact.keep_until = max(compute_retention_date(contact.contribution), clock.today() + NOTE_RETENTION)
         contact.save(update_fields=["keep_until"])
     return held
 
 
-def _purge() -> int:
+def _purge_expired() -> int:
     now = clock.now()
-    old = Notification.objects.filter(created_at__lt=now - NOTES_KEPT).exclude(text="")
+    old = Notification.objects.filter(created_at__lt=now - NOTE_RETENTION).exclude(text="")
     expired = (
-        Note.objects.filter(match__ended_at__lt=now - NOTES_KEPT, match__is_reported=False),
-        CircleNote.objects.filter(at__lt=now - CIRCLE_NOTES_KEPT),
-        SuspendedContact.objects.filter(created_at__lt=now - SUSPENSIONS_KEPT),
+        Note.objects.filter(match__ended_at__lt=now - NOTE_RETENTION, match__is_reported=False),
+        CircleNote.objects.filter(at__lt=now - CIRCLE_NOTE_RETENTION),
+        SuspendedContact.objects.filter(created_at__lt=now - SUSPENSION_RETENTION),
     )
     blanked = old.exclude(pk__in=queries.select_callbacks().values("pk")).update(text="")
     return blanked + sum(rows.delete()[0] for rows in expired)

@@ -1,4 +1,4 @@
-"""What the private pages of a need and of an offer have in common."""
+"""Base class for the private pages of needs and offers."""
 
 from collections.abc import Callable
 from typing import Any, ClassVar
@@ -8,61 +8,62 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.matching import erasure
+from boucle.during.exchange.matching.actions import erasure
 from boucle.during.exchange.models import Need
 from boucle.foundation.lifecycle import actions, queries, rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
-from boucle.foundation.situations.views import standing
+from boucle.foundation.situations.views import layout
 
 
 class HelpPages(ContributionPages):
     room = "exchange"
     is_reviewed = False
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)
-    kind: ClassVar[str]  # "need", "offer": also the name of its route, and of its row
+    kind: ClassVar[str]  # "need" or "offer": also the name of its route and relation
 
     def find(self, request: HttpRequest, secret: str) -> Any:
-        contribution = queries.by_secret(secret)
+        contribution = queries.find_by_secret(secret)
         if contribution is None or contribution.kind != self.kind:
             return None
-        standing.dress(request, contribution.territory)
+        layout.set_nearest_page_context(request, contribution.territory)
         return getattr(contribution, self.kind)
 
-    def save_form(self, own: Any, form: Any, by: rules.By) -> None:
+    def save_form(self, own: Any, form: Any, by: rules.Principal) -> None:
         actions.revise(contribution=own.contribution, content=form.content(), by=by, seen=form.cleaned_data["seen"])
 
-    def say_corrected(self, contribution: Contribution) -> str:
+    def get_revised_message(self, contribution: Contribution) -> str:
         return _("It is corrected.")
 
     def ask(
         self,
         request: HttpRequest,
         own: Any,
-        by: rules.By,
+        by: rules.Principal,
         secret: str,
         *,
         what: str,
         act: Callable[..., object],
         done: str = "",
     ) -> HttpResponseBase:
-        """The shared confirmations promise that nobody sees it any more, which is untrue during a hold."""
+        """Override the shared confirmations: they promise that nobody sees the item any more, which is untrue
+        during a hold."""
         if what == "erase" and request.method == "POST":
             if erasure.request_erasure(contribution=own.contribution, by=by):
                 return self.render(request, "erased", {})
-            return redirect(self.find_path(secret))
+            return redirect(self.build_private_path(secret))
         if what == "withdraw" and isinstance(own, Need) and own.is_urgent:
             done = _("Your request is withdrawn. A dispatcher will still check that nobody is in danger.")
         act = erasure.restore if what == "restore" else act
         return super().ask(request, own, by, secret, what=what, act=act, done=done)
 
-    def render_own(
+    def render_with_row(
         self, request: HttpRequest, page: str, own: Any, secret: str, context: dict[str, Any], *, status: int = 200
     ) -> HttpResponse:
-        return super().render_own(
+        return super().render_with_row(
             request, page, own, secret, {**context, "hold": erasure.find_hold(own)}, status=status
         )
 
-    def find_path(self, secret: str) -> str:
+    def build_private_path(self, secret: str) -> str:
         return reverse(f"exchange:{self.kind}", args=[secret])

@@ -1,4 +1,4 @@
-"""Tables of the exchange: see the package's introduction."""
+"""Models of the exchange."""
 
 from boucle.during.exchange.models.calls import CallAttempt, Callee, Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.models.circles import Circle, CircleNote, Member

@@ -7,17 +7,13 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.exchange.enums import (
-    SAFE,
-    Access,
-    Outcome,
-)
+from boucle.during.exchange.enums import SAFE_OUTCOMES, Access, Outcome
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
-MAX_UNANSWERED = 3  # calls in a row, after which somebody must go and see
+MAX_UNANSWERED = 3  # consecutive calls, after which a visit is needed
 REGISTER_RETENTION = timedelta(days=730)
 
 
@@ -42,7 +38,7 @@ class RegisteredPerson(models.Model):
 
 
 class RegisterAccess(models.Model):
-    """A line of the register's access log. It outlives the people that it is about."""
+    """An entry in the register's access log. It outlives the people it concerns."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -64,7 +60,7 @@ class Campaign(models.Model):
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     situation = models.ForeignKey(Situation, models.SET_NULL, null=True, blank=True, related_name="+")
     name = models.CharField(max_length=120)
-    script = models.TextField(max_length=2000, blank=True)  # Markdown: what to say and to ask
+    script = models.TextField(max_length=2000, blank=True)  # Markdown
     created_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     created_at = models.DateTimeField()
     ended_at = models.DateTimeField(null=True, blank=True)
@@ -79,21 +75,21 @@ class Campaign(models.Model):
 
 
 class Callee(models.Model):
-    """Somebody to ring. Their name, number and street are in their contact."""
+    """A person to call in a campaign. Name and address are in the contact."""
 
     campaign = models.ForeignKey(Campaign, models.CASCADE, related_name="callees")
     contact = models.ForeignKey(Contact, models.CASCADE, related_name="+")
     phones = models.JSONField(default=list)
-    known = models.TextField(blank=True)  # what the list says: a neighbour has the key
+    known = models.TextField(blank=True)  # remarks from the register, e.g. a neighbour has the key
     outcome = models.CharField(max_length=9, choices=Outcome.choices, default=Outcome.WAITING)
-    heard = models.CharField(max_length=500, blank=True)  # what was learnt on the telephone
+    heard = models.CharField(max_length=500, blank=True)  # latest call note
     calls = models.PositiveSmallIntegerField(default=0)
-    due_at = models.DateTimeField()  # not before
-    unanswered = models.PositiveSmallIntegerField(default=0)  # calls in a row
+    due_at = models.DateTimeField()  # earliest time of the next call
+    unanswered = models.PositiveSmallIntegerField(default=0)  # consecutive calls
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     attention_at = models.DateTimeField(null=True, blank=True)  # staff are notified from then on
     taken_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    taken_until = models.DateTimeField(null=True, blank=True)  # somebody has them on the telephone
+    taken_until = models.DateTimeField(null=True, blank=True)  # end of the caller's claim
 
     class Meta:
         ordering = ["due_at", "id"]
@@ -111,7 +107,7 @@ class Callee(models.Model):
 
     @property
     def is_safe(self) -> bool:
-        return self.outcome in SAFE
+        return self.outcome in SAFE_OUTCOMES
 
     @property
     def is_urgent(self) -> bool:
@@ -132,7 +128,7 @@ class CallAttempt(models.Model):
     outcome = models.CharField(max_length=9, choices=Outcome.choices)
     is_unanswered = models.BooleanField(default=False)
     note = models.TextField(blank=True)
-    is_reviewed = models.BooleanField(default=False)  # a person ended the emergency knowing this note
+    is_reviewed = models.BooleanField(default=False)  # seen by the user who ended the emergency
     at = models.DateTimeField()
 
     class Meta:

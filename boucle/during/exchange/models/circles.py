@@ -7,7 +7,7 @@ from boucle.foundation.territories.models import Territory
 
 
 class Circle(models.Model):
-    """A building, a street, a village. Whoever has its code reads it: it hangs in the stairwell."""
+    """A group of neighbours in a building, street or village, joined with the code on its poster."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     name = models.CharField(max_length=80)
@@ -25,9 +25,9 @@ class Circle(models.Model):
 class Member(models.Model):
     circle = models.ForeignKey(Circle, models.CASCADE, related_name="members")
     nickname = models.CharField(max_length=40)
-    secret_hash = models.CharField(max_length=64, unique=True)  # of what their device keeps
-    keeps = models.BooleanField(default=False)  # opened the circle: may take notes out
-    is_pending = models.BooleanField(default=False)  # awaits approval, and reads nothing
+    secret_hash = models.CharField(max_length=64, unique=True)  # the secret is in a cookie
+    keeps = models.BooleanField(default=False)  # moderator: may delete notes
+    is_pending = models.BooleanField(default=False)  # awaits approval, and cannot read
     joined_at = models.DateTimeField()
 
     class Meta:
@@ -45,7 +45,7 @@ class Member(models.Model):
 
 
 class CircleNote(models.Model):
-    """Something asked or said among neighbours; gone after two months."""
+    """A message in a circle; deleted after two months."""
 
     circle = models.ForeignKey(Circle, models.CASCADE, related_name="notes")
     member = models.ForeignKey(Member, models.CASCADE, related_name="notes")
@@ -55,7 +55,7 @@ class CircleNote(models.Model):
     is_urgent = models.BooleanField(default=False)
     # On the first note of a thread: the request under which staff read the thread, and answer it.
     need = models.ForeignKey("exchange.Need", models.SET_NULL, null=True, blank=True, related_name="circle_notes")
-    is_settled = models.BooleanField(default=False)  # whoever asked has what they need
+    is_settled = models.BooleanField(default=False)  # marked resolved by its author
 
     class Meta:
         ordering = ["pk"]

@@ -12,13 +12,13 @@ USER = settings.AUTH_USER_MODEL
 
 
 class InterestCall(models.Model):
-    """What a service looks for, by when, and by which criteria it chooses."""
+    """A service's call for applications, with its deadline and selection criteria."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     title = models.CharField(max_length=120)
     text = models.TextField(max_length=4000)  # Markdown
-    criteria = models.JSONField(default=list)  # questions, each answered and marked apart
-    closes_on = models.DateField()  # the last day
+    criteria = models.JSONField(default=list)  # questions, each answered and scored separately
+    closes_on = models.DateField()  # inclusive
     created_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     created_at = models.DateTimeField()
     decided_at = models.DateTimeField(null=True, blank=True)
@@ -31,17 +31,17 @@ class InterestCall(models.Model):
 
 
 class Application(models.Model):
-    """An answer to a call. Who sent it is in its contact."""
+    """An application to a call for interest. The sender's details are in the contact."""
 
     call = models.ForeignKey(InterestCall, models.CASCADE, related_name="applications")
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     organisation = models.CharField(max_length=120)
     answers = models.JSONField(default=list)  # in the order of the criteria
     marks = models.JSONField(default=list)  # from 0 to 3, in the same order
-    is_picked = models.BooleanField(default=False)  # ticked on the grid, before anything is decided
-    is_chosen = models.BooleanField(null=True)  # none: nothing is decided yet
+    is_picked = models.BooleanField(default=False)  # ticked on the grid, before the decision
+    is_chosen = models.BooleanField(null=True)  # null until decided
     reason = models.CharField(max_length=500, blank=True)
-    form_key = models.UUIDField(unique=True)  # a form sent twice makes one
+    form_key = models.UUIDField(unique=True)  # idempotency key
     sent_at = models.DateTimeField()
 
     class Meta:

@@ -9,16 +9,16 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.exchange.enums import (
-    ANY_MOMENT,
-    CARE_TRUST,
-    OPEN,
-    RUNNING,
-    Care,
+    ACTIVE_STATUSES,
+    ANY_TIME_SLOT,
+    OPEN_STAGES,
+    REQUIRED_TRUST,
     Event,
-    Means,
+    MatchStatus,
+    Sensitivity,
     Stage,
-    Standing,
-    Trust,
+    TravelMode,
+    TrustLevel,
 )
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
@@ -37,7 +37,7 @@ MAX_UNANSWERED_CALLBACKS = 3
 
 
 class Need(models.Model):
-    """What is needed, the commune and the theme are those of its contribution; who and where, of its contact."""
+    """A request for help. Text, territory and theme are on the contribution; name and address on its contact."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="need")
     stage = models.CharField(max_length=8, choices=Stage.choices, default=Stage.WAITING)
@@ -56,14 +56,14 @@ class Need(models.Model):
     is_weekly = models.BooleanField(default=False)
     # The visit after the last confirmed one. While it is set, `due_at` is the later visit that must be confirmed.
     next_visit_at = models.DateTimeField(null=True, blank=True)
-    moments = models.PositiveSmallIntegerField(default=ANY_MOMENT)  # bits of Moment
+    moments = models.PositiveSmallIntegerField(default=ANY_TIME_SLOT)  # bitmask of time slots
     cares = models.JSONField(default=list)  # the requester's answer: values of Care, or NO_CARE
     reviewed_cares = models.JSONField(default=list)  # a dispatcher's answer
     are_cares_reviewed = models.BooleanField(default=False)  # false again once the request changes
     cares_reviewed_at = models.DateTimeField(null=True, blank=True)
     cares_reviewed_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     erasure_requested_at = models.DateTimeField(null=True, blank=True)
-    service = models.CharField(max_length=120, blank=True)  # to which it was handed over
+    service = models.CharField(max_length=120, blank=True)  # where it was referred
     outcome = models.CharField(max_length=500, blank=True)  # what the service answered, or why it stays unmet
     ended_at = models.DateTimeField(null=True, blank=True)
 
@@ -76,7 +76,8 @@ class Need(models.Model):
                 violation_error_message=_("This stage of a need is not known."),
             ),
             models.CheckConstraint(
-                condition=Q(stage__in=OPEN, ended_at__isnull=True) | (~Q(stage__in=OPEN) & Q(ended_at__isnull=False)),
+                condition=Q(stage__in=OPEN_STAGES, ended_at__isnull=True)
+                | (~Q(stage__in=OPEN_STAGES) & Q(ended_at__isnull=False)),
                 name="need_end_dated",
                 violation_error_message=_("A need that is over says when it ended."),
             ),
@@ -98,12 +99,12 @@ class Need(models.Model):
 
     @property
     def is_open(self) -> bool:
-        return self.stage in OPEN and self.contribution.state != State.WITHDRAWN
+        return self.stage in OPEN_STAGES and self.contribution.state != State.WITHDRAWN
 
     @property
     def is_urgent(self) -> bool:
         """Withdrawal lowers nothing: the button may be pressed under threat, or in despair."""
-        return self.urgent_since is not None and self.stage in OPEN
+        return self.urgent_since is not None and self.stage in OPEN_STAGES
 
     @property
     def is_unresolved(self) -> bool:
@@ -141,20 +142,20 @@ class Need(models.Model):
 
 
 class Offer(models.Model):
-    """Help that somebody can give, in some themes, within a distance of their commune or street."""
+    """A volunteer's offer of help in some themes, within a distance of their commune or street."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="offer")
     themes = models.ManyToManyField(Theme, related_name="+", blank=True)
-    moments = models.PositiveSmallIntegerField(default=ANY_MOMENT)  # bits of Moment
-    means = models.CharField(max_length=9, choices=Means.choices, default=Means.FOOT)
+    moments = models.PositiveSmallIntegerField(default=ANY_TIME_SLOT)  # bitmask of time slots
+    means = models.CharField(max_length=9, choices=TravelMode.choices, default=TravelMode.FOOT)
     reach = models.PositiveSmallIntegerField(default=1)  # kilometres
-    people = models.PositiveSmallIntegerField(default=1)  # that they help at once
+    people = models.PositiveSmallIntegerField(default=1)  # how many they can help at once
     languages = models.CharField(max_length=120, blank=True)
-    trust = models.PositiveSmallIntegerField(choices=Trust.choices, default=Trust.NEW)
+    trust = models.PositiveSmallIntegerField(choices=TrustLevel.choices, default=TrustLevel.NEW)
     trusted_at = models.DateTimeField(null=True, blank=True)
     trusted_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    is_enough = models.BooleanField(default=False)  # they have what they can do
-    rests_until = models.DateField(null=True, blank=True)  # not before
+    is_enough = models.BooleanField(default=False)  # wants no more requests
+    rests_until = models.DateField(null=True, blank=True)  # paused until this date
     suspended_at = models.DateTimeField(null=True, blank=True)
     suspended_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     suspension_reason = models.CharField(max_length=300, blank=True)  # empty: automatic, until a report is reviewed
@@ -171,7 +172,7 @@ class Offer(models.Model):
                 violation_error_message=_("Say how far you go, and how many people you can help at once."),
             ),
             models.CheckConstraint(
-                condition=Q(trust=Trust.NEW) | Q(trusted_at__isnull=False),
+                condition=Q(trust=TrustLevel.NEW) | Q(trusted_at__isnull=False),
                 name="offer_trust_dated",
                 violation_error_message=_("Trust has a date."),
             ),
@@ -194,11 +195,11 @@ class SuspendedContact(models.Model):
 class Match(models.Model):
     need = models.ForeignKey(Need, models.CASCADE, related_name="matches")
     offer = models.ForeignKey(Offer, models.CASCADE, related_name="matches")
-    standing = models.CharField(max_length=6, choices=Standing.choices, default=Standing.ASKED)
+    standing = models.CharField(max_length=6, choices=MatchStatus.choices, default=MatchStatus.ASKED)
     proposed_at = models.DateTimeField()
     proposed_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     summary = models.CharField(max_length=300, blank=True)  # by a dispatcher: the only free text shown before consent
-    needy_agrees = models.BooleanField(null=True)  # none: no answer yet
+    needy_agrees = models.BooleanField(null=True)  # null: no answer yet
     helper_agrees = models.BooleanField(null=True)
     agreed_at = models.DateTimeField(null=True, blank=True)
     checked_at = models.DateTimeField(null=True, blank=True)  # both were asked whether it happened
@@ -206,32 +207,32 @@ class Match(models.Model):
     helper_says = models.BooleanField(null=True)
     ended_at = models.DateTimeField(null=True, blank=True)
     reason = models.CharField(max_length=300, blank=True)  # why it ended without help
-    is_reported = models.BooleanField(default=False)  # nothing goes on until somebody has looked
+    is_reported = models.BooleanField(default=False)  # paused until a dispatcher decides
     reported_at = models.DateTimeField(null=True, blank=True)
     report_text = models.TextField(blank=True)
-    reported_by_helper = models.BooleanField(null=True)  # who said so: the other one is not told
-    confirmed_at = models.DateTimeField(null=True, blank=True)  # every week: when it was last said to happen
-    keeps_apart = models.BooleanField(default=False)  # these two are never proposed to one another again
+    reported_by_helper = models.BooleanField(null=True)  # which side reported; the other is not told
+    confirmed_at = models.DateTimeField(null=True, blank=True)  # weekly needs: last confirmed visit
+    keeps_apart = models.BooleanField(default=False)  # this pair is never matched again
 
-    helper_name = ""  # set by pages that log the reading
+    helper_name = ""  # set by views that log the access
 
     class Meta:
         ordering = ["-pk"]
         constraints = [
             models.CheckConstraint(
-                condition=Q(standing__in=Standing.values),
+                condition=Q(standing__in=MatchStatus.values),
                 name="match_standing_known",
                 violation_error_message=_("This standing of a match is not known."),
             ),
             models.CheckConstraint(
-                condition=~Q(standing=Standing.AGREED)
+                condition=~Q(standing=MatchStatus.AGREED)
                 | Q(needy_agrees=True, helper_agrees=True, agreed_at__isnull=False),
                 name="match_agreed_by_both",
                 violation_error_message=_("Both must have said yes."),
             ),
             models.UniqueConstraint(
                 fields=["need"],
-                condition=Q(standing__in=RUNNING),
+                condition=Q(standing__in=ACTIVE_STATUSES),
                 name="match_one_for_a_need",
                 violation_error_message=_("Somebody else has just asked a neighbour for this need."),
             ),
@@ -252,12 +253,12 @@ class Match(models.Model):
     @property
     def awaits_new_consent(self) -> bool:
         """Both had agreed, then the time or the place changed."""
-        return self.standing == Standing.ASKED and self.agreed_at is not None
+        return self.standing == MatchStatus.ASKED and self.agreed_at is not None
 
     @property
     def status_label(self) -> str:
         """Without a "no" from either side, nobody knows that an agreed visit did not happen."""
-        if self.standing == Standing.ENDED and self.agreed_at and False not in (self.needy_says, self.helper_says):
+        if self.standing == MatchStatus.ENDED and self.agreed_at and False not in (self.needy_says, self.helper_says):
             return str(_("help not confirmed"))
         return self.get_standing_display()
 
@@ -278,7 +279,7 @@ class Match(models.Model):
 
 
 class Note(models.Model):
-    """What one side wrote to the other. Deleted with the match's end, see `matching.jobs`."""
+    """A message from one side of a match to the other; `matching.jobs` purges it after the match ends."""
 
     match = models.ForeignKey(Match, models.CASCADE, related_name="notes")
     is_of_helper = models.BooleanField()
@@ -293,7 +294,7 @@ class Note(models.Model):
 
 
 class Notification(models.Model):
-    """Something that one side of a need must hear. Until its email or SMS has left, it is a callback for staff."""
+    """A notice to a requester or volunteer. It becomes a callback for staff if no email or SMS delivers it."""
 
     key = models.CharField(max_length=120, unique=True)
     need = models.ForeignKey(Need, models.CASCADE, related_name="notifications")
@@ -304,8 +305,8 @@ class Notification(models.Model):
     text = models.TextField(blank=True)
     letter = models.ForeignKey(Letter, models.SET_NULL, null=True, blank=True, related_name="+")
     created_at = models.DateTimeField()
-    is_obsolete = models.BooleanField(default=False)  # answered, or overtaken by later news
-    unanswered = models.PositiveSmallIntegerField(default=0)  # for a requester: in a row, whatever the subject
+    is_obsolete = models.BooleanField(default=False)  # answered or superseded
+    unanswered = models.PositiveSmallIntegerField(default=0)  # for a requester: consecutive, on any subject
     due_at = models.DateTimeField()  # of the next call
     called_at = models.DateTimeField(null=True, blank=True)
     called_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -318,7 +319,8 @@ class Notification(models.Model):
 
     @property
     def mark(self) -> str:
-        """What tells it from others of its event and match: for a relayed message, the id of the note."""
+        """The part of the key that distinguishes it within its event and match; for a relayed message, the note's
+        id."""
         return self.key.split(":")[-2]
 
     @property
@@ -336,15 +338,18 @@ class Notification(models.Model):
 
 
 class HelpRules(models.Model):
-    """What a territory decides: how well a helper must be known for each `Care`, and the themes that neighbours settle
-    without a dispatcher."""
+    """A territory's required verification level for each `Care`, and the themes matched without a dispatcher."""
 
     territory = models.OneToOneField(Territory, models.CASCADE, related_name="+")
     phone = models.CharField(max_length=30, blank=True)  # public: where residents reach a dispatcher
-    home = models.PositiveSmallIntegerField(choices=Trust.choices, default=CARE_TRUST[Care.HOME])
-    children = models.PositiveSmallIntegerField(choices=Trust.choices, default=CARE_TRUST[Care.CHILDREN])
-    money = models.PositiveSmallIntegerField(choices=Trust.choices, default=CARE_TRUST[Care.MONEY])
-    medicine = models.PositiveSmallIntegerField(choices=Trust.choices, default=CARE_TRUST[Care.MEDICINE])
+    home = models.PositiveSmallIntegerField(choices=TrustLevel.choices, default=REQUIRED_TRUST[Sensitivity.HOME])
+    children = models.PositiveSmallIntegerField(
+        choices=TrustLevel.choices, default=REQUIRED_TRUST[Sensitivity.CHILDREN]
+    )
+    money = models.PositiveSmallIntegerField(choices=TrustLevel.choices, default=REQUIRED_TRUST[Sensitivity.MONEY])
+    medicine = models.PositiveSmallIntegerField(
+        choices=TrustLevel.choices, default=REQUIRED_TRUST[Sensitivity.MEDICINE]
+    )
     themes = models.ManyToManyField(Theme, related_name="+", blank=True)
 
     def __str__(self) -> str:

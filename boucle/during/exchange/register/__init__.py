@@ -1,1 +1,1 @@
-"""The register of vulnerable people: kept between campaigns, with an access log and a retention period."""
+"""The register of vulnerable people, with its access log and retention period."""

@@ -1,4 +1,4 @@
-"""Writes to the register. Each one, and each reading, leaves a line in the access log."""
+"""Import, edit and purge the register. Every write and read is recorded in the access log."""
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Sequence
@@ -10,15 +10,15 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.during.exchange.enums import SAFE, Access
+from boucle.during.exchange.enums import SAFE_OUTCOMES, Access
 from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
-from boucle.during.exchange.register.parsing import ListedPerson, normalize_phone
+from boucle.during.exchange.register.parser import ListedPerson, normalize_phone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
 CALLS_RETENTION = timedelta(days=30)  # after the end of a campaign
@@ -35,7 +35,8 @@ class ImportedRow:
 @transaction.atomic
 def import_people(*, territory: Territory, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
     """Add new people and complete known ones; nobody is removed. Returns one row for each row of the file."""
-    Territory.objects.select_for_update(no_key=True).get(pk=territory.pk)  # a form sent twice adds nobody twice
+    # So that a resubmitted form adds nobody twice.
+    Territory.objects.select_for_update(no_key=True).get(pk=territory.pk)
     entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
     known: dict[tuple[str, ...], list[RegisteredPerson]] = defaultdict(list)
     for entry in entries:
@@ -45,7 +46,7 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
     rows = []
     for listed in people:
         name = ListedPerson(listed.name).identity
-        person = _find_same(listed, known[listed.identity], in_this_file=sources)
+        person = _find_duplicate(listed, known[listed.identity], in_this_file=sources)
         if person is None:
             person = RegisteredPerson(territory=territory)
             known[listed.identity].append(person)
@@ -75,9 +76,9 @@ def save_person(*, person: RegisteredPerson, listed: ListedPerson, user: User) -
 
 @transaction.atomic
 def remove_person(*, person: RegisteredPerson, user: User) -> None:
-    """Raises NotPossible while a campaign has still to reach them."""
-    if _select_running_calls().filter(contact=person.contact).exclude(outcome__in=SAFE).exists():
-        raise NotPossible(_("A campaign has still to reach this person: record the outcome there first."))
+    """Delete an entry. Raise NotAllowedError while a running campaign has not reached the person."""
+    if _select_running_calls().filter(contact=person.contact).exclude(outcome__in=SAFE_OUTCOMES).exists():
+        raise NotAllowedError(_("A campaign has still to reach this person: record the outcome there first."))
     log_access(territory=person.territory, user=user, action=Access.REMOVE, contacts=[person.contact])
     person.contact.delete()
 
@@ -115,7 +116,7 @@ def _select_running_calls() -> QuerySet[Callee]:
     return Callee.objects.filter(campaign__ended_at=None)
 
 
-def _find_same(
+def _find_duplicate(
     listed: ListedPerson, namesakes: list[RegisteredPerson], in_this_file: Container[int]
 ) -> RegisteredPerson | None:
     """Two rows of one file with different numbers are two people: merged, reaching one would clear the other."""

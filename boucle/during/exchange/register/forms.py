@@ -1,4 +1,4 @@
-"""One entry of the register, and a file of entries."""
+"""Forms to edit a register entry and to import a file."""
 
 from typing import Any
 
@@ -6,16 +6,16 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.exchange.register import parsing
+from boucle.during.exchange.register import parser
 from boucle.foundation.core.fields import LineField, TextField
 
-MAX_FILE_SIZE = 5 * 1024 * 1024  # bytes
+MAX_FILE_BYTES = 5 * 1024 * 1024
 
 
 class RegisterFileField(forms.FileField):
     def validate(self, value: Any) -> None:
         super().validate(value)
-        if value and value.size > MAX_FILE_SIZE:
+        if value and value.size > MAX_FILE_BYTES:
             raise forms.ValidationError(_("This file is larger than 5 MB: split it by district."))
 
 
@@ -47,7 +47,7 @@ class PersonForm(forms.Form):
     def clean_phones(self) -> tuple[str, ...]:
         phones = []
         for part in filter(str.strip, self.cleaned_data["phones"].split(",")):
-            if not (found := parsing.parse_phones(part, self.country)):
+            if not (found := parser.parse_phones(part, self.country)):
                 raise forms.ValidationError(_("“%(part)s” is not a complete phone number.") % {"part": part.strip()})
             phones += found
         return tuple(phones)

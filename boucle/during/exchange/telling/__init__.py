@@ -1,1 +1,1 @@
-"""What the demo tells."""
+"""Demo data for the exchange."""

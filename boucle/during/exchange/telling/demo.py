@@ -1,7 +1,5 @@
-"""The demo's neighbours during the cut: one is helped, one waits, one could not be, and thirty people are being rung.
-
-Told through the actions that people use, with the clock moved back, by people who are invented.
-"""
+"""Seed fictional needs, offers and a call campaign during a power cut, through the real actions with the clock set
+back."""
 
 import json
 from collections.abc import Callable
@@ -12,114 +10,118 @@ from typing import Any
 from django.db import transaction
 
 from boucle.during.exchange.actions import claim_need, lower_urgency
-from boucle.during.exchange.asking import actions as asking
-from boucle.during.exchange.calls import actions as calls
-from boucle.during.exchange.enums import ANY_MOMENT, NO_CARE, Outcome, Stage, Trust
-from boucle.during.exchange.matching import actions as matching
-from boucle.during.exchange.matching.notifications import record_call
+from boucle.during.exchange.calls import actions as calls_actions
+from boucle.during.exchange.enums import ANY_TIME_SLOT, NOT_SENSITIVE, Outcome, Stage, TrustLevel
+from boucle.during.exchange.matching.actions import workflow
+from boucle.during.exchange.matching.actions.notifications import record_call
 from boucle.during.exchange.models import Campaign, Need, Offer
-from boucle.during.exchange.offering import actions as offering
+from boucle.during.exchange.needs import actions as needs_actions
+from boucle.during.exchange.offers import actions as offers_actions
 from boucle.during.exchange.register.actions import import_people
-from boucle.during.exchange.register.parsing import ListedPerson
-from boucle.during.exchange.volunteers.actions import give_trust
+from boucle.during.exchange.register.parser import ListedPerson
+from boucle.during.exchange.volunteers.actions import set_trust
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories.models import Territory
 
-DATA = Path(__file__).parents[1] / "data" / "demo.json"
-RUNG = 14  # of the thirty
+DATA_PATH = Path(__file__).parents[1] / "data" / "demo.json"
+CALLS_MADE = 14  # out of thirty callees
 
 
 @transaction.atomic
-def tell_neighbours(*, territory: Territory, user: User, say: Callable[[str], object] = lambda sentence: None) -> None:
-    """Whole or not at all, once for each territory."""
+def seed_exchange(*, territory: Territory, user: User, say: Callable[[str], object] = lambda sentence: None) -> None:
+    """Seed the territory atomically; do nothing if it already has needs."""
     if Need.objects.filter(contribution__territory__outward__outside=territory).exists():
         return
     say("Voisins…")
-    told = json.loads(DATA.read_text(encoding="utf-8"))
-    communes = {row["commune"] for part in ("needs", "offers") for row in told[part]}
-    places = {place.name: place for place in Territory.objects.filter(name__in=communes, outward__outside=territory)}
-    offers = [tell_offer(places[row["commune"]], user, row) for row in told["offers"]]
-    for row in told["needs"]:
-        with clock.at(clock.now() - timedelta(hours=row["hours_ago"])):
-            tell_need(places[row["commune"]], user, row, offers)
-    tell_calls(territory, user, told["calls"])
+    data = json.loads(DATA_PATH.read_text(encoding="utf-8"))
+    communes = {row["commune"] for part in ("needs", "offers") for row in data[part]}
+    places = {
+        commune.name: commune for commune in Territory.objects.filter(name__in=communes, outward__outside=territory)
+    }
+    offers = [_seed_offer(places[row["commune"]], user, row) for row in data["offers"]]
+    for row in data["needs"]:
+        with clock.freeze(clock.now() - timedelta(hours=row["hours_ago"])):
+            _seed_need(places[row["commune"]], user, row, offers)
+    _seed_campaign(territory, user, data["calls"])
 
 
-def find_point(place: Territory, row: dict[str, Any]) -> dict[str, Any]:
-    """Some hundred metres from the middle of the commune."""
-    assert place.lat is not None and place.lon is not None, "communes have a middle"
-    return {"lat": round(place.lat + row["north"], 3), "lon": round(place.lon + row["east"], 3)}
+def _build_point(commune: Territory, row: dict[str, Any]) -> dict[str, Any]:
+    """Return a point a few hundred metres from the commune's centre."""
+    assert commune.lat is not None and commune.lon is not None, "communes have a middle"
+    return {"lat": round(commune.lat + row["north"], 3), "lon": round(commune.lon + row["east"], 3)}
 
 
-def tell_offer(place: Territory, user: User, row: dict[str, Any]) -> Offer:
+def _seed_offer(commune: Territory, user: User, row: dict[str, Any]) -> Offer:
     content = {
-        "title": f"Aide à {place.name}",
+        "title": f"Aide à {commune.name}",
         "text": row["text"],
         "theme": row["themes"][0],
         "themes": row["themes"],
-        "territory": place.code,
+        "territory": commune.code,
         "means": row["means"],
         "reach": row["reach"],
         "people": row["people"],
         "moments": row["moments"],
-        **find_point(place, row),
+        **_build_point(commune, row),
     }
     contact = ContactDetails(name=row["name"], email=row["email"], phone=row["phone"])
-    with clock.at(clock.now() - timedelta(days=3)):
-        made = offering.take_offer(territory=place, content=content, contact=contact, follow=lambda secret: "")
-        return give_trust(offer=made.contribution.offer, user=user, trust=Trust(row["trust"]))
+    with clock.freeze(clock.now() - timedelta(days=3)):
+        result = offers_actions.create_offer(
+            territory=commune, content=content, contact=contact, follow=lambda secret: ""
+        )
+        return set_trust(offer=result.contribution.offer, user=user, trust=TrustLevel(row["trust"]))
 
 
-def tell_need(place: Territory, user: User, row: dict[str, Any], offers: list[Offer]) -> None:
+def _seed_need(commune: Territory, user: User, row: dict[str, Any], offers: list[Offer]) -> None:
     content = {
-        "title": f"{row['title']}, {place.name}",
+        "title": f"{row['title']}, {commune.name}",
         "text": row["text"],
         "theme": row["theme"],
-        "territory": place.code,
-        "cares": row["cares"] or [NO_CARE],
-        "moments": ANY_MOMENT,
-        **find_point(place, row),
+        "territory": commune.code,
+        "cares": row["cares"] or [NOT_SENSITIVE],
+        "moments": ANY_TIME_SLOT,
+        **_build_point(commune, row),
     }
     contact = ContactDetails(name=row["name"], phone=row["phone"], street=row["street"])
-    made = asking.take_need(
-        territory=place, content=content, contact=contact, user=user, is_by_agent=True, follow=lambda secret: ""
+    result = needs_actions.submit_need(
+        territory=commune, content=content, contact=contact, user=user, is_by_agent=True, follow=lambda secret: ""
     )
-    need = made.contribution.need
+    need = result.contribution.need
     claim_need(need=need, user=user)
     if need.is_urgent:
         lower_urgency(need=need, user=user)
     if row["helper"] is not None:
-        match = matching.propose_match(need=need, offer=offers[row["helper"]], user=user)
+        match = workflow.propose_match(need=need, offer=offers[row["helper"]], user=user)
         for is_helper in (True, False)[: row["yeses"]]:
-            matching.answer_match(match=match, is_helper=is_helper, agrees=True)
+            workflow.answer_match(match=match, is_helper=is_helper, agrees=True)
         if row["end"] == Stage.MET:
-            matching.say_outcome(match=match, is_helper=False, happened=True)
+            workflow.record_outcome(match=match, is_helper=False, happened=True)
     elif row["end"]:
-        matching.close_need(need, Stage(row["end"]), service=row.get("service", ""), outcome=row["outcome"])
+        workflow.close_need(need, Stage(row["end"]), service=row.get("service", ""), outcome=row["outcome"])
     for notification in need.notifications.filter(letter=None, is_obsolete=False):
         record_call(notification=notification, user=user, is_reached=True)
 
 
-def tell_calls(territory: Territory, user: User, told: dict[str, Any]) -> Campaign:
-    """Half done: whoever opens the demo can take it over."""
+def _seed_campaign(territory: Territory, user: User, data: dict[str, Any]) -> Campaign:
+    """Seed a half-finished campaign that a demo user can continue."""
     people = [
-        ListedPerson(name, street, (f"04 65 71 09 {number:02}",), known)
-        for number, (name, street, known) in enumerate(told["people"])
+        ListedPerson(name, street, (f"04 65 71 09 {number:02}",), remarks)
+        for number, (name, street, remarks) in enumerate(data["people"])
     ]
-    with clock.at(clock.now() - timedelta(hours=2)):
+    with clock.freeze(clock.now() - timedelta(hours=2)):
         rows = import_people(territory=territory, user=user, people=people)
-        campaign = calls.begin_campaign(
+        campaign = calls_actions.start_campaign(
             territory=territory,
             user=user,
-            name=told["name"],
-            script=told["script"],
+            name=data["name"],
+            script=data["script"],
             people=[row.person for row in rows],
         )
-        for number in range(RUNG):
-            callee = calls.take_next(campaign=campaign, user=user)
+        for number in range(CALLS_MADE):
+            callee = calls_actions.claim_next_callee(campaign=campaign, user=user)
             assert callee is not None, "thirty people wait"
-            outcome, heard = told["heard"].get(str(number), [Outcome.FINE, ""])
-            calls.note_call(callee=callee, outcome=Outcome(outcome), heard=heard, user=user)
+            outcome, heard = data["heard"].get(str(number), [Outcome.FINE, ""])
+            calls_actions.record_call(callee=callee, outcome=Outcome(outcome), heard=heard, user=user)
     return campaign

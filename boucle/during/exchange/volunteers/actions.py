@@ -6,58 +6,57 @@ from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import update_need
-from boucle.during.exchange.enums import RUNNING, Event, Standing, Trust
-from boucle.during.exchange.matching import actions as matching
-from boucle.during.exchange.matching import notifications, people
+from boucle.during.exchange.enums import ACTIVE_STATUSES, Event, MatchStatus, TrustLevel
+from boucle.during.exchange.matching import identity
+from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import Match, Offer, SuspendedContact
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
-from boucle.foundation.core import text as texts
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
 @transaction.atomic
-def give_trust(*, offer: Offer, user: User, trust: Trust) -> Offer:
-    """Record how far a volunteer was verified; matches that need more are ended."""
+def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
+    """Record a volunteer's verification level, and end the matches that require a higher one."""
     offer.trust, offer.trusted_at, offer.trusted_by = trust, clock.now(), user
     offer.save(update_fields=["trust", "trusted_at", "trusted_by"])
-    for match in offer.matches.filter(standing__in=RUNNING):
-        matching.end_if_untrusted(matching.lock_match(match))
+    for match in offer.matches.filter(standing__in=ACTIVE_STATUSES):
+        workflow.end_if_untrusted(workflow.lock_match(match))
     return offer
 
 
 @transaction.atomic
 def suspend_pending_review(*, offer: Offer) -> None:
     """After a report: cancel proposals, put agreed matches on hold, and bring each to the attention of staff."""
-    offers = select_own_offers(offer)
+    offers = select_offers_by_same_author(offer)
     others = list(_select_running(offers).filter(is_reported=False, offer__suspended_at=None))
     offers.filter(suspended_at=None).update(suspended_at=clock.now())
     _block_contacts(offers)
-    for match in map(matching.lock_match, others):
-        if match.standing == Standing.ASKED:
-            matching.end_match(match, _("volunteer suspended"))
-        elif match.standing == Standing.AGREED:
+    for match in map(workflow.lock_match, others):
+        if match.standing == MatchStatus.ASKED:
+            workflow.end_match(match, _("volunteer suspended"))
+        elif match.standing == MatchStatus.AGREED:
             update_need(match.need, attention_at=clock.now())
-            for to_helper in matching.BOTH_SIDES:
+            for to_helper in workflow.BOTH_SIDES:
                 notifications.notify_match(match, Event.PAUSED, to_helper=to_helper, mark=clock.now().isoformat())
 
 
 @transaction.atomic
 def suspend(*, offer: Offer, user: User | None, reason: str) -> None:
-    """Until a dispatcher reinstates them. Their running matches end."""
-    reason = texts.clean_line(reason)[:300]
+    """Suspend the volunteer until a dispatcher reinstates them, and end their running matches."""
+    reason = text.clean_line(reason)[:300]
     if not reason:
-        raise NotPossible(_("Give the reason for the suspension."))
-    offers = select_own_offers(offer)
+        raise NotAllowedError(_("Give the reason for the suspension."))
+    offers = select_offers_by_same_author(offer)
     offers.update(suspended_at=clock.now(), suspended_by=user, suspension_reason=reason)
     _block_contacts(offers)
     for match in _select_running(offers):
-        matching.end_match(matching.lock_match(match), _("volunteer suspended"))
+        workflow.end_match(workflow.lock_match(match), _("volunteer suspended"))
 
 
 def inherit_suspension(*, offer: Offer) -> None:
-    """For a new offer: signing up again lifts nothing."""
-    suspended = select_own_offers(offer).exclude(suspended_at=None).first()
+    """Suspend a new offer whose author is suspended, so that signing up again does not evade it."""
+    suspended = select_offers_by_same_author(offer).exclude(suspended_at=None).first()
     if suspended or SuspendedContact.objects.filter(digest__in=_list_digests(offer)).exists():
         offer.suspended_at = clock.now()
         offer.suspension_reason = (
@@ -68,42 +67,42 @@ def inherit_suspension(*, offer: Offer) -> None:
 
 @transaction.atomic
 def reinstate(*, offer: Offer) -> None:
-    offers = select_own_offers(offer)
+    offers = select_offers_by_same_author(offer)
     if _has_open_report(offers):
-        raise NotPossible(_("Decide on the reports about this volunteer first."))
+        raise NotAllowedError(_("Decide on the reports about this volunteer first."))
     paused = list(_select_running(offers).filter(is_reported=False).exclude(offer__suspended_at=None))
     offers.update(suspended_at=None, suspended_by=None, suspension_reason="")
     SuspendedContact.objects.filter(digest__in=[digest for each in offers for digest in _list_digests(each)]).delete()
     for match in paused:
-        resume_match(matching.lock_match(match))
+        resume_match(workflow.lock_match(match))
 
 
 def can_lift_automatically(offer: Offer) -> bool:
-    """Whether nothing but dismissed reports keeps them suspended."""
-    offers = select_own_offers(offer)
+    """Return whether the suspension is due only to reports that have been dismissed."""
+    offers = select_offers_by_same_author(offer)
     return not _has_open_report(offers) and not offers.exclude(suspension_reason="").exists()
 
 
 def resume_match(match: Match) -> None:
-    """After a hold, the delays start again. The caller holds the lock."""
-    if match.standing == Standing.ASKED:
+    """Restart the match's deadlines after a hold. The caller holds the lock."""
+    if match.standing == MatchStatus.ASKED:
         Match.objects.filter(pk=match.pk).update(proposed_at=clock.now())
         if match.agreed_at:
             notifications.lift_warnings(match)
-            notifications.ask_again(match)
-    elif match.standing == Standing.AGREED:
+            notifications.request_new_consent(match)
+    elif match.standing == MatchStatus.AGREED:
         Match.objects.filter(pk=match.pk).update(checked_at=None)
         notifications.lift_warnings(match)
-        for to_helper in matching.BOTH_SIDES:
+        for to_helper in workflow.BOTH_SIDES:
             notifications.notify_match(match, Event.AGREED, to_helper=to_helper, mark=clock.now().isoformat())
 
 
-def select_own_offers(offer: Offer) -> QuerySet[Offer]:
-    return Offer.objects.filter(pk__in=people.find_same_author(offer.contribution))
+def select_offers_by_same_author(offer: Offer) -> QuerySet[Offer]:
+    return Offer.objects.filter(pk__in=identity.list_ids_by_same_author(offer.contribution))
 
 
 def _select_running(offers: QuerySet[Offer]) -> QuerySet[Match]:
-    return Match.objects.filter(offer__in=offers, standing__in=RUNNING).order_by("need")
+    return Match.objects.filter(offer__in=offers, standing__in=ACTIVE_STATUSES).order_by("need")
 
 
 def _has_open_report(offers: QuerySet[Offer]) -> bool:
@@ -116,5 +115,5 @@ def _block_contacts(offers: QuerySet[Offer]) -> None:
 
 
 def _list_digests(offer: Offer) -> list[str]:
-    identifiers = people.list_identifiers(offer.contribution)
+    identifiers = identity.list_identifiers(offer.contribution)
     return [salted_hmac("boucle.suspension", each, algorithm="sha256").hexdigest() for each in identifiers]

@@ -1,4 +1,4 @@
-"""Writes a content on the initiative's own row, and the stretches of its week."""
+"""Save an initiative's own fields and rebuild its opening spans."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -6,21 +6,20 @@ from typing import Any
 from django.db import transaction
 
 from boucle.during.initiatives import enums
-from boucle.during.initiatives.engine import hours as engine
-from boucle.during.initiatives.engine import meaning
+from boucle.during.initiatives.engine import hours, semantics
 from boucle.during.initiatives.models import Initiative, OpenSpan
 from boucle.during.initiatives.queries import fields
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.models import Contribution
 
-CHUNK = 500
+CHUNK_SIZE = 500
 
 
-def apply_initiative(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Writes the fields that `content` holds; the row is made when it is missing."""
-    initiative = fields.initiative(contribution) or Initiative(contribution=contribution)
-    before = initiative.hours
-    for name in fields.WORDS:
+def save_initiative(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Save the fields present in `content`, creating the row if it is missing."""
+    initiative = fields.get_initiative(contribution) or Initiative(contribution=contribution)
+    old_hours = initiative.hours
+    for name in fields.TEXT_FIELDS:
         if name in content:
             setattr(initiative, name, text.clean_line(content[name]))
     for name in ("starts_on", "ends_on"):
@@ -30,35 +29,35 @@ def apply_initiative(contribution: Contribution, content: dict[str, Any]) -> Non
         initiative.audiences = enums.audience_bits(content["audiences"])
     initiative.is_full = content.get("is_full", initiative.is_full)
     initiative.photo_key = content.get("photo", initiative.photo_key)
-    initiative.has_varying_hours = bool(initiative.hours) and meaning.varies(initiative.hours)
+    initiative.has_varying_hours = bool(initiative.hours) and semantics.varies_by_week(initiative.hours)
     initiative.save(force_insert=initiative._state.adding)
-    if initiative.hours != before:
-        cut_spans(initiative)
+    if initiative.hours != old_hours:
+        _rebuild_spans(initiative)
 
 
-def cut_spans(initiative: Initiative) -> None:
-    """Writes the stretches of the current week in the place of those before."""
+def _rebuild_spans(initiative: Initiative) -> None:
+    """Replace the initiative's opening spans with those of the current week."""
     initiative.spans.all().delete()
     if initiative.hours:
-        spans = engine.spans(initiative.hours, monday(), initiative.contribution.territory.country)
+        spans = hours.list_week_spans(initiative.hours, _get_week_start(), initiative.contribution.territory.country)
         OpenSpan.objects.bulk_create(
             OpenSpan(initiative=initiative, opens=opens, closes=closes) for opens, closes in spans
         )
 
 
-def monday() -> date:
+def _get_week_start() -> date:
     today = clock.today()
     return today - timedelta(days=today.weekday())
 
 
 def refresh_spans() -> int:
-    """Cuts the hours with seasons, holidays or sunsets anew for this week; returns how many. Safe to run again."""
+    """Rebuild this week's spans for hours that vary (seasons, holidays, sunsets); return how many. Idempotent."""
     varying = Initiative.objects.filter(has_varying_hours=True).select_related("contribution__territory").order_by("pk")
     count = 0
-    for initiative in varying.iterator(chunk_size=CHUNK):
+    for initiative in varying.iterator(chunk_size=CHUNK_SIZE):
         with transaction.atomic():
-            cut_spans(initiative)
-            if not meaning.varies(initiative.hours):  # flagged by a migration, for one refresh
+            _rebuild_spans(initiative)
+            if not semantics.varies_by_week(initiative.hours):  # flagged by a migration, for one refresh
                 varying.filter(pk=initiative.pk, hours=initiative.hours).update(has_varying_hours=False)
         count += 1
     return count

@@ -1,4 +1,4 @@
-"""What visitors send about a fiche: reports, messages passed on, claims and their decision."""
+"""Create and handle visitors' reports, relayed messages and claims about a fiche."""
 
 from datetime import timedelta
 from uuid import UUID
@@ -11,17 +11,16 @@ from boucle.during.initiatives import rules
 from boucle.during.initiatives.models import Claim, Report
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact, Contribution
-from boucle.foundation.messages import actions as messages
+from boucle.foundation.messages import actions as messages_actions
 
-SENDER_KEPT = timedelta(days=7)
+SENDER_RETENTION = timedelta(days=7)
 
 
-def describe_fiche_in_letters(contribution: Contribution) -> dict[str, str]:
-    """What letters say of a fiche."""
+def _build_email_context(contribution: Contribution) -> dict[str, str]:
     return {
         "title": contribution.title,
         "reference": contribution.reference,
@@ -31,21 +30,21 @@ def describe_fiche_in_letters(contribution: Contribution) -> dict[str, str]:
 
 
 @transaction.atomic
-def report(
+def create_report(
     *, contribution: Contribution, text: str, form_key: UUID, is_urgent: bool = False, email: str = ""
 ) -> Report:
-    """Tells the referents of a problem with a fiche, or of possible danger; the same form again changes nothing."""
+    """Record a problem or a possible danger for the referents. Idempotent on `form_key`."""
     fields = {"contribution": contribution, "text": text, "at": clock.now(), "is_urgent": is_urgent}
-    made, is_new = Report.objects.get_or_create(form_key=form_key, defaults=fields)
+    report, is_new = Report.objects.get_or_create(form_key=form_key, defaults=fields)
     if is_new and email:
-        made.sender = keep_sender(contribution, email)
-        made.save(update_fields=["sender"])
-    return made
+        report.sender = save_sender(contribution, email)
+        report.save(update_fields=["sender"])
+    return report
 
 
 @transaction.atomic
-def handle_report(*, report: Report, user: User) -> Report:
-    """A referent has seen to it. Raises PermissionDenied outside their scope."""
+def mark_report_handled(*, report: Report, user: User) -> Report:
+    """Raise PermissionDenied outside the user's scope."""
     rules.check_decide(report.contribution, user)
     if report.handled_at is None:
         report.handled_at, report.handled_by = clock.now(), user
@@ -54,92 +53,91 @@ def handle_report(*, report: Report, user: User) -> Report:
 
 
 @transaction.atomic
-def relay(*, contribution: Contribution, text: str, email: str, form_key: UUID) -> bool:
-    """Passes a message on to the author's private address, which nobody sees; False when there is none.
+def relay_message(*, contribution: Contribution, text: str, email: str, form_key: UUID) -> bool:
+    """Email a message to the author's private address; return False if there is none.
 
-    The words are emptied once the letter has left; the sender's address is deleted within a week.
+    The text is cleared once the email is sent; the sender's address is deleted within a week.
     """
     contact = contribution.contacts.filter(purpose=Purpose.AUTHOR).exclude(email="").first()
     if contact is None:
         return False
-    sender = keep_sender(contribution, email) if email else None
-    letter = messages.send(
+    sender = save_sender(contribution, email) if email else None
+    outgoing = messages_actions.enqueue_email(
         template="relay",
         dedupe=f"relay:{form_key}",
         contact=contact,
-        context=describe_fiche_in_letters(contribution),
+        context=_build_email_context(contribution),
         once={"message": text},
         reply_to=sender,
         language=contribution.language,
     )
-    if sender is not None and letter.reply_to_id != sender.pk:  # the same form again: one sender is enough
+    if sender is not None and outgoing.reply_to_id != sender.pk:  # resubmitted form: the email already has a sender
         sender.delete()
     return True
 
 
-def keep_sender(contribution: Contribution, email: str) -> Contact | None:
-    sender = lifecycle.save_contact(
-        contribution=contribution, purpose=Purpose.SENDER, details=lifecycle.ContactDetails(email=email)
+def save_sender(contribution: Contribution, email: str) -> Contact | None:
+    sender = lifecycle_actions.save_contact(
+        contribution=contribution, purpose=Purpose.SENDER, details=lifecycle_actions.ContactDetails(email=email)
     )
     if sender is not None:
-        sender.keep_until = clock.today() + SENDER_KEPT
+        sender.keep_until = clock.today() + SENDER_RETENTION
         sender.save(update_fields=["keep_until"])
     return sender
 
 
 @transaction.atomic
-def claim(
+def create_claim(
     *,
     contribution: Contribution,
     organisation: str,
     reason: str,
-    contact: lifecycle.ContactDetails,
+    contact: lifecycle_actions.ContactDetails,
     form_key: UUID,
 ) -> Claim:
-    """An organisation says that a fiche is theirs; the same form again changes nothing."""
-    present = Claim.objects.filter(form_key=form_key).first()
-    if present is not None:
-        return present
-    kept = lifecycle.save_contact(contribution=contribution, purpose=Purpose.CLAIMANT, details=contact)
+    """Record an organisation's claim to a fiche. Idempotent on `form_key`."""
+    existing = Claim.objects.filter(form_key=form_key).first()
+    if existing is not None:
+        return existing
+    saved_contact = lifecycle_actions.save_contact(contribution=contribution, purpose=Purpose.CLAIMANT, details=contact)
     try:
         with transaction.atomic():
             return Claim.objects.create(
                 contribution=contribution,
-                contact=kept,
+                contact=saved_contact,
                 organisation=organisation,
                 reason=reason,
                 at=clock.now(),
                 form_key=form_key,
             )
     except IntegrityError:
-        if kept is not None:
-            kept.delete()
+        if saved_contact is not None:
+            saved_contact.delete()
         return Claim.objects.get(form_key=form_key)
 
 
 @transaction.atomic
 def approve_claim(*, claim: Claim, user: User) -> str:
-    """Gives the fiche to the claimant: a new private link is mailed to them, the one before stops working.
+    """Transfer the fiche to the claimant: email a new private link, revoke the old one, return the new secret.
 
-    Returns the new secret. Raises PermissionDenied outside the scope, lifecycle.rules.NotPossible when it is decided
-    already or its contact is gone.
+    Raise PermissionDenied outside the user's scope, and NotAllowedError if the claim is decided or its contact is gone.
     """
-    checked = check_claim(claim, user)
-    contact = checked.contact
+    locked = _lock_undecided_claim(claim, user)
+    contact = locked.contact
     if contact is None:
-        raise lifecycle_rules.NotPossible(_("The claimant's address is no longer kept: ask them to claim again."))
-    contribution, secret = checked.contribution, ids.secret()
+        raise lifecycle_rules.NotAllowedError(_("The claimant's address is no longer kept: ask them to claim again."))
+    contribution, secret = locked.contribution, ids.generate_secret()
     contribution.contacts.filter(purpose=Purpose.AUTHOR).delete()
     contact.purpose = Purpose.AUTHOR
     contact.save(update_fields=["purpose"])
-    contribution.secret_hash, contribution.author = ids.digest(secret), None
+    contribution.secret_hash, contribution.author = ids.hash_secret(secret), None
     contribution.save(update_fields=["secret_hash", "author"])
-    decide_claim(checked, user, is_approved=True)
-    messages.send(
+    _save_decision(locked, user, is_approved=True)
+    messages_actions.enqueue_email(
         template="claim_approved",
-        dedupe=f"claim:{checked.form_key}",
+        dedupe=f"claim:{locked.form_key}",
         contact=contact,
-        context=describe_fiche_in_letters(contribution),
+        context=_build_email_context(contribution),
         once={"private_path": reverse("initiatives:follow", args=[secret])},
         language=contribution.language,
     )
@@ -148,22 +146,22 @@ def approve_claim(*, claim: Claim, user: User) -> str:
 
 @transaction.atomic
 def refuse_claim(*, claim: Claim, user: User) -> Claim:
-    """Leaves the fiche as it is; the claimant's address is deleted."""
-    checked = check_claim(claim, user)
-    decide_claim(checked, user, is_approved=False)
-    if checked.contact is not None:
-        checked.contact.delete()
-    return checked
-
-
-def check_claim(claim: Claim, user: User) -> Claim:
-    locked = Claim.objects.select_for_update(of=("self",)).select_related("contribution__territory").get(pk=claim.pk)
-    rules.check_decide(locked.contribution, user)
-    if locked.is_approved is not None:
-        raise lifecycle_rules.NotPossible(_("Somebody has already decided about this claim."))
+    """Refuse the claim and delete the claimant's contact."""
+    locked = _lock_undecided_claim(claim, user)
+    _save_decision(locked, user, is_approved=False)
+    if locked.contact is not None:
+        locked.contact.delete()
     return locked
 
 
-def decide_claim(row: Claim, user: User, *, is_approved: bool) -> None:
+def _lock_undecided_claim(claim: Claim, user: User) -> Claim:
+    locked = Claim.objects.select_for_update(of=("self",)).select_related("contribution__territory").get(pk=claim.pk)
+    rules.check_decide(locked.contribution, user)
+    if locked.is_approved is not None:
+        raise lifecycle_rules.NotAllowedError(_("Somebody has already decided about this claim."))
+    return locked
+
+
+def _save_decision(row: Claim, user: User, *, is_approved: bool) -> None:
     row.is_approved, row.decided_at, row.decided_by = is_approved, clock.now(), user
     row.save(update_fields=["is_approved", "decided_at", "decided_by"])

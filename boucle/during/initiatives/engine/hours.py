@@ -1,6 +1,6 @@
-"""Opening hours: the stretches of a week, and what is open now.
+"""Evaluate opening hours: a week's intervals, and the state at a given time.
 
-Kept form: the OpenStreetMap syntax (https://wiki.openstreetmap.org/wiki/Key:opening_hours/specification), parsed and
+Hours are stored in the OpenStreetMap syntax (https://wiki.openstreetmap.org/wiki/Key:opening_hours/specification) and
 evaluated by opening-hours-py. Times are local and naive; minutes count from midnight of a day, or of Monday.
 """
 
@@ -11,70 +11,79 @@ from functools import lru_cache
 
 from opening_hours import OpeningHours, ParserError, State  # type: ignore[attr-defined]  # its stub forgets the error
 
-from boucle.during.initiatives.engine import meaning
-from boucle.foundation.files.cells.weeks import DAY, DAYS, Span
+from boucle.during.initiatives.engine import semantics
+from boucle.foundation.files.cells.weekly_hours import DAYS, MINUTES_PER_DAY, Span
 
-WEEK = 7 * DAY
+WEEK_MINUTES = 7 * MINUTES_PER_DAY
 
-Stretch = tuple[datetime, datetime, str]  # with what is said of it, such as "by appointment"
+Interval = tuple[datetime, datetime, str]  # start, end, comment such as "by appointment"
 
 
 @dataclass(frozen=True)
 class OpenState:
-    """Whether a place is open at a moment, until when or from when, and the rest of that day. `unsure`: it may be open
-    now, or at its next hours, and this is what is said of it ("by appointment", or nothing)."""
+    """Whether a place is open at a given time, its next change, and its later spans that day.
+
+    `unknown_comment` is not None if the current or next opening is uncertain: it holds the rule's comment ("by
+    appointment"), or "".
+    """
 
     is_open: bool
     until: datetime | None = None
     opens_at: datetime | None = None
     is_always: bool = False
     later_today: tuple[Span, ...] = ()
-    unsure: str | None = None
+    unknown_comment: str | None = None
 
 
 @dataclass(frozen=True)
-class Told:
-    """One stretch of a day in a table: open, or perhaps open, with what is said of it."""
+class DaySpan:
+    """One span of a day, certainly or possibly open, with its comment."""
 
     span: Span
-    is_sure: bool
+    is_certain: bool
     comment: str
 
 
 @lru_cache(maxsize=4096)
-def parsed(expression: str, country: str = "FR") -> OpeningHours:
-    """Public holidays are those of `country`."""
+def _parse_expression(expression: str, country: str = "FR") -> OpeningHours:
+    """Parse an expression with the public holidays of `country`."""
     try:
-        return OpeningHours(meaning.meant(expression), country=country, max_interval_days=366)
-    except ParserError:  # what it means cannot always be written (`24/7` between two times): then by the letter
+        return OpeningHours(semantics.rewrite_for_evaluation(expression), country=country, max_interval_days=366)
+    except ParserError:  # the rewrite can be invalid (`24/7` between two times): use the original
         return OpeningHours(expression, country=country, max_interval_days=366)
 
 
-def week(expression: str, monday: date, country: str = "FR") -> list[list[Span]]:
-    """The stretches of each day of the week that begins on `monday`, those that are sure; what passes midnight belongs
-    to its first day."""
-    return [[stretch.span for stretch in day if stretch.is_sure] for day in told_week(expression, monday, country)]
+def list_open_spans_by_day(expression: str, monday: date, country: str = "FR") -> list[list[Span]]:
+    """Return each day's certain spans for the week of `monday`. A span past midnight belongs to its first day."""
+    return [
+        [day_span.span for day_span in day if day_span.is_certain]
+        for day in list_spans_by_day(expression, monday, country)
+    ]
 
 
-def told_week(expression: str, monday: date, country: str = "FR") -> list[list[Told]]:
-    """The same with what is not sure, and what is said of each stretch."""
-    days: list[list[Told]] = [[] for _ in DAYS]
+def list_spans_by_day(expression: str, monday: date, country: str = "FR") -> list[list[DaySpan]]:
+    """Return each day's spans for the week of `monday`, including uncertain ones, with their comments."""
+    days: list[list[DaySpan]] = [[] for _ in DAYS]
     if not expression:
         return days
     start = datetime.combine(monday, datetime.min.time())
-    read = list(parsed(expression, country).intervals(start - timedelta(days=1), start + timedelta(days=8)))
+    intervals = list(
+        _parse_expression(expression, country).intervals(start - timedelta(days=1), start + timedelta(days=8))
+    )
     for kind in (State.OPEN, State.UNKNOWN):
-        for begins, ends, comment in cut(joining((one[0], one[1], one[3]) for one in read if one[2] == kind)):
-            day, opens = divmod(minutes_between(start, begins), DAY)
+        for begins, ends, comment in _split_at_midnight(
+            _merge_intervals((interval[0], interval[1], interval[3]) for interval in intervals if interval[2] == kind)
+        ):
+            day, opens = divmod(_minutes_between(start, begins), MINUTES_PER_DAY)
             if 0 <= day < 7:
-                span = (opens, opens + minutes_between(begins, ends))
-                days[day].append(Told(span, kind == State.OPEN, comment))
-    return [sorted(day, key=lambda stretch: stretch.span) for day in days]
+                span = (opens, opens + _minutes_between(begins, ends))
+                days[day].append(DaySpan(span, kind == State.OPEN, comment))
+    return [sorted(day, key=lambda day_span: day_span.span) for day in days]
 
 
-def joining(ordered: Iterator[Stretch]) -> Iterator[Stretch]:
-    """Stretches that follow one another without a pause, and of which the same is said, are one."""
-    last: Stretch | None = None
+def _merge_intervals(ordered: Iterator[Interval]) -> Iterator[Interval]:
+    """Merge adjacent intervals that have the same comment."""
+    last: Interval | None = None
     for begins, ends, comment in ordered:
         if last is not None and last[1:] == (begins, comment):
             begins = last[0]
@@ -85,8 +94,8 @@ def joining(ordered: Iterator[Stretch]) -> Iterator[Stretch]:
         yield last
 
 
-def cut(ordered: Iterator[Stretch]) -> Iterator[Stretch]:
-    """The same, cut at midnight unless they end before the next noon and last less than a day."""
+def _split_at_midnight(ordered: Iterator[Interval]) -> Iterator[Interval]:
+    """Split intervals at midnight, unless they last less than a day and end by the next noon."""
     for begins, ends, comment in ordered:
         while True:
             midnight = datetime.combine(begins.date() + timedelta(days=1), datetime.min.time())
@@ -97,23 +106,23 @@ def cut(ordered: Iterator[Stretch]) -> Iterator[Stretch]:
             begins = midnight
 
 
-def minutes_between(start: datetime, end: datetime) -> int:
+def _minutes_between(start: datetime, end: datetime) -> int:
     return int((end - start).total_seconds() // 60)
 
 
-def spans(expression: str, monday: date, country: str = "FR") -> list[Span]:
-    """The stretches in minutes since Monday 0:00, in order; one that passes Sunday midnight is cut in two."""
+def list_week_spans(expression: str, monday: date, country: str = "FR") -> list[Span]:
+    """Return sorted spans in minutes since Monday 0:00, split at Sunday midnight."""
     found: list[Span] = []
-    for day, stretched in enumerate(week(expression, monday, country)):
-        for opens, closes in stretched:
-            first, last = day * DAY + opens, day * DAY + closes
-            found.append((first, min(last, WEEK)))
-            if last > WEEK:
-                found.append((0, last - WEEK))
-    return joined(sorted(found))
+    for day, day_spans in enumerate(list_open_spans_by_day(expression, monday, country)):
+        for opens, closes in day_spans:
+            first, last = day * MINUTES_PER_DAY + opens, day * MINUTES_PER_DAY + closes
+            found.append((first, min(last, WEEK_MINUTES)))
+            if last > WEEK_MINUTES:
+                found.append((0, last - WEEK_MINUTES))
+    return _merge_spans(sorted(found))
 
 
-def joined(ordered: list[Span]) -> list[Span]:
+def _merge_spans(ordered: list[Span]) -> list[Span]:
     result: list[Span] = []
     for opens, closes in ordered:
         if result and opens <= result[-1][1]:
@@ -123,27 +132,27 @@ def joined(ordered: list[Span]) -> list[Span]:
     return result
 
 
-def state(expression: str, at: datetime, country: str = "FR") -> OpenState:
-    """Whether it is open at a local, naive moment."""
-    hours = parsed(expression, country)
+def get_state(expression: str, at: datetime, country: str = "FR") -> OpenState:
+    """Return the opening state at a local, naive datetime."""
+    hours = _parse_expression(expression, country)
     if hours.is_open(at):
-        change = next_change(hours, at)
-        return OpenState(True, change, is_always=change is None, later_today=later_today(expression, at, country))
-    opens_at = at if hours.is_unknown(at) else next_change(hours, at)
+        change = _find_next_change(hours, at)
+        return OpenState(True, change, is_always=change is None, later_today=_list_later_spans(expression, at, country))
+    opens_at = at if hours.is_unknown(at) else _find_next_change(hours, at)
     if opens_at is None:
         return OpenState(False)
     kind, comment = hours.state(opens_at)
-    return OpenState(False, opens_at=opens_at, unsure=str(comment) if kind == State.UNKNOWN else None)
+    return OpenState(False, opens_at=opens_at, unknown_comment=str(comment) if kind == State.UNKNOWN else None)
 
 
-def later_today(expression: str, at: datetime, country: str) -> tuple[Span, ...]:
-    today = week(expression, at.date() - timedelta(days=at.weekday()), country)[at.weekday()]
+def _list_later_spans(expression: str, at: datetime, country: str) -> tuple[Span, ...]:
+    today = list_open_spans_by_day(expression, at.date() - timedelta(days=at.weekday()), country)[at.weekday()]
     minute = at.hour * 60 + at.minute
     return tuple(each for each in today if each[0] > minute)
 
 
-def next_change(hours: OpeningHours, at: datetime) -> datetime | None:
-    """The next moment at which it is no longer as it is: open, perhaps open, or closed. None when it stays so."""
+def _find_next_change(hours: OpeningHours, at: datetime) -> datetime | None:
+    """Return when the state (open, unknown, closed) next changes, or None if it never does."""
     kind = hours.state(at)[0]
     change = hours.next_change(at)
     while change is not None and hours.state(change)[0] == kind:

@@ -1,7 +1,7 @@
-"""Forms of initiatives. `InitiativeForm` is the one form of the page, the programming interface and the import.
+"""Forms of initiatives. The web page, the API and the import all use `InitiativeForm`.
 
-`InitiativeForm(data, territory=…, situation=…)`; once it is valid, `form.content()` is what `lifecycle.propose` and
-`lifecycle.revise` take, and `form.place` the territory that it belongs to.
+Build it with `InitiativeForm(data, territory=…, situation=…)`. Once it is valid, `form.content()` is the input of
+`lifecycle.propose` and `lifecycle.revise`, and `form.place` is its territory.
 """
 
 from boucle.during.initiatives.forms.initiative import InitiativeForm

@@ -1,4 +1,4 @@
-"""Fields of a fiche: its themes."""
+"""The theme field of a fiche."""
 
 from typing import Any
 
@@ -6,7 +6,7 @@ from django import forms
 
 
 class ThemeField(forms.ChoiceField):
-    """Shows the widest themes, takes every one of `known`: an import and a referent may be more precise."""
+    """Display the broadest themes but accept any in `allowed_slugs`: an import or a referent may be more precise."""
 
     widget = forms.RadioSelect
     known: frozenset[str] = frozenset()

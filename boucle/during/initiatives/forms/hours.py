@@ -1,4 +1,4 @@
-"""Hours: the same every day, different by day, day and night, or an OpenStreetMap expression."""
+"""Opening hours form: the same every day, per day, always open, or an OpenStreetMap expression."""
 
 from datetime import time
 from typing import Any
@@ -10,22 +10,22 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.initiatives.engine import hours as engine
-from boucle.during.initiatives.engine import meaning, timetable
-from boucle.during.initiatives.queries import hours as words
+from boucle.during.initiatives.engine import hours as initiatives_hours
+from boucle.during.initiatives.engine import normalisation, semantics
+from boucle.during.initiatives.queries import hours as initiatives_queries_hours
 from boucle.foundation.core.fields import LineField
-from boucle.foundation.files.cells import opening, weeks
+from boucle.foundation.files.cells import opening_hours, weekly_hours
 
 DAY_FIELDS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 
 
-def day_name(number: int) -> str:
+def _get_day_name(number: int) -> str:
     return capfirst(str(WEEKDAYS[number]))
 
 
-def day_field(number: int) -> LineField:
+def _build_day_field(number: int) -> LineField:
     return LineField(
-        label=lazy(day_name, str)(number),
+        label=lazy(_get_day_name, str)(number),
         required=False,
         max_length=100,
         widget=forms.TextInput(attrs={"placeholder": gettext_lazy("8:00-12:00, 14:00-19:00")}),
@@ -40,87 +40,94 @@ class HoursForm(forms.Form):
         label=gettext_lazy("To"), required=False, widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M")
     )
     always = forms.BooleanField(label=gettext_lazy("Open day and night"), required=False)
-    monday, tuesday, wednesday, thursday, friday, saturday, sunday = (day_field(number) for number in range(7))
+    monday, tuesday, wednesday, thursday, friday, saturday, sunday = (_build_day_field(number) for number in range(7))
     hours = LineField(
         label=gettext_lazy("Hours, as OpenStreetMap writes them"),
         help_text=gettext_lazy("For seasons and holidays: Mo-Fr 08:00-12:00; PH off"),
         required=False,
-        max_length=timetable.LONGEST,
+        max_length=normalisation.MAX_EXPRESSION_LENGTH,
     )
 
     @property
-    def has_days(self) -> bool:
-        """Whether some day has hours of its own, right or wrong."""
+    def has_per_day_input(self) -> bool:
+        """Whether a per-day field or the expression has a value or an error."""
         return any(self[name].value() or self[name].errors for name in (*DAY_FIELDS, "hours"))
 
-    def week(self) -> list[list[weeks.Span]]:
-        """The seven days that were typed; each error lands on its field."""
-        days: list[list[weeks.Span]] = []
+    def parse_week(self) -> list[list[weekly_hours.Span]]:
+        """Parse the seven day fields, adding each error to its field."""
+        days: list[list[weekly_hours.Span]] = []
         for name in DAY_FIELDS:
             try:
-                days.append(weeks.parse_day(self.cleaned_data.get(name) or ""))
-            except weeks.HoursError as error:
+                days.append(weekly_hours.parse_day(self.cleaned_data.get(name) or ""))
+            except weekly_hours.HoursError as error:
                 days.append([])
-                self.add_error(name, sentence(error))
+                self.add_error(name, _format_hours_error(error))
         return days
 
     def clean_hours(self) -> str:
-        """An expression, or hours as one says them."""
-        typed = self.cleaned_data["hours"]
-        reading = opening.read_opening(typed)
+        """Accept an OpenStreetMap expression, or hours in natural language."""
+        submitted = self.cleaned_data["hours"]
+        parsed = opening_hours.parse_opening_hours(submitted)
         try:
-            return timetable.normalise(typed if reading.is_unclear else reading.value or "")
-        except weeks.HoursError as error:
-            raise forms.ValidationError(sentence(error)) from error
+            return normalisation.normalise(submitted if parsed.is_unclear else parsed.value or "")
+        except weekly_hours.HoursError as error:
+            raise forms.ValidationError(_format_hours_error(error)) from error
 
-    def expression(self) -> str:
-        """What was meant, in the order: day and night, by day, every day, an expression."""
-        typed = self.cleaned_data
-        if typed.get("always"):
-            return weeks.ALWAYS
-        if any(typed.get(name) for name in DAY_FIELDS):
-            return weeks.write(self.week())
-        if typed.get("opens") is not None or typed.get("closes") is not None:
-            return self.every_day(typed.get("opens"), typed.get("closes"))
-        return typed.get("hours") or ""
+    def build_expression(self) -> str:
+        """Build the expression from the first filled input: always open, per day, every day, raw expression."""
+        submitted = self.cleaned_data
+        if submitted.get("always"):
+            return weekly_hours.ALWAYS
+        if any(submitted.get(name) for name in DAY_FIELDS):
+            return weekly_hours.format_week(self.parse_week())
+        if submitted.get("opens") is not None or submitted.get("closes") is not None:
+            return self.build_daily_expression(submitted.get("opens"), submitted.get("closes"))
+        return submitted.get("hours") or ""
 
-    def every_day(self, opens: time | None, closes: time | None) -> str:
+    def build_daily_expression(self, opens: time | None, closes: time | None) -> str:
         if opens is None or closes is None:
             missing = "opens" if opens is None else "closes"
             if missing not in self.errors:
                 self.add_error(missing, _("Give both hours: from when, until when."))
             return ""
         try:
-            stretch = weeks.span(minutes(opens), minutes(closes) or weeks.DAY)
-        except weeks.HoursError as error:
-            self.add_error("closes", sentence(error))
+            span = weekly_hours.build_span(_to_minutes(opens), _to_minutes(closes) or weekly_hours.MINUTES_PER_DAY)
+        except weekly_hours.HoursError as error:
+            self.add_error("closes", _format_hours_error(error))
             return ""
-        return weeks.write([[stretch]] * 7)
+        return weekly_hours.format_week([[span]] * 7)
 
 
-def minutes(moment: time) -> int:
-    return moment.hour * 60 + moment.minute
+def _to_minutes(value: time) -> int:
+    return value.hour * 60 + value.minute
 
 
-def sentence(error: weeks.HoursError) -> str:
+def _format_hours_error(error: weekly_hours.HoursError) -> str:
     if error.code == "order":
-        times = {"closes": words.minute_words(error.closes), "opens": words.minute_words(error.opens)}
+        times = {
+            "closes": initiatives_queries_hours.format_minutes(error.closes),
+            "opens": initiatives_queries_hours.format_minutes(error.opens),
+        }
         return _("The end (%(closes)s) comes before the beginning (%(opens)s). Correct one of the two.") % times
     if error.code == "overlap":
         return _("Two stretches overlap: write each once, such as 8:00-12:00, 14:00-19:00.")
     return _("“%(typed)s” cannot be read as hours. Write 8:00-12:00, 14:00-19:00, or “closed”.") % {"typed": error.text}
 
 
-def fill_hours(hours: str) -> dict[str, Any]:
-    """The form's fields for hours already kept."""
-    if not hours or hours == weeks.ALWAYS:
+def build_hours_initial(hours: str) -> dict[str, Any]:
+    """Return the form's initial data for a stored expression."""
+    if not hours or hours == weekly_hours.ALWAYS:
         return {"always": bool(hours)}
-    if meaning.varies(hours) or '"' in hours or "unknown" in hours:
+    if semantics.varies_by_week(hours) or '"' in hours or "unknown" in hours:
         return {"hours": hours}
-    week = engine.week(hours, timetable.ANY_MONDAY)
+    week = initiatives_hours.list_open_spans_by_day(hours, normalisation.ANY_MONDAY)
     if all(day == week[0] for day in week) and len(week[0]) == 1:
         opens, closes = week[0][0]
-        return {"opens": weeks.clock(opens), "closes": weeks.clock(closes % weeks.DAY)}
+        return {
+            "opens": weekly_hours.format_time(opens),
+            "closes": weekly_hours.format_time(closes % weekly_hours.MINUTES_PER_DAY),
+        }
     return {
-        name: ", ".join(map(weeks.write_span, day)) or _("closed") for name, day in zip(DAY_FIELDS, week, strict=True)
+        name: ", ".join(map(weekly_hours.format_span, day)) or _("closed")
+        for name, day in zip(DAY_FIELDS, week, strict=True)
     }

@@ -1,4 +1,4 @@
-"""The one form that writes an initiative."""
+"""The form that validates an initiative's content."""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -11,15 +11,26 @@ from boucle.during.initiatives import enums
 from boucle.during.initiatives.forms import hours
 from boucle.during.initiatives.forms.fields import ThemeField
 from boucle.during.initiatives.forms.hours import HoursForm
-from boucle.foundation.core.fields import LineField, LinkField, MailField, PhoneField, TextField
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField, URLField
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.forms import PlaceForm
 from boucle.foundation.territories.models import Territory
 
-PLAIN = ("title", "text", "theme", "address", "variety", "side", "access", "organisation", "audiences", "is_full")
-PUBLIC = ("public_phone", "public_email", "public_url")
-DATE = {"type": "date"}
+PLAIN_FIELDS = (
+    "title",
+    "text",
+    "theme",
+    "address",
+    "variety",
+    "side",
+    "access",
+    "organisation",
+    "audiences",
+    "is_full",
+)
+PUBLIC_CONTACT_FIELDS = ("public_phone", "public_email", "public_url")
+DATE_ATTRS = {"type": "date"}
 
 
 class InitiativeForm(PlaceForm, HoursForm):
@@ -36,7 +47,7 @@ class InitiativeForm(PlaceForm, HoursForm):
     )
     theme = ThemeField(label=gettext_lazy("Theme"))
     variety = forms.ChoiceField(
-        label=gettext_lazy("Kind"), choices=enums.Variety.choices, required=False, widget=forms.RadioSelect
+        label=gettext_lazy("Kind"), choices=enums.InitiativeType.choices, required=False, widget=forms.RadioSelect
     )
     side = forms.ChoiceField(
         label=gettext_lazy("This fiche speaks to somebody who says"),
@@ -52,10 +63,10 @@ class InitiativeForm(PlaceForm, HoursForm):
         widget=forms.CheckboxSelectMultiple,
     )
     starts_on = forms.DateField(
-        label=gettext_lazy("First day"), required=False, widget=forms.DateInput(attrs=DATE, format="%Y-%m-%d")
+        label=gettext_lazy("First day"), required=False, widget=forms.DateInput(attrs=DATE_ATTRS, format="%Y-%m-%d")
     )
     ends_on = forms.DateField(
-        label=gettext_lazy("Last day"), required=False, widget=forms.DateInput(attrs=DATE, format="%Y-%m-%d")
+        label=gettext_lazy("Last day"), required=False, widget=forms.DateInput(attrs=DATE_ATTRS, format="%Y-%m-%d")
     )
     access = LineField(
         label=gettext_lazy("Coming in"),
@@ -72,8 +83,8 @@ class InitiativeForm(PlaceForm, HoursForm):
         widget=forms.TextInput(attrs={"autocomplete": "organization"}),
     )
     public_phone = PhoneField(label=gettext_lazy("Telephone, shown"), required=False)
-    public_email = MailField(label=gettext_lazy("E-mail, shown"), required=False)
-    public_url = LinkField(label=gettext_lazy("Web page, shown"), required=False, max_length=300)
+    public_email = EmailField(label=gettext_lazy("E-mail, shown"), required=False)
+    public_url = URLField(label=gettext_lazy("Web page, shown"), required=False, max_length=300)
     is_full = forms.BooleanField(label=gettext_lazy("Enough helpers for now, thank you"), required=False)
     language = forms.CharField(required=False, max_length=5, widget=forms.HiddenInput)
     field_order = ("title", "theme", "text", "variety", "side", "audiences", "address", "commune", "point")
@@ -84,8 +95,8 @@ class InitiativeForm(PlaceForm, HoursForm):
         self.situation = situation
         theme = self.fields["theme"]
         assert isinstance(theme, ThemeField)
-        theme.choices, theme.known = theme_choices(
-            situation, kept=str(self.initial.get("theme") or ""), typed=str(self["theme"].value() or "")
+        theme.choices, theme.known = _build_theme_choices(
+            situation, current=str(self.initial.get("theme") or ""), submitted=str(self["theme"].value() or "")
         )
         theme.error_messages.update(
             invalid_choice=_("This theme is unknown here: choose one of the list."),
@@ -95,78 +106,78 @@ class InitiativeForm(PlaceForm, HoursForm):
         self.fields["text"].error_messages["required"] = _("Say in a few words what people will find.")
 
     @property
-    def shows_more(self) -> bool:
-        return self.is_filled("side", "variety", "audiences", "is_full", "photo", "photo_description")
+    def is_more_expanded(self) -> bool:
+        return self.should_expand("side", "variety", "audiences", "is_full", "photo", "photo_description")
 
     @property
-    def has_precisions(self) -> bool:
-        return self.is_filled("starts_on", "ends_on", "point", "access")
+    def is_details_expanded(self) -> bool:
+        return self.should_expand("starts_on", "ends_on", "point", "access")
 
-    def is_filled(self, *names: str) -> bool:
-        """Whether a folded part of the page holds something, right or wrong, or the situation asks for it."""
+    def should_expand(self, *names: str) -> bool:
+        """Return whether a collapsed section has a value or an error, or a field that the situation asks for."""
         asked_fields = set(self.situation.asked_fields) if self.situation else set()
         known = [name for name in names if name in self.fields]
         return bool(asked_fields & set(known)) or any(self[name].value() or self[name].errors for name in known)
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        typed["lat"], typed["lon"] = self.settle_place()
-        typed["hours"] = self.expression()
-        starts, ends = typed.get("starts_on"), typed.get("ends_on")
+        submitted: dict[str, Any] = super().clean() or self.cleaned_data
+        submitted["lat"], submitted["lon"] = self.resolve_place()
+        submitted["hours"] = self.build_expression()
+        starts, ends = submitted.get("starts_on"), submitted.get("ends_on")
         if starts and ends and ends < starts:
             self.add_error("ends_on", _("The last day comes before the first day. Correct one of the two."))
-        return typed
+        return submitted
 
     def content(self) -> dict[str, Any]:
         """The public content, as JSON values, for `lifecycle.propose` and `lifecycle.revise`."""
-        typed = self.cleaned_data
+        submitted = self.cleaned_data
         return {
-            **{name: typed[name] for name in (*PLAIN, *PUBLIC, "lat", "lon", "hours")},
-            "variety": typed["variety"] or enums.Variety.INITIATIVE.value,
-            "side": typed["side"] or enums.Side.NEED.value,
-            "starts_on": typed["starts_on"].isoformat() if typed["starts_on"] else None,
-            "ends_on": typed["ends_on"].isoformat() if typed["ends_on"] else None,
+            **{name: submitted[name] for name in (*PLAIN_FIELDS, *PUBLIC_CONTACT_FIELDS, "lat", "lon", "hours")},
+            "variety": submitted["variety"] or enums.InitiativeType.INITIATIVE.value,
+            "side": submitted["side"] or enums.Side.NEED.value,
+            "starts_on": submitted["starts_on"].isoformat() if submitted["starts_on"] else None,
+            "ends_on": submitted["ends_on"].isoformat() if submitted["ends_on"] else None,
             "territory": self.place.code,
-            "language": typed["language"] or (get_language() or "fr")[:2],
+            "language": submitted["language"] or (get_language() or "fr")[:2],
         }
 
 
-def theme_choices(
-    situation: Situation | None, *, kept: str, typed: str
+def _build_theme_choices(
+    situation: Situation | None, *, current: str, submitted: str
 ) -> tuple[list[tuple[str, str]], frozenset[str]]:
-    """What is shown, and every slug that is taken: the situation's own themes and those below, or all of them.
+    """Return the displayed choices and the accepted slugs: the situation's themes and their descendants, or all.
 
-    The theme that the fiche has is taken and shown whatever the situation; what was typed is shown when it is taken.
+    The fiche's current theme is always accepted and shown; the submitted one is shown if it is accepted.
     """
     chosen = set(situation.themes.values_list("pk", flat=True)) if situation else set()
     shown: list[tuple[str, str]] = []
     known: set[str] = set()
-    for line in list_themes_with_parents(situations.theme_tree(), ()):
-        theme = line[-1]
-        if chosen and theme.slug != kept and not chosen & {above.pk for above in line}:
+    for path in _iter_theme_paths(situations_queries.get_theme_tree(), ()):
+        theme = path[-1]
+        if chosen and theme.slug != current and not chosen & {above.pk for above in path}:
             continue
         known.add(theme.slug)
-        if (theme.pk in chosen if chosen else len(line) == 1) or theme.slug in {kept, typed}:
+        if (theme.pk in chosen if chosen else len(path) == 1) or theme.slug in {current, submitted}:
             shown.append((theme.slug, theme.name))
     return shown, frozenset(known)
 
 
-def list_themes_with_parents(
-    branches: Iterable[situations.Branch], above: tuple[Theme, ...]
+def _iter_theme_paths(
+    branches: Iterable[situations_queries.Branch], above: tuple[Theme, ...]
 ) -> Iterator[tuple[Theme, ...]]:
-    """Each theme with those above it, in the order of the tree."""
+    """Yield each theme preceded by its ancestors, in tree order."""
     for branch in branches:
         yield (*above, branch.theme)
-        yield from list_themes_with_parents(branch.children, (*above, branch.theme))
+        yield from _iter_theme_paths(branch.children, (*above, branch.theme))
 
 
-def fill_initiative_form(content: dict[str, Any], territory: Territory) -> dict[str, Any]:
-    """The form's fields for a content already kept."""
-    whole = content["territory"] == territory.code
+def build_initiative_initial(content: dict[str, Any], territory: Territory) -> dict[str, Any]:
+    """Return the form's initial data for stored content."""
+    is_whole_territory = content["territory"] == territory.code
     point = f"{content['lat']}, {content['lon']}" if content.get("lat") is not None else ""
     return {
         **{name: value for name, value in content.items() if name not in {"hours", "lat", "lon"}},
-        **hours.fill_hours(content.get("hours", "")),
+        **hours.build_hours_initial(content.get("hours", "")),
         "point": point,
-        "territory": "" if whole else content["territory"],
+        "territory": "" if is_whole_territory else content["territory"],
     }

@@ -1,4 +1,4 @@
-"""A photo and its description."""
+"""Form for a photo and its alt text."""
 
 from typing import Any
 
@@ -6,11 +6,11 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core.fields import LineField, PictureField
+from boucle.foundation.core.fields import ImageField, LineField
 
 
 class PhotoForm(forms.Form):
-    photo = PictureField(
+    photo = ImageField(
         label=gettext_lazy("A photo"),
         help_text=gettext_lazy("Of the place, without a recognisable face. Its hidden data (place, date) is removed."),
         required=False,
@@ -23,7 +23,7 @@ class PhotoForm(forms.Form):
     )
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        if typed.get("photo") and not typed.get("photo_description") and "photo_description" not in self.errors:
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        if data.get("photo") and not data.get("photo_description") and "photo_description" not in self.errors:
             self.add_error("photo_description", _("Say in a few words what the photo shows."))
-        return typed
+        return data

@@ -1,4 +1,4 @@
-"""The page's forms around the one form: to propose, and to revise."""
+"""Web forms that extend `InitiativeForm` to propose and revise a fiche."""
 
 from typing import Any
 
@@ -9,14 +9,14 @@ from django.utils.translation import gettext_lazy
 from boucle.during.initiatives.forms.initiative import InitiativeForm
 from boucle.during.initiatives.forms.photos import PhotoForm
 from boucle.during.initiatives.forms.visitors import FreeTextForm
-from boucle.foundation.core.fields import MailField, PhoneField, TextField
-from boucle.foundation.lifecycle import actions as lifecycle
-from boucle.foundation.lifecycle.forms import SeenForm
-from boucle.foundation.territories.forms import AddressChoice
+from boucle.foundation.core.fields import EmailField, PhoneField, TextField
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.forms import VersionedForm
+from boucle.foundation.territories.forms import AddressChoiceForm
 
 
-class ProposeForm(AddressChoice, PhotoForm, InitiativeForm, FreeTextForm):
-    email = MailField(
+class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
+    email = EmailField(
         label=gettext_lazy("E-mail, kept private"),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
@@ -36,14 +36,14 @@ class ProposeForm(AddressChoice, PhotoForm, InitiativeForm, FreeTextForm):
         self.fields["consent"].error_messages["required"] = _("Tick this box: without your agreement nothing is sent.")
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean()
+        data = super().clean()
         if self.is_urgent:
-            return typed
-        if not typed.get("email") and not typed.get("phone") and not {"email", "phone"} & set(self.errors):
+            return data
+        if not data.get("email") and not data.get("phone") and not {"email", "phone"} & set(self.errors):
             self.add_error("email", _("Give an e-mail or a telephone: referents may have a question. Never shown."))
-        return typed
+        return data
 
-    def unproven(self) -> None:
+    def handle_missing_proof(self) -> None:
         """The fiche waits until its sender opens a link sent by mail: any person can, with any browser."""
         if not self.cleaned_data.get("email"):
             self.add_error(
@@ -51,11 +51,11 @@ class ProposeForm(AddressChoice, PhotoForm, InitiativeForm, FreeTextForm):
                 _("Many forms come from your network at this hour. Give an e-mail: we send a link to confirm."),
             )
 
-    def contact(self) -> lifecycle.ContactDetails:
-        return lifecycle.ContactDetails(email=self.cleaned_data["email"], phone=self.cleaned_data["phone"])
+    def contact(self) -> lifecycle_actions.ContactDetails:
+        return lifecycle_actions.ContactDetails(email=self.cleaned_data["email"], phone=self.cleaned_data["phone"])
 
 
-class ReviseForm(AddressChoice, SeenForm, PhotoForm, InitiativeForm):
+class ReviseForm(AddressChoiceForm, VersionedForm, PhotoForm, InitiativeForm):
     note = TextField(
         label=gettext_lazy("A word to the referents"),
         help_text=gettext_lazy("Your answer to their question, or why you correct. It stays in the history: no name."),

@@ -1,15 +1,15 @@
-"""What a visitor sends about a fiche: a problem, a claim, a message to those who hold it."""
+"""Visitors' forms about a fiche: report, message and claim."""
 
 from functools import cached_property
 
 from django import forms
 from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core.fields import LineField, MailField, PhoneField, TextField
+from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField
 from boucle.foundation.danger import detector
 from boucle.foundation.danger.forms import DangerForm
 from boucle.foundation.guard.forms import GuardedForm
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 
 
 class FreeTextForm(DangerForm, GuardedForm):
@@ -25,7 +25,7 @@ class FreeTextForm(DangerForm, GuardedForm):
 
 
 class ReportForm(FreeTextForm):
-    needs_proof = False  # only referents read it; better one too many than none from a closed counter
+    needs_proof = False  # only referents read it; better some spam than a blocked report
     text = TextField(
         label=gettext_lazy("What is wrong"),
         help_text=gettext_lazy("For example: the door is closed on Mondays. Write no name: referents read this."),
@@ -43,7 +43,7 @@ class MessageForm(FreeTextForm):
         max_length=2000,
         error_messages={"required": gettext_lazy("Write your message.")},
     )
-    email = MailField(
+    email = EmailField(
         label=gettext_lazy("Your e-mail, to be answered"),
         help_text=gettext_lazy("Passed on with your message so that they can answer; deleted within a week."),
         required=False,
@@ -58,7 +58,7 @@ class ClaimForm(GuardedForm):
         widget=forms.TextInput(attrs={"autocomplete": "organization"}),
         error_messages={"required": gettext_lazy("Write the name of your organisation.")},
     )
-    email = MailField(
+    email = EmailField(
         label=gettext_lazy("Professional e-mail"),
         help_text=gettext_lazy("Never shown. The private link of the fiche is sent there once a referent agrees."),
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
@@ -71,5 +71,5 @@ class ClaimForm(GuardedForm):
         error_messages={"required": gettext_lazy("Say in a few words why this fiche is yours.")},
     )
 
-    def contact(self) -> lifecycle.ContactDetails:
-        return lifecycle.ContactDetails(email=self.cleaned_data["email"], phone=self.cleaned_data["phone"])
+    def contact(self) -> lifecycle_actions.ContactDetails:
+        return lifecycle_actions.ContactDetails(email=self.cleaned_data["email"], phone=self.cleaned_data["phone"])

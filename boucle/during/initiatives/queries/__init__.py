@@ -1,12 +1,12 @@
-"""Reads of initiatives: their content, hours in words, filters, and what their pages show."""
+"""Reads of initiatives: content, formatted hours, filters and page data."""
 
-from boucle.during.initiatives.queries.fields import searched
-from boucle.during.initiatives.queries.hours import OpenWords, open_state, open_words, week_table
+from boucle.during.initiatives.queries.fields import get_search_text
+from boucle.during.initiatives.queries.hours import OpenBadge, build_week_table, get_open_badge, get_open_state
 
 __all__ = [
-    "OpenWords",
-    "open_state",
-    "open_words",
-    "searched",
-    "week_table",
+    "OpenBadge",
+    "build_week_table",
+    "get_open_badge",
+    "get_open_state",
+    "get_search_text",
 ]

@@ -1,4 +1,4 @@
-"""Needs of a situation that nothing answered, as far as its fiches show them."""
+"""Figures on a situation's unmet needs, as far as its fiches show them."""
 
 from collections.abc import Iterable
 
@@ -9,19 +9,21 @@ from django.utils.translation import gettext_lazy as _
 from boucle.during.initiatives.enums import Side
 from boucle.during.initiatives.models import Initiative
 from boucle.foundation.lifecycle.registry import Fact
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.queries import Branch
 
-SEEKING = Q(side__in=[Side.GIVE, Side.BOTH])  # the fiche speaks to whoever wants to help: it looks for hands
-HELPING = Q(side__in=[Side.NEED, Side.BOTH])
+SEEKS_HELPERS = Q(side__in=[Side.GIVE, Side.BOTH])
+OFFERS_HELP = Q(side__in=[Side.NEED, Side.BOTH])
 
 
-def count_unanswered_needs(situation: Situation) -> list[Fact]:
-    """Registered with the lifecycle; four queries at most. None where no fiche was published."""
-    initiatives = select_shown_initiatives(situation)
+def list_unmet_need_facts(situation: Situation) -> list[Fact]:
+    """Return the facts registered with the lifecycle, in at most four queries; empty if no fiche was published."""
+    initiatives = _select_ever_published(situation)
     counts = initiatives.aggregate(
-        all=Count("pk"), seeking=Count("pk", filter=SEEKING), unmet=Count("pk", filter=SEEKING & Q(is_full=False))
+        all=Count("pk"),
+        seeking=Count("pk", filter=SEEKS_HELPERS),
+        unmet=Count("pk", filter=SEEKS_HELPERS & Q(is_full=False)),
     )
     if not counts["all"]:
         return []
@@ -29,23 +31,25 @@ def count_unanswered_needs(situation: Situation) -> list[Fact]:
     return [
         Fact(_("Initiatives that looked for helpers"), counts["seeking"], "", page),
         Fact(_("Among them, never had enough"), counts["unmet"], "", page),
-        Fact(_("Themes in which no help was found"), uncovered(situation, initiatives), "", page),
+        Fact(_("Themes in which no help was found"), _count_uncovered_themes(situation, initiatives), "", page),
     ]
 
 
-def select_shown_initiatives(situation: Situation) -> QuerySet[Initiative]:
-    """What everybody read at one moment of it, archived since or not."""
+def _select_ever_published(situation: Situation) -> QuerySet[Initiative]:
+    """Return the situation's initiatives that were published at some point, even if archived since."""
     initiatives = Initiative.objects.filter(contribution__situation=situation, contribution__published_at__isnull=False)
     return initiatives.filter(contribution__erased_at__isnull=True).order_by()
 
 
-def uncovered(situation: Situation, initiatives: QuerySet[Initiative]) -> int:
-    """Themes that the situation opened, without one fiche for whoever needs help, in them or below."""
-    covered = set(initiatives.filter(HELPING).values_list("contribution__theme", flat=True).distinct())
-    return sum(not covered & set(below(branch)) for branch in situations.offered_themes(situation))
+def _count_uncovered_themes(situation: Situation, initiatives: QuerySet[Initiative]) -> int:
+    """Count the situation's themes in which no fiche offers help, descendants included."""
+    covered = set(initiatives.filter(OFFERS_HELP).values_list("contribution__theme", flat=True).distinct())
+    return sum(
+        not covered & set(_iter_theme_ids(branch)) for branch in situations_queries.list_offered_themes(situation)
+    )
 
 
-def below(branch: Branch) -> Iterable[int]:
+def _iter_theme_ids(branch: Branch) -> Iterable[int]:
     yield branch.theme.pk
     for child in branch.children:
-        yield from below(child)
+        yield from _iter_theme_ids(child)

@@ -1,4 +1,4 @@
-"""What the page of a fiche shows."""
+"""Lookups and history for a fiche's page."""
 
 from datetime import date, datetime
 from typing import Any
@@ -10,93 +10,96 @@ from django.utils.translation import gettext as _
 from boucle.during.initiatives.models import Photo
 from boucle.during.initiatives.queries import places
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import queries as lifecycle
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import Reason, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
-from boucle.foundation.lifecycle.queries import HistoryLine
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.lifecycle.queries import HistoryEntry
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-LATE = 0.15  # of the time between two checks: when less is left, a fiche is said to need one
-HIDDEN_REASONS = {Reason.DANGEROUS, Reason.PERSONAL, Reason.ABUSIVE}  # archived for these, the page shows nothing
+REVIEW_DUE_FRACTION = 0.15  # a review is due when less than this share of the interval is left
+HIDDEN_REASONS = {Reason.DANGEROUS, Reason.PERSONAL, Reason.ABUSIVE}  # archived for these, the content is hidden
 PUBLIC_VERBS = (Verb.PROPOSE, Verb.PUBLISH, Verb.VERIFY, Verb.WITHDRAW, Verb.ARCHIVE, Verb.RESTORE, Verb.MERGE)
 
 
-def select_fiches() -> QuerySet[Contribution]:
-    return lifecycle.full().select_related("initiative", "situation__territory").filter(kind="initiative")
-
-
-def by_reference(reference: str) -> Contribution | None:
-    """Takes small letters, and the signs that people confuse."""
-    asked = reference.upper().replace("O", "0").replace("I", "1").replace("L", "1")
-    return select_fiches().filter(reference=asked).first() if asked.isalnum() else None
-
-
-def by_secret(secret: str) -> Contribution | None:
-    """The fiche whose private link this is."""
-    contribution = lifecycle.by_secret(secret)
+def _select_fiches() -> QuerySet[Contribution]:
     return (
-        select_fiches().filter(pk=contribution.pk).first()
+        lifecycle_queries.list_with_related()
+        .select_related("initiative", "situation__territory")
+        .filter(kind="initiative")
+    )
+
+
+def find_by_reference(reference: str) -> Contribution | None:
+    """Look up a fiche, accepting lower case and confusable characters (O, I, L)."""
+    normalised = reference.upper().replace("O", "0").replace("I", "1").replace("L", "1")
+    return _select_fiches().filter(reference=normalised).first() if normalised.isalnum() else None
+
+
+def find_by_secret(secret: str) -> Contribution | None:
+    contribution = lifecycle_queries.find_by_secret(secret)
+    return (
+        _select_fiches().filter(pk=contribution.pk).first()
         if contribution is not None and contribution.kind == "initiative"
         else None
     )
 
 
-def find_home_of_fiche(contribution: Contribution) -> Territory:
-    """The open territory around a fiche, closest first; its own when none is open."""
-    return territories.open_around(contribution.territory)
+def get_home_territory(contribution: Contribution) -> Territory:
+    """Return the nearest open territory that contains the fiche, or its own if none is open."""
+    return territories_queries.find_nearest_open(contribution.territory)
 
 
-def situation(contribution: Contribution, place: Territory) -> Situation | None:
-    return contribution.situation or situations.current(place)
+def get_situation(contribution: Contribution, place: Territory) -> Situation | None:
+    return contribution.situation or situations_queries.get_current_situation(place)
 
 
-def postal_code(contribution: Contribution) -> str:
+def get_postal_code(contribution: Contribution) -> str:
     """The commune's postal code, when it has only one."""
-    codes = territories.postal_codes([contribution.territory_id]).get(contribution.territory_id, [])
+    codes = territories_queries.get_postal_codes([contribution.territory_id]).get(contribution.territory_id, [])
     return codes[0] if len(codes) == 1 else ""
 
 
-def photo(contribution: Contribution) -> Photo | None:
-    """The photo that the public sees, without its bytes."""
+def get_photo(contribution: Contribution) -> Photo | None:
+    """Return the public photo, with its image bytes deferred."""
     key = contribution.initiative.photo_key
     return contribution.initiative.photos.filter(key=key).defer("image").first() if key else None
 
 
-def needs_check(verified_at: datetime | None, review_on: date | None) -> bool:
-    """Whether a fiche is to be checked again soon, or should have been."""
+def is_review_due(verified_at: datetime | None, review_on: date | None) -> bool:
+    """Return whether the fiche's review is due soon or overdue."""
     if review_on is None or verified_at is None:
         return True
-    whole = (review_on - timezone.localdate(verified_at)).days
-    return (review_on - clock.today()).days < whole * LATE
+    interval_days = (review_on - timezone.localdate(verified_at)).days
+    return (review_on - clock.today()).days < interval_days * REVIEW_DUE_FRACTION
 
 
 def is_hidden(contribution: Contribution) -> bool:
-    """Whether an archived fiche shows nothing but its end: its content was the reason."""
-    last = lifecycle.last_transition(contribution)
+    """Return whether an archived fiche's content is hidden: it was never published, or was itself the reason."""
+    last = lifecycle_queries.get_last_transition(contribution)
     return contribution.published_at is None or (last is not None and last.reason in HIDDEN_REASONS)
 
 
-def history(contribution: Contribution) -> list[HistoryLine]:
-    """The public lines, newest first. What was asked of the author, refused, or still waits is nobody else's."""
+def list_public_history(contribution: Contribution) -> list[HistoryEntry]:
+    """Return the public history, newest first. Questions, rejections and pending revisions are private."""
     lines = contribution.transitions.filter(verb__in=PUBLIC_VERBS).order_by("-number")
-    return [describe_transition(contribution, transition) for transition in lines]
+    return [_build_history_line(contribution, transition) for transition in lines]
 
 
-def describe_transition(contribution: Contribution, transition: Transition) -> HistoryLine:
-    what, how = what_words(contribution, transition)
-    return HistoryLine(what, how, transition.at, who_words(contribution, transition.role))
+def _build_history_line(contribution: Contribution, transition: Transition) -> HistoryEntry:
+    what, how = _format_transition(contribution, transition)
+    return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition.role))
 
 
-def what_words(contribution: Contribution, transition: Transition) -> tuple[str, str]:
+def _format_transition(contribution: Contribution, transition: Transition) -> tuple[str, str]:
     verb = Verb(transition.verb)
     if verb == Verb.PUBLISH and transition.source == State.PUBLISHED:
-        return _("Corrected"), changed_words(contribution, transition.changed)
+        return _("Corrected"), _format_changed_fields(contribution, transition.changed)
     reason = str(Reason(transition.reason).label).lower() if transition.reason else ""
-    words = {
+    labels = {
         Verb.PROPOSE: (_("Proposed"), ""),
         Verb.PUBLISH: (_("Published"), _("after review")),
         Verb.VERIFY: (_("Checked"), _("still true")),
@@ -105,50 +108,50 @@ def what_words(contribution: Contribution, transition: Transition) -> tuple[str,
         Verb.RESTORE: (_("Brought back"), ""),
         Verb.MERGE: (_("Merged"), _("with another fiche that says the same")),
     }
-    return words[verb]
+    return labels[verb]
 
 
-def changed_words(contribution: Contribution, changed: Any) -> str:
-    labels = registry.kind(contribution.kind).labels
+def _format_changed_fields(contribution: Contribution, changed: Any) -> str:
+    labels = registry.get_kind(contribution.kind).labels
     return ", ".join(str(labels.get(name, name)).lower() for name in changed)
 
 
-def who_words(contribution: Contribution, role: str) -> str:
+def _format_actor(contribution: Contribution, role: str) -> str:
     if role == Role.AUTHOR:
         return contribution.initiative.organisation or _("its author")
     if role == Role.REFERENT:
-        return _("referents %(of_place)s") % {"of_place": places.say_of_place(contribution.territory)}
+        return _("referents %(of_place)s") % {"of_place": places.format_of_place(contribution.territory)}
     if role == Role.COORDINATOR:
-        return _("coordination %(of_place)s") % {"of_place": places.say_of_place(contribution.territory)}
+        return _("coordination %(of_place)s") % {"of_place": places.format_of_place(contribution.territory)}
     return "Boucle"
 
 
-def reviewer(lines: list[HistoryLine]) -> str:
-    """Who last reviewed it, as a role and a place."""
+def get_last_reviewer(lines: list[HistoryEntry]) -> str:
+    """Return the role and place of the last reviewer."""
     return next(
         (history_line.who for history_line in lines if history_line.what in {_("Published"), _("Corrected")}), ""
     )
 
 
-def author_history(contribution: Contribution) -> list[HistoryLine]:
-    """Every line, for the author: questions and refusals too, in words."""
+def list_author_history(contribution: Contribution) -> list[HistoryEntry]:
+    """Return the full history, including questions and rejections."""
     lines = contribution.transitions.order_by("-number")
-    return [author_line(contribution, transition) for transition in lines]
+    return [_build_author_history_line(contribution, transition) for transition in lines]
 
 
-def author_line(contribution: Contribution, transition: Transition) -> HistoryLine:
+def _build_author_history_line(contribution: Contribution, transition: Transition) -> HistoryEntry:
     verb = Verb(transition.verb)
     if verb in PUBLIC_VERBS:
-        return describe_transition(contribution, transition)
+        return _build_history_line(contribution, transition)
     reason = str(Reason(transition.reason).label).lower() if transition.reason else ""
-    is_back = transition.source == State.PUBLISHED and not transition.changed
-    words = {
+    is_retracted = transition.source == State.PUBLISHED and not transition.changed
+    labels = {
         Verb.REVISE: (
-            _("Correction taken back") if is_back else _("Correction sent"),
-            changed_words(contribution, transition.changed),
+            _("Correction taken back") if is_retracted else _("Correction sent"),
+            _format_changed_fields(contribution, transition.changed),
         ),
         Verb.RETURN: (_("A question for you"), transition.note),
         Verb.REJECT: (_("Not kept"), ", ".join(filter(None, [reason, transition.note]))),
     }
-    what, how = words[verb]
-    return HistoryLine(what, how, transition.at, who_words(contribution, transition.role))
+    what, how = labels[verb]
+    return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition.role))

@@ -1,4 +1,4 @@
-"""What an initiative adds to the content of its contribution, as JSON values."""
+"""Serialize the fields that an initiative adds to its contribution."""
 
 from typing import Any
 
@@ -6,16 +6,16 @@ from boucle.during.initiatives import enums
 from boucle.during.initiatives.models import Initiative
 from boucle.foundation.lifecycle.models import Contribution
 
-WORDS = ("variety", "side", "hours", "access", "organisation", "public_phone", "public_email", "public_url")
+TEXT_FIELDS = ("variety", "side", "hours", "access", "organisation", "public_phone", "public_email", "public_url")
 
 
-def read_initiative_content(contribution: Contribution) -> dict[str, Any]:
-    """The public fields of its own row; empty when the row is erased."""
-    fiche = initiative(contribution)
+def serialize_initiative(contribution: Contribution) -> dict[str, Any]:
+    """Return the public fields as JSON values; empty if the initiative is erased."""
+    fiche = get_initiative(contribution)
     if fiche is None:
         return {}
     return {
-        **{name: getattr(fiche, name) for name in WORDS},
+        **{name: getattr(fiche, name) for name in TEXT_FIELDS},
         "audiences": enums.audience_names(fiche.audiences),
         "starts_on": fiche.starts_on.isoformat() if fiche.starts_on else None,
         "ends_on": fiche.ends_on.isoformat() if fiche.ends_on else None,
@@ -24,17 +24,17 @@ def read_initiative_content(contribution: Contribution) -> dict[str, Any]:
     }
 
 
-def initiative(contribution: Contribution) -> Initiative | None:
-    """Its own row, loaded once; None when its author had it erased."""
+def get_initiative(contribution: Contribution) -> Initiative | None:
+    """Return the contribution's initiative, or None if it is erased."""
     try:
         return contribution.initiative
     except Initiative.DoesNotExist:
         return None
 
 
-def searched(contribution: Contribution) -> str:
-    """Words of its own that a search finds it by."""
-    fiche = initiative(contribution)
+def get_search_text(contribution: Contribution) -> str:
+    """Return the initiative's own text for the search index."""
+    fiche = get_initiative(contribution)
     if fiche is None:
         return ""
     audiences = [str(audience.label) for audience in enums.Audience if fiche.audiences & audience]

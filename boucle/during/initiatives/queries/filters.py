@@ -1,4 +1,4 @@
-"""Filters of the list that only initiatives have, by name of URL parameter."""
+"""List filters specific to initiatives, keyed by URL parameter."""
 
 from collections.abc import Callable
 from datetime import datetime
@@ -14,8 +14,8 @@ from boucle.foundation.core import clock
 Rows = QuerySet[Any]
 
 
-def audience(rows: Rows, value: str) -> Rows:
-    """`public=families`: those for them, and those for everybody."""
+def _filter_by_audience(rows: Rows, value: str) -> Rows:
+    """`public=families`: fiches for that audience, and those for everybody."""
     bit = enums.audience_bits([value])
     if not bit:
         return rows
@@ -23,36 +23,36 @@ def audience(rows: Rows, value: str) -> Rows:
     return wanted.filter(Q(wanted=bit) | Q(initiative__audiences=0))
 
 
-def side(rows: Rows, value: str) -> Rows:
+def _filter_by_side(rows: Rows, value: str) -> Rows:
     """`cote=need`: for whoever needs help; `cote=give`: for whoever wants to help. Fiches for both fit both."""
     if value not in {enums.Side.NEED, enums.Side.GIVE}:
         return rows
     return rows.filter(initiative__side__in=[value, enums.Side.BOTH])
 
 
-def variety(rows: Rows, value: str) -> Rows:
+def _filter_by_type(rows: Rows, value: str) -> Rows:
     """`genre=initiative` or `genre=resource`."""
-    return rows.filter(initiative__variety=value) if value in enums.Variety.values else rows
+    return rows.filter(initiative__variety=value) if value in enums.InitiativeType.values else rows
 
 
-def open_now(rows: Rows, value: str) -> Rows:
-    """`ouvert=1`: those whose hours and dates say that they are open at this minute."""
-    return rows.filter(open_at(clock.now())) if value == "1" else rows
+def _filter_open_now(rows: Rows, value: str) -> Rows:
+    """`ouvert=1`: fiches open at this minute, according to their hours and dates."""
+    return rows.filter(_build_open_condition(clock.now())) if value == "1" else rows
 
 
-def open_at(moment: datetime) -> Q:
-    local = timezone.localtime(moment)
+def _build_open_condition(at: datetime) -> Q:
+    local = timezone.localtime(at)
     minute = local.weekday() * 24 * 60 + local.hour * 60 + local.minute
     spans = OpenSpan.objects.filter(initiative=OuterRef("pk"), opens__lte=minute, closes__gt=minute)
     day = local.date()
-    begun = Q(initiative__starts_on__isnull=True) | Q(initiative__starts_on__lte=day)
-    lasting = Q(initiative__ends_on__isnull=True) | Q(initiative__ends_on__gte=day)
-    return Q(Exists(spans)) & begun & lasting
+    has_started = Q(initiative__starts_on__isnull=True) | Q(initiative__starts_on__lte=day)
+    has_not_ended = Q(initiative__ends_on__isnull=True) | Q(initiative__ends_on__gte=day)
+    return Q(Exists(spans)) & has_started & has_not_ended
 
 
 FILTERS: dict[str, Callable[[Rows, str], Rows]] = {
-    "public": audience,
-    "cote": side,
-    "genre": variety,
-    "ouvert": open_now,
+    "public": _filter_by_audience,
+    "cote": _filter_by_side,
+    "genre": _filter_by_type,
+    "ouvert": _filter_open_now,
 }

@@ -1,4 +1,4 @@
-"""Opening hours in words."""
+"""Format opening hours for display."""
 
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -10,27 +10,27 @@ from django.utils.text import Truncator, capfirst
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from boucle.during.initiatives.engine import hours as engine
-from boucle.during.initiatives.engine import meaning
+from boucle.during.initiatives.engine import hours as initiatives_hours
+from boucle.during.initiatives.engine import semantics
 from boucle.during.initiatives.models import Initiative
 from boucle.foundation.core import clock
-from boucle.foundation.files.cells.weeks import DAY, Span
+from boucle.foundation.files.cells.weekly_hours import MINUTES_PER_DAY, Span
 
-FAR = 7  # days: beyond, a date is clearer than the name of a day
-SHOWN = 60  # signs of a comment that a mark holds
+MAX_WEEKDAY_DAYS = 7  # beyond this, a date is clearer than a weekday
+MAX_BADGE_LENGTH = 60
 
 
 @dataclass(frozen=True)
-class OpenWords:
-    """A mark: its class (open, soon, closed) and its words; the words of the rest of the day for the fiche."""
+class OpenBadge:
+    """An opening status badge: CSS class (open, soon, closed), short label, and full text for the fiche."""
 
     css: str
     words: str
     full: str
 
 
-class Times(NamedTuple):
-    """When something is open: its hours (OpenStreetMap), its first and last days, whose public holidays count."""
+class Schedule(NamedTuple):
+    """OpenStreetMap hours, first and last days, and the country whose public holidays apply."""
 
     hours: str
     starts_on: date | None
@@ -45,151 +45,156 @@ class DayRow:
     is_today: bool
 
 
-def open_state(hours: str, at: datetime, country: str = "FR") -> engine.OpenState:
-    """Whether an OpenStreetMap expression is open at an aware moment, on the clock of the platform."""
-    return engine.state(hours, timezone.localtime(at).replace(tzinfo=None), country)
+def get_open_state(hours: str, at: datetime, country: str = "FR") -> initiatives_hours.OpenState:
+    """Evaluate an expression at an aware datetime, in the platform's time zone."""
+    return initiatives_hours.get_state(hours, timezone.localtime(at).replace(tzinfo=None), country)
 
 
-def open_words(initiative: Initiative, at: datetime | None = None) -> OpenWords | None:
-    """What a list says of it now; None when nobody gave its hours."""
-    times = Times(initiative.hours, initiative.starts_on, initiative.ends_on, country_of(initiative))
-    return say_times(times, at or clock.now())
+def get_open_badge(initiative: Initiative, at: datetime | None = None) -> OpenBadge | None:
+    """Return the initiative's badge, or None if its hours are unknown."""
+    schedule = Schedule(initiative.hours, initiative.starts_on, initiative.ends_on, _get_country(initiative))
+    return build_schedule_badge(schedule, at or clock.now())
 
 
-def say_times(times: Times, moment: datetime) -> OpenWords | None:
-    local = timezone.localtime(moment).replace(tzinfo=None)
-    if times.ends_on and times.ends_on < local.date():
-        return make_open_words("closed", _("Over since %(day)s") % {"day": day_words(times.ends_on, local.date())})
-    if times.starts_on and times.starts_on > local.date():
-        return make_open_words("soon", _("Starts on %(day)s") % {"day": day_words(times.starts_on, local.date())})
-    if not times.hours:
+def build_schedule_badge(schedule: Schedule, when: datetime) -> OpenBadge | None:
+    local = timezone.localtime(when).replace(tzinfo=None)
+    if schedule.ends_on and schedule.ends_on < local.date():
+        return _build_badge("closed", _("Over since %(day)s") % {"day": _format_day(schedule.ends_on, local.date())})
+    if schedule.starts_on and schedule.starts_on > local.date():
+        return _build_badge("soon", _("Starts on %(day)s") % {"day": _format_day(schedule.starts_on, local.date())})
+    if not schedule.hours:
         return None
-    said = state_words(open_state(times.hours, moment, times.country), local)
-    return outside_school_holidays(said) if meaning.of_school_holidays(times.hours) else said
+    status = _build_state_badge(get_open_state(schedule.hours, when, schedule.country), local)
+    return _add_school_holiday_caveat(status) if semantics.extract_school_holiday_hours(schedule.hours) else status
 
 
-def country_of(initiative: Initiative) -> str:
-    """Whose public holidays count; France's for what is not written yet."""
-    is_written = initiative.contribution_id is not None
-    return initiative.contribution.territory.country if is_written else "FR"
+def _get_country(initiative: Initiative) -> str:
+    """Return the country whose public holidays apply; France for an unsaved initiative."""
+    is_saved = initiative.contribution_id is not None
+    return initiative.contribution.territory.country if is_saved else "FR"
 
 
-def outside_school_holidays(said: OpenWords) -> OpenWords:
-    """They differ by region and by year, and no calendar of them is kept: what holds without them is said so."""
-    return make_open_words(
-        said.css,
-        _("%(words)s, outside school holidays") % {"words": said.words},
-        _("%(words)s, outside school holidays") % {"words": said.full},
+def _add_school_holiday_caveat(status: OpenBadge) -> OpenBadge:
+    """School holidays vary by region and year and there is no calendar of them, so the badge says it excludes them."""
+    return _build_badge(
+        status.css,
+        _("%(words)s, outside school holidays") % {"words": status.words},
+        _("%(words)s, outside school holidays") % {"words": status.full},
     )
 
 
-def make_open_words(css: str, words: str, full: str = "") -> OpenWords:
-    return OpenWords(css, words, full or words)
+def _build_badge(css: str, words: str, full: str = "") -> OpenBadge:
+    return OpenBadge(css, words, full or words)
 
 
-def state_words(state: engine.OpenState, local: datetime) -> OpenWords:
+def _build_state_badge(state: initiatives_hours.OpenState, local: datetime) -> OpenBadge:
     if state.is_always:
-        return make_open_words("open", _("Open day and night"))
+        return _build_badge("open", _("Open day and night"))
     if state.is_open and state.until is not None:
-        return open_until(state, state.until, local)
-    if state.unsure is not None:
-        said = capfirst(state.unsure) or _("Ask before you go")
-        return make_open_words("soon", Truncator(said).chars(SHOWN), said)
+        return _build_open_until_badge(state, state.until, local)
+    if state.unknown_comment is not None:
+        status = capfirst(state.unknown_comment) or _("Ask before you go")
+        return _build_badge("soon", Truncator(status).chars(MAX_BADGE_LENGTH), status)
     if state.opens_at is None:
-        return make_open_words("closed", _("Closed"))
-    time = time_words(state.opens_at)
+        return _build_badge("closed", _("Closed"))
+    time = _format_time(state.opens_at)
     if state.opens_at.date() == local.date():
-        return make_open_words("soon", _("Opens at %(time)s") % {"time": time})
-    return make_open_words(
-        "closed", _("Closed, opens %(day)s at %(time)s") % {"day": next_day(state.opens_at, local), "time": time}
+        return _build_badge("soon", _("Opens at %(time)s") % {"time": time})
+    return _build_badge(
+        "closed",
+        _("Closed, opens %(day)s at %(time)s") % {"day": _format_relative_day(state.opens_at, local), "time": time},
     )
 
 
-def open_until(state: engine.OpenState, until: datetime, local: datetime) -> OpenWords:
+def _build_open_until_badge(state: initiatives_hours.OpenState, until: datetime, local: datetime) -> OpenBadge:
     if until - local > timedelta(hours=24):
-        return make_open_words("open", _("Open until %(day)s") % {"day": next_day(until, local)})
-    time = time_words(until)
+        return _build_badge("open", _("Open until %(day)s") % {"day": _format_relative_day(until, local)})
+    time = _format_time(until)
     short = _("Open until %(time)s") % {"time": time}
     if not state.later_today:
-        return make_open_words("open", short)
-    later = _(" and ").join(span_words(each) for each in state.later_today)
-    return make_open_words(
-        "open", short, _("Open, until %(time)s then from %(later)s") % {"time": time, "later": later}
-    )
+        return _build_badge("open", short)
+    later = _(" and ").join(_format_span(each) for each in state.later_today)
+    return _build_badge("open", short, _("Open, until %(time)s then from %(later)s") % {"time": time, "later": later})
 
 
-def next_day(moment: datetime, local: datetime) -> str:
-    days = (moment.date() - local.date()).days
+def _format_relative_day(when: datetime, local: datetime) -> str:
+    days = (when.date() - local.date()).days
     if days == 1:
         return _("tomorrow")
-    if days < FAR:
-        return str(WEEKDAYS[moment.weekday()]).lower()
-    return _("on %(day)s") % {"day": day_words(moment.date(), local.date())}
+    if days < MAX_WEEKDAY_DAYS:
+        return str(WEEKDAYS[when.weekday()]).lower()
+    return _("on %(day)s") % {"day": _format_day(when.date(), local.date())}
 
 
-def day_words(day: date, today: date) -> str:
+def _format_day(day: date, today: date) -> str:
     """`3 juin`, `1er juin`, with the year when it is not this one."""
     words = formats.date_format(day, "j F" if day.year == today.year else "j F Y")
     is_french = (get_language() or "").startswith("fr")
     return words.replace("1 ", "1er ", 1) if is_french and day.day == 1 else words
 
 
-def time_words(moment: datetime) -> str:
-    return minute_words(moment.hour * 60 + moment.minute)
+def _format_time(when: datetime) -> str:
+    return format_minutes(when.hour * 60 + when.minute)
 
 
-def minute_words(minute: int) -> str:
+def format_minutes(minute: int) -> str:
     """`19 h`, `8 h 30`."""
-    hour, rest = divmod(minute if minute <= DAY else minute - DAY, 60)
+    hour, rest = divmod(minute if minute <= MINUTES_PER_DAY else minute - MINUTES_PER_DAY, 60)
     if not rest:
         return _("%(hour)d:00") % {"hour": hour}
     return _("%(hour)d:%(minute)02d") % {"hour": hour, "minute": rest}
 
 
-def span_words(each: Span) -> str:
+def _format_span(each: Span) -> str:
     opens, closes = each
-    words = _("%(opens)s to %(closes)s") % {"opens": minute_words(opens), "closes": minute_words(closes)}
-    return words + (_(" the next day") if closes > DAY else "")
+    words = _("%(opens)s to %(closes)s") % {"opens": format_minutes(opens), "closes": format_minutes(closes)}
+    return words + (_(" the next day") if closes > MINUTES_PER_DAY else "")
 
 
-def week_table(hours: str, day: date, country: str = "FR") -> list[DayRow]:
-    """The week of that day: seven rows from Monday, `8 h à 12 h et 14 h à 19 h` or `Fermé`; then the school holidays,
-    where the hours speak of them."""
-    week = engine.told_week(hours, day - timedelta(days=day.weekday()), country)
+def build_week_table(hours: str, day: date, country: str = "FR") -> list[DayRow]:
+    """Return seven rows from Monday for the week of `day`, then one for school holidays if the hours mention them."""
+    week = initiatives_hours.list_spans_by_day(hours, day - timedelta(days=day.weekday()), country)
     rows = [
-        DayRow(capfirst(str(WEEKDAYS[n])), told_words(stretches), n == day.weekday())
-        for n, stretches in enumerate(week)
+        DayRow(capfirst(str(WEEKDAYS[n])), _format_day_spans(spans), n == day.weekday()) for n, spans in enumerate(week)
     ]
-    return rows + [DayRow(_("School holidays"), words, False) for words in holiday_words(hours, day)]
+    return rows + [DayRow(_("School holidays"), words, False) for words in _format_school_holidays(hours, day)]
 
 
-def holiday_words(hours: str, day: date) -> list[str]:
-    """What holds in school holidays, in one line; none where the hours do not speak of them."""
-    own = meaning.of_school_holidays(hours)
-    return [told_words(engine.told_week(own, day - timedelta(days=day.weekday()))[day.weekday()])] if own else []
+def _format_school_holidays(hours: str, day: date) -> list[str]:
+    """Return one line for school holidays, or none if the hours do not mention them."""
+    holiday_hours = semantics.extract_school_holiday_hours(hours)
+    return (
+        [
+            _format_day_spans(
+                initiatives_hours.list_spans_by_day(holiday_hours, day - timedelta(days=day.weekday()))[day.weekday()]
+            )
+        ]
+        if holiday_hours
+        else []
+    )
 
 
-def every_day(rows: list[DayRow], state: OpenWords | None) -> str:
-    """What holds on each day of the week, when it is the same and has no hours: `Jour et nuit`, `Sur rendez-vous`; of a
-    week without an opening, when the next one is."""
-    said = {row.words for row in rows}
-    if len(said) != 1 or any(sign.isdigit() for sign in rows[0].words):
+def format_uniform_week(rows: list[DayRow], state: OpenBadge | None) -> str:
+    """Return one label if all days are alike and have no times (`Jour et nuit`, `Sur rendez-vous`), else "".
+
+    For a week that is entirely closed, return the next opening.
+    """
+    status = {row.words for row in rows}
+    if len(status) != 1 or any(character.isdigit() for character in rows[0].words):
         return ""
-    return state.full if state is not None and said == {_("Closed")} else said.pop()
+    return state.full if state is not None and status == {_("Closed")} else status.pop()
 
 
-def told_words(stretches: list[engine.Told]) -> str:
+def _format_day_spans(spans: list[initiatives_hours.DaySpan]) -> str:
     """`8 h à 12 h et 14 h à 19 h (sur rendez-vous)`, `Fermé`, `Sur rendez-vous`."""
-    if not stretches:
+    if not spans:
         return _("Closed")
-    if [stretch.span for stretch in stretches] == [(0, DAY)]:
-        return capfirst(stretches[0].comment) or (
-            _("Day and night") if stretches[0].is_sure else _("Ask before you go")
-        )
-    words = [with_comment(stretch) for stretch in stretches]
+    if [day_span.span for day_span in spans] == [(0, MINUTES_PER_DAY)]:
+        return capfirst(spans[0].comment) or (_("Day and night") if spans[0].is_certain else _("Ask before you go"))
+    words = [_format_span_with_comment(day_span) for day_span in spans]
     return _(" and ").join([", ".join(words[:-1]), words[-1]] if len(words) > 1 else words)
 
 
-def with_comment(stretch: engine.Told) -> str:
-    comment = stretch.comment or ("" if stretch.is_sure else _("ask before you go"))
-    return f"{span_words(stretch.span)} ({comment})" if comment else span_words(stretch.span)
+def _format_span_with_comment(day_span: initiatives_hours.DaySpan) -> str:
+    comment = day_span.comment or ("" if day_span.is_certain else _("ask before you go"))
+    return f"{_format_span(day_span.span)} ({comment})" if comment else _format_span(day_span.span)

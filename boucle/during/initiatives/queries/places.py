@@ -1,4 +1,4 @@
-"""Names of places in a sentence."""
+"""Format place names inside a sentence."""
 
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
@@ -10,7 +10,7 @@ from boucle.foundation.territories.models import Territory
 ARTICLES = {"Le ": "du ", "Les ": "des ", "L’": "de L’", "L'": "de L’"}
 
 
-def say_of_place(territory: Territory) -> str:
+def format_of_place(territory: Territory) -> str:
     """`de Villeurbanne`, `d’Oullins`, `du Puy-en-Velay`; the name alone in brackets for what is not a commune."""
     name = territory.name
     if not (get_language() or "").startswith("fr"):
@@ -23,6 +23,6 @@ def say_of_place(territory: Territory) -> str:
     return f"d’{name}" if text.fold(name)[:1] in "aeiouy" else f"de {name}"
 
 
-def near(territory: Territory) -> str:
+def format_near_place(territory: Territory) -> str:
     """What follows "near": `de Villeurbanne` in French, the bare name in English."""
-    return say_of_place(territory) if (get_language() or "").startswith("fr") else territory.name
+    return format_of_place(territory) if (get_language() or "").startswith("fr") else territory.name

@@ -1,1 +1,1 @@
-"""Pages of initiatives: the list, the fiche, proposing, following."""
+"""Views of initiatives: list, fiche, proposal and private pages."""

@@ -1,4 +1,4 @@
-"""The list of a territory, its map, and the same rows in other formats."""
+"""A territory's list of fiches, with its map and exports."""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -9,102 +9,114 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
-from boucle.commons.maps import views as maps
-from boucle.commons.maps.queries import drawing
+from boucle.commons.maps import views as maps_views
+from boucle.commons.maps.queries import static_map
 from boucle.commons.opendata import exports
-from boucle.commons.search.counts import searches
-from boucle.commons.search.lists import filters, paging, reading
+from boucle.commons.search.counts import actions as counts_actions
+from boucle.commons.search.lists import filters, pagination, parser
 from boucle.during.initiatives.queries import listing
-from boucle.foundation.core import ready
-from boucle.foundation.guard import rules as guard
-from boucle.foundation.situations import queries as situations
-from boucle.foundation.situations.views import standing
+from boucle.foundation.core import page_cache
+from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.views import layout
 
 KIND = "initiative"
-MAP = maps.Routes("initiatives:clusters", "initiatives:fiche", "initiatives:card")
-VIEWS = {"liste": _("List"), "tableau": _("Table"), "carte": _("Map")}
-TAKE_AWAY = (("csv", _("CSV (spreadsheet)")), ("geojson", _("GeoJSON (map)")), ("atom", _("Atom (follow)")))
+MAP_ROUTES = maps_views.MapRoutes("initiatives:clusters", "initiatives:fiche", "initiatives:card")
+DISPLAY_MODES = {"liste": _("List"), "tableau": _("Table"), "carte": _("Map")}
+EXPORT_FORMATS = (("csv", _("CSV (spreadsheet)")), ("geojson", _("GeoJSON (map)")), ("atom", _("Atom (follow)")))
 
 
 @require_safe
-def listing_page(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """The list of a territory; with `format` the same rows in the same order as JSON, CSV, GeoJSON or Atom."""
-    place = standing.open_territory(slug)
-    search_filter, sentences = reading.read_filter(request.GET, place, KIND)
-    form = exports.wanted(request) or accepted(request)
-    if form:
-        return exports.respond(request, search_filter, form)
-    standing.stand(request, place, search_filter.situation or situations.current(place))
-    known = context(search_filter, sentences, request.GET)
+def fiche_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's fiches.
+
+    With `format`, return the same rows in the same order as JSON, CSV, GeoJSON or Atom.
+    """
+    territory = layout.get_open_territory_or_404(slug)
+    search_filter, warnings = parser.parse_filter(request.GET, territory, KIND)
+    export_format = exports.parse_format(request) or _negotiate_format(request)
+    if export_format:
+        return exports.export_response(request, search_filter, export_format)
+    layout.set_page_context(
+        request, territory, search_filter.situation or situations_queries.get_current_situation(territory)
+    )
+    known = _build_context(search_filter, warnings, request.GET)
     if search_filter.q and not known["rows"]:
-        searches.note_empty_search(territory=place, q=search_filter.q, address=guard.find_client_address(request))
+        counts_actions.record_empty_search(
+            territory=territory, q=search_filter.q, address=guard_rules.get_client_ip(request)
+        )
     response = render(request, "initiatives/list.html", known)
-    return ready.public(response, place)
+    return page_cache.mark_public(response, territory)
 
 
-def accepted(request: HttpRequest) -> str:
-    """The format that a program asks for by its Accept header; empty for whoever takes pages, or anything."""
-    types = {kind.partition(";")[0]: form for form, kind in exports.FORMATS.items()}
+def _negotiate_format(request: HttpRequest) -> str:
+    """Return the export format that the Accept header prefers; "" for HTML or any type."""
+    types = {kind.partition(";")[0]: export_format for export_format, kind in exports.FORMATS.items()}
     return types.get(request.get_preferred_type(["text/html", *types]) or "", "")
 
 
-def context(search_filter: filters.Filter, sentences: list[str], typed: QueryDict) -> dict[str, Any]:
-    page = paging.list_page(search_filter)
-    numbered = paging.number_page(page, typed)
+def _build_context(search_filter: filters.Filter, warnings: list[str], params: QueryDict) -> dict[str, Any]:
+    page = pagination.get_page(search_filter)
+    numbered = pagination.number_page(page, params)
     view = search_filter.view or "liste"
-    drawn = drawing.of_page(page, listing.SAYINGS, numbered.first) if page.rows and view != "tableau" else None
+    map_drawing = (
+        static_map.build_list_map(page, listing.MAP_LABELS, numbered.first) if page.rows and view != "tableau" else None
+    )
     return {
         "asked": search_filter,
         "page": page,
-        "sentences": sentences,
+        "sentences": warnings,
         "typed": {"q": search_filter.q, "ou": search_filter.ou},
         "view": view,
-        "views": link_views(search_filter),
+        "views": _list_display_mode_links(search_filter),
         "rows": listing.number_rows(page.rows, numbered.first),
-        "drawing": drawn,
-        "unmapped": listing.beyond_the_map(page, drawn) if drawn else 0,
-        "origin": listing.origin(search_filter),
+        "drawing": map_drawing,
+        "unmapped": listing.count_unmapped(page, map_drawing) if map_drawing else 0,
+        "origin": listing.get_origin(search_filter),
         "first": numbered.first,
         "last": numbered.first + len(page.rows) - 1,
         "next": numbered.next,
         "previous": numbered.previous,
-        "ways_out": [] if page.rows else listing.ways_out(search_filter),
-        "heading": listing.write_fiches_heading(search_filter),
-        "order": listing.order_words(search_filter),
-        "fields": list_filter_fields(search_filter),
+        "ways_out": [] if page.rows else listing.list_suggestions(search_filter),
+        "heading": listing.format_heading(search_filter),
+        "order": listing.get_sort_label(search_filter),
+        "fields": _list_filter_fields(search_filter),
         "kept": {
             name: value for name, value in search_filter.parameters().items() if name in {"q", "ou", "lat", "lon"}
         },
         "narrowed": {
             name: value for name, value in search_filter.parameters(apres="").items() if name not in {"q", "ou"}
         },
-        "formats": exports.links(search_filter, TAKE_AWAY, for_people=True),
-        "alternates": exports.links(search_filter, TAKE_AWAY, for_people=False),
+        "formats": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=True),
+        "alternates": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=False),
         "candidates": [
             (candidate, search_filter.to_query(ou=candidate.territory.code)) for candidate in search_filter.candidates
         ],
-        "map": maps.describe_map(search_filter, MAP) if page.rows else None,
-        "missing": suggest_from_search(search_filter),
+        "map": maps_views.build_map_config(search_filter, MAP_ROUTES) if page.rows else None,
+        "missing": _build_prefill_query(search_filter),
         "propose": reverse("initiatives:propose", args=[search_filter.territory.slug]),
     }
 
 
-def link_views(search_filter: filters.Filter) -> list[tuple[Any, str, str]]:
-    return [(label, search_filter.to_query(vue="" if name == "liste" else name), name) for name, label in VIEWS.items()]
+def _list_display_mode_links(search_filter: filters.Filter) -> list[tuple[Any, str, str]]:
+    return [
+        (label, search_filter.to_query(vue="" if name == "liste" else name), name)
+        for name, label in DISPLAY_MODES.items()
+    ]
 
 
-def suggest_from_search(search_filter: filters.Filter) -> str:
-    """What the form may already know from a search that found nothing."""
-    said = {
+def _build_prefill_query(search_filter: filters.Filter) -> str:
+    """Return the query string that prefills the proposal form from a search with no results."""
+    values = {
         "q": search_filter.q,
         "ou": search_filter.ou,
         "theme": search_filter.theme.slug if search_filter.theme else "",
     }
-    known = {name: value for name, value in said.items() if value}
+    known = {name: value for name, value in values.items() if value}
     return "?" + urlencode(known) if known else ""
 
 
-def list_filter_fields(search_filter: filters.Filter) -> dict[str, list[paging.Choice]]:
+def _list_filter_fields(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:
     return {
         "theme": listing.theme_choices(search_filter, search_filter.situation),
         "public": listing.audience_choices(search_filter),
@@ -117,6 +129,6 @@ def list_filter_fields(search_filter: filters.Filter) -> dict[str, list[paging.C
 
 
 @require_safe
-def clusters(request: HttpRequest, slug: str) -> HttpResponse:
-    """What lies in a box of the map, in groups or alone: `z`, `box` and the list's own parameters."""
-    return maps.answer_clusters(request, standing.open_territory(slug), KIND, MAP)
+def map_clusters(request: HttpRequest, slug: str) -> HttpResponse:
+    """Return the clusters and pins in a map box, given `z`, `box` and the list's parameters."""
+    return maps_views.build_clusters_response(request, layout.get_open_territory_or_404(slug), KIND, MAP_ROUTES)

@@ -1,1 +1,1 @@
-"""What the public is told to do: messages ready to paste, alerts as CAP 1.2, and the alerts of others."""
+"""Public alerts: drafting, approval, ready-to-paste texts and CAP 1.2, shown alongside official warnings."""

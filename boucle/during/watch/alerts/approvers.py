@@ -9,13 +9,13 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch import queries
 from boucle.during.watch.enums import EntryKind
-from boucle.during.watch.log import lines
+from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import LogEntry, Room
-from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
-from boucle.foundation.core import text as texts
-from boucle.foundation.messages import actions as messages
+from boucle.foundation.core import text as core_text
+from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import Letter
 
@@ -29,9 +29,12 @@ class Approver:
 
 
 def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
-    """Who may approve the draft `uid`, with the email that asked them."""
+    """Return who may approve the draft `uid`, each with the email that asked them."""
     users = list(_select_users(room, writer_id))
-    emails = {email.user_id: email for email in Letter.objects.filter(dedupe__in=[_key(uid, user) for user in users])}
+    emails = {
+        email.user_id: email
+        for email in Letter.objects.filter(dedupe__in=[_build_dedupe_key(uid, user) for user in users])
+    }
     return [Approver(user, emails.get(user.pk)) for user in users]
 
 
@@ -42,34 +45,38 @@ def notify_approvers(*, room: Room, uid: UUID, writer_id: int, subject: str, pat
     text = "\n".join([f"{prefix}{subject}", situation, "", _("Please read it now:"), settings.ORIGIN + path])
     for user in _select_users(room, writer_id):
         once = {"subject": f"{prefix}{subject}", "text": text}
-        messages.send(template=Template.READY, dedupe=_key(uid, user), user=user, once=once)
+        messages_actions.enqueue_email(
+            template=Template.PRERENDERED, dedupe=_build_dedupe_key(uid, user), user=user, once=once
+        )
 
 
 def cancel_requests(uid: UUID) -> None:
-    """Once approved, a request that waited for the mail server asks for nothing."""
-    messages.cancel_unsent(prefix=f"approval:{uid}:")
+    """Cancel the approval requests that are still queued."""
+    messages_actions.cancel_unsent(prefix=f"approval:{uid}:")
 
 
 def clean_reason(reason: str) -> str:
-    return texts.clean_line(reason)[:MAX_REASON_LENGTH]
+    return core_text.clean_line(reason)[:MAX_REASON_LENGTH]
 
 
 def log_override(
     *, room: Room, user: User, role: str, text: str, reason: str, settles: LogEntry | None = None
 ) -> LogEntry:
     """The caller settles this decision with the entry that follows, or it would stay among the open items."""
-    draft = lines.LineDraft(
+    draft = entries.EntryDraft(
         text, kind=EntryKind.DECISION, sender=str(user), reason=reason, settles=settles, is_follow_up=True
     )
-    return lines.write_line(room=room, draft=draft, user=user, role=role)
+    return entries.create_entry(room=room, draft=draft, user=user, role=role)
 
 
 def _select_users(room: Room, writer_id: int) -> QuerySet[User]:
     scopes = Scope.objects.filter(
-        accounts.covering(room.situation.territory_id, None), accounts.having(Right.DECIDE), accounts.match_present()
+        accounts_queries.match_covering(room.situation.territory_id, None),
+        accounts_queries.match_right(Right.DECIDE),
+        accounts_queries.match_present(),
     )
     return User.objects.filter(pk__in=scopes.values("user")).exclude(pk=writer_id).order_by("name", "pk")
 
 
-def _key(uid: UUID, user: User) -> str:
+def _build_dedupe_key(uid: UUID, user: User) -> str:
     return f"approval:{uid}:{user.pk}"

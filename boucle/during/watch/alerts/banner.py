@@ -1,45 +1,51 @@
-"""What stands above every public page while an alert is in force: found once for each revision of a territory."""
+"""Alerts and warnings for the banner on every public page, cached per territory revision."""
 
 from django.db.models import Exists
 
-from boucle.during.watch.alerts import lists, sayings
+from boucle.during.watch.alerts import display, queries
 from boucle.during.watch.enums import CapMessageType, CapSeverity
 from boucle.during.watch.models import OutsideAlert, PublicAlert
-from boucle.during.watch.sources import queries as sources
+from boucle.during.watch.sources import queries as sources_queries
 from boucle.foundation.core import clock
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 
-def list_shown_alerts(place: Territory | None) -> list[sayings.Reading]:
-    """In force now, the newest first; the news that one is over is on the page of alerts."""
-    if place is None or not _has_any(place):
+def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAlert]:
+    """Return the alerts in force, newest first. Cancellations appear only on the alerts page."""
+    if territory is None or not _has_alerts_or_warnings(territory):
         return []
     now = clock.now()
-    return [sayings.Reading(alert) for alert in keep_alerts(place) if alert.expires_at > now]
+    return [display.LocalizedAlert(alert) for alert in _get_cached_alerts(territory) if alert.expires_at > now]
 
 
-def list_shown_warnings(place: Territory | None) -> list[sources.SaidAlert]:
+def list_banner_warnings(territory: Territory | None) -> list[sources_queries.LocalizedAlert]:
     """Official warnings in force, the worst first; minor ones are only on the page of alerts."""
-    if place is None or not _has_any(place):
+    if territory is None or not _has_alerts_or_warnings(territory):
         return []
     now = clock.now()
-    return [sources.read_alert(each) for each in _get_warnings(place) if each.expires_at and each.expires_at > now]
+    return [
+        sources_queries.localize_alert(each)
+        for each in _get_warnings(territory)
+        if each.expires_at and each.expires_at > now
+    ]
 
 
-@territories.keep_by_revision
-def _has_any(place: Territory) -> bool:
+@territories_queries.cache_by_revision
+def _has_alerts_or_warnings(place: Territory) -> bool:
     """One query for both kinds: on most days every public page needs no more."""
-    alerts = lists.list_public(place).filter(expires_at__gt=clock.now())
-    return Territory.objects.filter(Exists(alerts) | Exists(sources.select_warnings(place)), pk=place.pk).exists()
+    alerts = queries.select_public(place).filter(expires_at__gt=clock.now())
+    return Territory.objects.filter(
+        Exists(alerts) | Exists(sources_queries.select_warnings(place)), pk=place.pk
+    ).exists()
 
 
-@territories.keep_by_revision
+@territories_queries.cache_by_revision
 def _get_warnings(place: Territory) -> tuple[OutsideAlert, ...]:
-    return tuple(each for each in sources.list_warnings(place) if each.severity != CapSeverity.MINOR)
+    return tuple(each for each in sources_queries.list_warnings(place) if each.severity != CapSeverity.MINOR)
 
 
-@territories.keep_by_revision
-def keep_alerts(place: Territory) -> tuple[PublicAlert, ...]:
-    """Sending, updating and ending an alert move the revision."""
-    return tuple(alert for alert in lists.list_going_on(place) if alert.type != CapMessageType.CANCEL)
+@territories_queries.cache_by_revision
+def _get_cached_alerts(place: Territory) -> tuple[PublicAlert, ...]:
+    """Sending, updating or cancelling an alert bumps the revision, which invalidates this cache."""
+    return tuple(alert for alert in queries.list_current(place) if alert.type != CapMessageType.CANCEL)

@@ -6,15 +6,15 @@ from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.checking.notices import listing
 from boucle.during.watch.enums import CapMessageType
 from boucle.during.watch.models import Notice, PublicAlert, SituationReport
+from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 
 # Approvers are emailed at once; escalation starts when they have had this long to respond.
-APPROVE_WITHIN = timedelta(minutes=5)
-SIGN_WITHIN = timedelta(minutes=30)
+APPROVAL_DELAY = timedelta(minutes=5)
+SIGNATURE_DELAY = timedelta(minutes=30)
 
 
 def list_item_sources() -> list[ItemSource]:
@@ -33,7 +33,7 @@ def list_item_sources() -> list[ItemSource]:
             territory_field="room__situation__territory",
             situation_field="room__situation",
             urgent=~Q(type=CapMessageType.CANCEL),
-            unattended=Q(written_at__lte=now - APPROVE_WITHIN),
+            unattended=Q(written_at__lte=now - APPROVAL_DELAY),
         ),
         ItemSource(
             kind="situation_report",
@@ -42,12 +42,12 @@ def list_item_sources() -> list[ItemSource]:
             build=_build_report_item,
             territory_field="room__situation__territory",
             situation_field="room__situation",
-            unattended=Q(ready_at__lte=now - SIGN_WITHIN),
+            unattended=Q(ready_at__lte=now - SIGNATURE_DELAY),
         ),
         ItemSource(
             kind="notice",
             label=_("Notices still in force after closing"),
-            rows=listing.select_in_force().filter(contribution__situation__closed_at__isnull=False),
+            rows=notices_queries.select_in_force().filter(contribution__situation__closed_at__isnull=False),
             build=_build_notice_item,
             territory_field="contribution__territory",
             situation_field="contribution__situation",
@@ -56,7 +56,7 @@ def list_item_sources() -> list[ItemSource]:
 
 
 def _build_alert_item(alert: PublicAlert) -> OpenItem:
-    due_at = alert.written_at + APPROVE_WITHIN
+    due_at = alert.written_at + APPROVAL_DELAY
     return OpenItem(
         key=f"alert:{alert.pk}",
         title=alert.texts[0]["headline"],
@@ -73,7 +73,7 @@ def _build_alert_item(alert: PublicAlert) -> OpenItem:
 
 def _build_report_item(report: SituationReport) -> OpenItem:
     assert report.ready_at is not None
-    due_at = report.ready_at + SIGN_WITHIN
+    due_at = report.ready_at + SIGNATURE_DELAY
     return OpenItem(
         key=f"situation_report:{report.pk}",
         title=_("Situation report %(number)d") % {"number": report.room.last_report + 1},

@@ -1,1 +1,1 @@
-"""The overview that can stay on a wall, and the figures that the debrief starts from."""
+"""The room's wall dashboard, and the figures for the debrief."""

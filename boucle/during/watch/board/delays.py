@@ -1,4 +1,4 @@
-"""Where the time of a crisis went: from a signal to its check, from a question to its answer, and the silences."""
+"""Measure a crisis's delays (signal to verification, question to answer) and the gaps in its log."""
 
 import itertools
 from collections.abc import Iterable
@@ -10,97 +10,99 @@ from typing import Any
 from django.db.models import Min
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.enums import EntryKind, Rung
+from boucle.during.watch.enums import EntryKind, VerificationLevel
 from boucle.during.watch.models import Check, LogEntry, Notice, Room
 
-A_MINUTE = timedelta(minutes=1)
-MOST_BARS = 24
-STEPS = (10, 30, 60, 180, 360, 720, 1440)  # minutes that a bar may last
+ONE_MINUTE = timedelta(minutes=1)
+MAX_BARS = 24
+BIN_MINUTES = (10, 30, 60, 180, 360, 720, 1440)  # candidate bin widths
 
 
 @dataclass(frozen=True)
 class Delay:
-    """How long one step took, in minutes; `count`: how often it was taken, `left`: how often it was not."""
+    """The duration of one step. `count` is how many items completed it, `pending_count` how many did not."""
 
     name: Any
-    typical: float
-    longest: float
+    median_minutes: float
+    max_minutes: float
     count: int
-    left: int
+    pending_count: int
 
 
 @dataclass(frozen=True)
-class Silence:
-    """The longest time without a line in the log."""
+class LogGap:
+    """The longest period without a log entry."""
 
     minutes: int
     begins_at: datetime
 
 
 def measure_delays(room: Room) -> list[Delay]:
-    """Steps that were taken at least once, in the order in which they follow one another."""
-    firsts = dict(room.signals.filter(merged_into=None).values_list("pk", "first_at"))
-    taken = read_first_checks(room, (Rung.CHECKING, Rung.CONFIRMED, Rung.DENIED))
-    known = read_first_checks(room, (Rung.CONFIRMED, Rung.DENIED))
+    """Return the delay of each step completed at least once, in process order."""
+    received = dict(room.signals.filter(merged_into=None).values_list("pk", "first_at"))
+    claimed = _get_first_check_times(
+        room, (VerificationLevel.CHECKING, VerificationLevel.CONFIRMED, VerificationLevel.DENIED)
+    )
+    decided = _get_first_check_times(room, (VerificationLevel.CONFIRMED, VerificationLevel.DENIED))
     public = Notice.objects.filter(signal__room=room, contribution__published_at__isnull=False)
-    told = dict(public.order_by().values_list("signal").annotate(Min("contribution__published_at")))
+    published = dict(public.order_by().values_list("signal").annotate(Min("contribution__published_at")))
     steps = [
-        (_("from the first word to somebody who checks"), firsts, taken),
-        (_("from there to true or false"), taken, known),
-        (_("from true or false to the public"), known, told),
-        (_("from a question to its answer"), *read_questions(room)),
-        (_("from an event to its line in the log"), *read_writing(room)),
+        (_("from the first word to somebody who checks"), received, claimed),
+        (_("from there to true or false"), claimed, decided),
+        (_("from true or false to the public"), decided, published),
+        (_("from a question to its answer"), *_get_question_times(room)),
+        (_("from an event to its line in the log"), *_get_logging_times(room)),
     ]
-    return [delay for delay in (measure_step(*step) for step in steps) if delay is not None]
+    return [delay for delay in (_measure_step(*step) for step in steps) if delay is not None]
 
 
-def measure_step(name: Any, begins: dict[int, datetime], ends: dict[int, datetime]) -> Delay | None:
-    minutes = [max((ends[key] - at) / A_MINUTE, 0) for key, at in begins.items() if key in ends]
+def _measure_step(name: Any, begins: dict[int, datetime], ends: dict[int, datetime]) -> Delay | None:
+    minutes = [max((ends[key] - at) / ONE_MINUTE, 0) for key, at in begins.items() if key in ends]
     if not minutes:
         return None
     return Delay(name, round(median(minutes), 1), round(max(minutes), 1), len(minutes), len(begins) - len(minutes))
 
 
-def read_first_checks(room: Room, targets: Iterable[str]) -> dict[int, datetime]:
-    moves = Check.objects.filter(signal__room=room, target__in=targets).order_by().values_list("signal")
-    return dict(moves.annotate(Min("at")))
+def _get_first_check_times(room: Room, targets: Iterable[str]) -> dict[int, datetime]:
+    checks = Check.objects.filter(signal__room=room, target__in=targets).order_by().values_list("signal")
+    return dict(checks.annotate(Min("at")))
 
 
-def read_questions(room: Room) -> tuple[dict[int, datetime], dict[int, datetime]]:
-    """When each was asked, and when it was settled."""
+def _get_question_times(room: Room) -> tuple[dict[int, datetime], dict[int, datetime]]:
+    """Return when each question was asked, and when it was settled."""
     asked = room.entries.filter(kind=EntryKind.QUESTION, strike=None)
     answers = LogEntry.objects.filter(settles__in=asked, strike=None).order_by().values_list("settles")
     return dict(asked.values_list("pk", "happened_at")), dict(answers.annotate(Min("happened_at")))
 
 
-def read_writing(room: Room) -> tuple[dict[int, datetime], dict[int, datetime]]:
-    """Of the lines that people typed: neither corrections, nor those that a button of a signal writes."""
-    lines = (
+def _get_logging_times(room: Room) -> tuple[dict[int, datetime], dict[int, datetime]]:
+    """Return when each manual entry happened and was logged, excluding corrections and signal entries."""
+    entries = (
         room.entries.exclude(written_by=None)
         .filter(corrects=None, signal=None)
         .values_list("pk", "happened_at", "written_at")
     )
-    return {pk: at for pk, at, _written in lines}, {pk: at for pk, _happened, at in lines}
+    return {pk: at for pk, at, _written in entries}, {pk: at for pk, _happened, at in entries}
 
 
-def find_silence(moments: Iterable[datetime]) -> Silence | None:
-    """None below three lines."""
-    ordered = sorted(moments)
+def find_longest_gap(timestamps: Iterable[datetime]) -> LogGap | None:
+    """Return None with fewer than three entries."""
+    ordered = sorted(timestamps)
     if len(ordered) < 3:
         return None
     start, end = max(itertools.pairwise(ordered), key=lambda pair: pair[1] - pair[0])
-    return Silence(round((end - start) / A_MINUTE), start)
+    return LogGap(round((end - start) / ONE_MINUTE), start)
 
 
-def count_by_time(moments: Iterable[datetime]) -> tuple[int, list[tuple[datetime, int]]]:
-    """How many minutes a bar lasts, and each bar from the first line to the last with its lines; empty ones too."""
-    ordered = sorted(moments)
+def build_histogram(timestamps: Iterable[datetime]) -> tuple[int, list[tuple[datetime, int]]]:
+    """Return the bin width in minutes and (start, count) for each bin, including empty ones."""
+    ordered = sorted(timestamps)
     if not ordered:
-        return STEPS[0], []
-    length = (ordered[-1] - ordered[0]) / A_MINUTE
-    minutes = next((step for step in STEPS if length / step < MOST_BARS), STEPS[-1])
+        return BIN_MINUTES[0], []
+    length = (ordered[-1] - ordered[0]) / ONE_MINUTE
+    minutes = next((step for step in BIN_MINUTES if length / step < MAX_BARS), BIN_MINUTES[-1])
     step = timedelta(minutes=minutes)
-    bars = [0] * (min(int((ordered[-1] - ordered[0]) / step), 10 * MOST_BARS) + 1)
+    bars = [0] * (min(int((ordered[-1] - ordered[0]) / step), 10 * MAX_BARS) + 1)
     for at in ordered:
         bars[min(int((at - ordered[0]) / step), len(bars) - 1)] += 1
     return minutes, [(ordered[0] + step * number, count) for number, count in enumerate(bars)]

@@ -1,4 +1,4 @@
-"""What stands on the wall: what changed in the last hour, the latest lines."""
+"""Dashboard data: changes in the last hour, the latest log entries, the next report."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -9,19 +9,19 @@ from django.db.models import Count, QuerySet
 from django.urls import reverse
 from django.utils.translation import ngettext
 
-from boucle.during.watch.enums import Rung
+from boucle.during.watch.enums import VerificationLevel
 from boucle.during.watch.models import Check, LogEntry, Room
 from boucle.foundation.core import clock
-from boucle.foundation.tasks.enums import Standing
+from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
-AN_HOUR = timedelta(hours=1)
-MOST_LINES = 12
+RECENT_PERIOD = timedelta(hours=1)
+MAX_ENTRIES = 12
 
 
 @dataclass(frozen=True)
 class Change:
-    """So many, since an hour ago; `address`: the page that shows them."""
+    """A count over the last hour, with its label and the URL that lists the items."""
 
     count: int
     what: Any
@@ -29,22 +29,29 @@ class Change:
 
 
 def list_changes(room: Room) -> list[Change]:
-    """Those that are not zero come first."""
-    since = clock.now() - AN_HOUR
+    """Return the last hour's counts, non-zero ones first."""
+    since = clock.now() - RECENT_PERIOD
     log, signals = reverse("watch:log", args=[room.pk]), reverse("watch:signals", args=[room.pk])
-    moves = Check.objects.filter(signal__room=room, at__gte=since).values_list("target").annotate(Count("id"))
-    moved = dict(moves.order_by())
+    checks = Check.objects.filter(signal__room=room, at__gte=since).values_list("target").annotate(Count("id"))
+    count_by_level = dict(checks.order_by())
     done = urlencode({"show": "done", "since": since.isoformat()})
-    finished = Task.objects.filter(situation=room.situation, standing=Standing.DONE, ended_at__gte=since).count()
+    finished = Task.objects.filter(situation=room.situation, standing=TaskStatus.DONE, ended_at__gte=since).count()
     new = room.signals.filter(first_at__gte=since, merged_into=None).count()
-    confirmed, denied = moved.get(Rung.CONFIRMED, 0), moved.get(Rung.DENIED, 0)
+    confirmed, denied = (
+        count_by_level.get(VerificationLevel.CONFIRMED, 0),
+        count_by_level.get(VerificationLevel.DENIED, 0),
+    )
     written = room.entries.filter(written_at__gte=since).count()
     changes = [
         Change(new, ngettext("new signal", "new signals", new), signals),
         Change(
-            confirmed, ngettext("signal confirmed", "signals confirmed", confirmed), f"{signals}?rung={Rung.CONFIRMED}"
+            confirmed,
+            ngettext("signal confirmed", "signals confirmed", confirmed),
+            f"{signals}?rung={VerificationLevel.CONFIRMED}",
         ),
-        Change(denied, ngettext("signal denied", "signals denied", denied), f"{signals}?rung={Rung.DENIED}"),
+        Change(
+            denied, ngettext("signal denied", "signals denied", denied), f"{signals}?rung={VerificationLevel.DENIED}"
+        ),
         Change(written, ngettext("line of the log", "lines of the log", written), log),
         Change(
             finished,
@@ -55,11 +62,10 @@ def list_changes(room: Room) -> list[Change]:
     return sorted(changes, key=lambda change: change.count == 0)
 
 
-def list_latest_lines(room: Room) -> QuerySet[LogEntry]:
-    return room.entries.filter(strike=None).order_by("-number")[:MOST_LINES]
+def list_latest_entries(room: Room) -> QuerySet[LogEntry]:
+    return room.entries.filter(strike=None).order_by("-number")[:MAX_ENTRIES]
 
 
-def find_next_report(room: Room) -> datetime | None:
-    """When the next situation report is expected."""
+def get_next_report_time(room: Room) -> datetime | None:
     report = room.reports.exclude(signed_at=None).order_by("-number").first()
     return report.next_at if report else None

@@ -1,4 +1,4 @@
-"""Everything of a room that has a place: on the map, and in the same order in the list beside it."""
+"""A room's located items, for the dashboard map and the list beside it, in the same order."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -7,28 +7,28 @@ from django.db.models import Case, Exists, F, OuterRef, Q, When
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.commons.maps.queries import ground
-from boucle.commons.maps.queries.ground import Ground, Point
-from boucle.during.watch.enums import Reading, Rung, Topic
+from boucle.commons.maps.queries import background
+from boucle.commons.maps.queries.background import Background, Point
+from boucle.during.watch.enums import MessageCategory, Topic, VerificationLevel
 from boucle.during.watch.models import Notice, Room
 from boucle.during.watch.signals import queue
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.tasks.enums import OPEN
+from boucle.foundation.tasks.enums import OPEN_STATUSES
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Territory
 
 WIDTH, HEIGHT = 480, 400
-MOST_SIGNALS, MOST_HELP = 40, 300
-APART = 24  # units between two marks
+MAX_SIGNALS, MAX_HELP_POINTS = 40, 300
+MARKER_SPACING = 24  # in map units
 
 
 @dataclass(frozen=True)
 class Place:
-    """`shape`: road, signal, task or need, each drawn in its own way and named in the key."""
+    """A located item. `shape` is road, signal, task or need; each has its own symbol in the legend."""
 
     shape: str
     what: Any
@@ -39,7 +39,7 @@ class Place:
 
 
 @dataclass(frozen=True)
-class Mark:
+class Marker:
     number: int
     x: float
     y: float
@@ -50,39 +50,39 @@ class Mark:
 class Map:
     width: int
     height: int
-    ground: Ground
-    marks: list[Mark]
+    ground: Background
+    marks: list[Marker]
     help: list[Point]
 
 
 def list_places(room: Room, needs: list[registry.Shortage]) -> list[Place]:
     """Closed roads first, then signals by urgency, then tasks, then needs."""
-    return [*list_signals(room), *list_tasks(room), *list_needs(room, needs)]
+    return [*_list_signals(room), *_list_tasks(room), *_list_needs(room, needs)]
 
 
-def list_signals(room: Room) -> list[Place]:
-    closed = Q(topic=Topic.ROAD, rung=Rung.CONFIRMED)
-    is_told = Exists(Notice.objects.filter(signal=OuterRef("pk"), contribution__state=State.PUBLISHED))
-    # A road stays closed for as long as the public reads it, even when the room has nothing left to do about it.
-    waiting = room.signals.filter(Q(ended_at=None) | (closed & is_told), merged_into=None, lat__isnull=False)
-    shown = waiting.exclude(Q(rung=Rung.DENIED) | Q(reading=Reading.NOISE, is_sorted=True))
+def _list_signals(room: Room) -> list[Place]:
+    closed = Q(topic=Topic.ROAD, rung=VerificationLevel.CONFIRMED)
+    is_published = Exists(Notice.objects.filter(signal=OuterRef("pk"), contribution__state=State.PUBLISHED))
+    # A closed road stays on the map while its notice is public, even if its signal has ended.
+    waiting = room.signals.filter(Q(ended_at=None) | (closed & is_published), merged_into=None, lat__isnull=False)
+    shown = waiting.exclude(Q(rung=VerificationLevel.DENIED) | Q(reading=MessageCategory.NOISE, is_sorted=True))
     shown = shown.order_by(Case(When(closed, then=0), default=1), *queue.ORDER)
     places = []
-    for signal in shown[:MOST_SIGNALS]:
+    for signal in shown[:MAX_SIGNALS]:
         assert signal.lat is not None and signal.lon is not None
-        is_road = signal.topic == Topic.ROAD and signal.rung == Rung.CONFIRMED
+        is_road = signal.topic == Topic.ROAD and signal.rung == VerificationLevel.CONFIRMED
         shape, what = ("road", signal.get_topic_display()) if is_road else ("signal", signal.get_rung_display())
-        address = reverse("watch:signal", args=[room.pk, signal.pk])
-        places.append(Place(shape, what, signal.title, address, signal.lat, signal.lon))
+        url = reverse("watch:signal", args=[room.pk, signal.pk])
+        places.append(Place(shape, what, signal.title, url, signal.lat, signal.lon))
     return places
 
 
-def list_tasks(room: Room) -> list[Place]:
-    """Open ones, where the signal is for which they were given."""
+def _list_tasks(room: Room) -> list[Place]:
+    """Return the open tasks, located at their signals."""
     placed = Task.objects.filter(
-        situation=room.situation, standing__in=OPEN, signals__merged_into=None, signals__lat__isnull=False
+        situation=room.situation, standing__in=OPEN_STATUSES, signals__merged_into=None, signals__lat__isnull=False
     )
-    rows = placed.values_list("uid", "title", "signals__lat", "signals__lon")[:MOST_SIGNALS]
+    rows = placed.values_list("uid", "title", "signals__lat", "signals__lon")[:MAX_SIGNALS]
     return [
         Place("task", _("open task"), title, reverse("tasks:task", args=[uid]), lat, lon)
         for uid, title, lat, lon in rows
@@ -90,49 +90,58 @@ def list_tasks(room: Room) -> list[Place]:
     ]
 
 
-def list_needs(room: Room, gaps: list[registry.Shortage]) -> list[Place]:
-    """Needs of neighbours that wait, by commune: where exactly is nobody's business on a wall."""
-    names = {gap.commune for gap in gaps}
-    here = {
-        one.name: one for one in Territory.objects.filter(name__in=names, outward__outside=room.situation.territory)
+def _list_needs(room: Room, shortages: list[registry.Shortage]) -> list[Place]:
+    """Return the waiting needs by commune: exact locations must not appear on a wall display."""
+    names = {shortage.commune for shortage in shortages}
+    commune_by_name = {
+        each.name: each for each in Territory.objects.filter(name__in=names, outward__outside=room.situation.territory)
     }
     places = []
-    for gap in gaps:
-        commune = here.get(gap.commune)
+    for shortage in shortages:
+        commune = commune_by_name.get(shortage.commune)
         if commune is not None and commune.lat is not None and commune.lon is not None:
-            title = f"{gap.theme}, {gap.commune} ({gap.needs})"
-            places.append(Place("need", _("needs"), title, gap.address, commune.lat, commune.lon))
+            title = f"{shortage.theme}, {shortage.commune} ({shortage.needs})"
+            places.append(Place("need", _("needs"), title, shortage.address, commune.lat, commune.lon))
     return places
 
 
-def find_help(room: Room) -> list[Point]:
-    """Where help is, of what is published for this situation: the latest checked first."""
+def list_help_points(room: Room) -> list[Point]:
+    """Return the points of the situation's published contributions, most recently verified first."""
     rows = Contribution.objects.filter(situation=room.situation, state=State.PUBLISHED, lat__isnull=False)
-    open_rows = rows.exclude(registry.withheld()).exclude(kind="notice").order_by(F("verified_at").desc(), "-pk")
-    points = open_rows.values_list("lat", "lon")[:MOST_HELP]
+    open_rows = rows.exclude(registry.match_hidden()).exclude(kind="notice").order_by(F("verified_at").desc(), "-pk")
+    points = open_rows.values_list("lat", "lon")[:MAX_HELP_POINTS]
     return [(lat, lon) for lat, lon in points if lat is not None and lon is not None]
 
 
-def draw_places(territory: Territory, places: list[Place], helpful: list[Point]) -> Map | None:
-    """`helpful`: where help is, drawn small below the rest. None where nothing says what to draw.
+def build_map(territory: Territory, places: list[Place], help_points: list[Point]) -> Map | None:
+    """Build the map, shifting overlapping markers apart; None if there is nothing to draw.
 
-    Marks that would hide one another stand side by side."""
-    communes = ground.communes_of(territory)
-    box = territories.outline_box(communes)
+    `help_points` are drawn small, under the markers.
+    """
+    communes = background.list_largest_communes(territory)
+    box = territories_queries.get_outlines_box(communes)
     points = [(place.lat, place.lon) for place in places]
-    middles = [(one.lat, one.lon) for one in communes if one.lat is not None and one.lon is not None]
+    centres = [(each.lat, each.lon) for each in communes if each.lat is not None and each.lon is not None]
     if box is None and not points:
         return None
-    box = box or ground.around_all([*points, *middles])
-    view = outlines.frame(box, WIDTH, HEIGHT)
-    marks: list[Mark] = []
-    for number, (place, (x, y)) in enumerate(zip(places, ground.place_points(view, points), strict=True), 1):
+    box = box or background.compute_padded_box([*points, *centres])
+    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
+    markers: list[Marker] = []
+    for number, (place, (x, y)) in enumerate(zip(places, background.project_points(view, points), strict=True), 1):
         if not (0 <= x <= WIDTH and 0 <= y <= HEIGHT):
             continue
-        x, y = min(max(x, APART), WIDTH - APART), min(max(y, APART), HEIGHT - APART)
-        while any(abs(x - other.x) < APART and abs(y - other.y) < APART for other in marks):
-            x, y = (x + APART, y) if x + APART < WIDTH - APART else (float(APART), y - APART)
-        marks.append(Mark(number, round(x, 1), round(y, 1), place))
+        x, y = min(max(x, MARKER_SPACING), WIDTH - MARKER_SPACING), min(max(y, MARKER_SPACING), HEIGHT - MARKER_SPACING)
+        while any(abs(x - other.x) < MARKER_SPACING and abs(y - other.y) < MARKER_SPACING for other in markers):
+            x, y = (
+                (x + MARKER_SPACING, y)
+                if x + MARKER_SPACING < WIDTH - MARKER_SPACING
+                else (float(MARKER_SPACING), y - MARKER_SPACING)
+            )
+        markers.append(Marker(number, round(x, 1), round(y, 1), place))
     return Map(
-        WIDTH, HEIGHT, ground.draw_ground(territory, box, WIDTH, HEIGHT), marks, ground.place_points(view, helpful)
+        WIDTH,
+        HEIGHT,
+        background.build_background(territory, box, WIDTH, HEIGHT),
+        markers,
+        background.project_points(view, help_points),
     )

@@ -1,4 +1,4 @@
-"""The overview of a room: it can stay on a wall."""
+"""The room's wall dashboard."""
 
 from functools import lru_cache
 from typing import Any
@@ -15,35 +15,35 @@ from boucle.during.watch.models import Room
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.open_items.views import load_real_crisis
 from boucle.during.watch.queries import is_exercise
-from boucle.during.watch.views import enter_room, for_members, render_room
+from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.registry import Shortage
 
-SHARED_FOR = 2  # seconds; a board that heard an event so lately asks once more
+FRAGMENT_CACHE_SECONDS = 2  # a dashboard that got an event this recently asks again
 
 
 @require_safe
-@for_members
-def show_board(request: HttpRequest, number: int) -> HttpResponseBase:
-    """With `part`, what changes alone: an open page asks for it again when something happened."""
-    inside = enter_room(request, number)
-    room = inside.room
-    needs = tuple(queries.list_unmet_needs(room, inside.user))
+@room_view
+def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show a room's dashboard. With `part`, return only the fragment that an open page reloads after an event."""
+    ctx = get_room_context(request, number)
+    room = ctx.room
+    needs = tuple(queries.list_unmet_needs(room, ctx.user))
     if "part" in request.GET:
-        html = render_changes(room, needs, get_language(), clock.now().timestamp() // SHARED_FOR)
+        html = render_live_fragment(room, needs, get_language(), clock.now().timestamp() // FRAGMENT_CACHE_SECONDS)
         if is_exercise(room):  # depends on the reader's rights, so it is not in the shared part
-            html = render_to_string("watch/open_items/real_crisis.html", load_real_crisis(inside.user)) + html
+            html = render_to_string("watch/open_items/real_crisis.html", load_real_crisis(ctx.user)) + html
         return HttpResponse(html)
-    return render_room(request, inside, "watch/board/board.html", read_board(room, list(needs)))
+    return render_room(request, ctx, "watch/board/board.html", _build_context(room, list(needs)))
 
 
 @lru_cache(maxsize=16)
-def render_changes(room: Room, needs: tuple[Shortage, ...], language: str, period: float) -> str:
-    """Once for all the boards that ask in one period."""
-    return render_to_string("watch/board/live.html", {**read_board(room, list(needs)), "page_date": clock.now()})
+def render_live_fragment(room: Room, needs: tuple[Shortage, ...], language: str, period: float) -> str:
+    """Cached, so that it is rendered once for all the dashboards that ask in one period."""
+    return render_to_string("watch/board/live.html", {**_build_context(room, list(needs)), "page_date": clock.now()})
 
 
-def read_board(room: Room, needs: list[Shortage]) -> dict[str, Any]:
+def _build_context(room: Room, needs: list[Shortage]) -> dict[str, Any]:
     territory = room.situation.territory
     shown = places.list_places(room, needs)
     return {
@@ -52,9 +52,9 @@ def read_board(room: Room, needs: list[Shortage]) -> dict[str, Any]:
         "changes": overview.list_changes(room),
         "groups": list_open_items(situation=room.situation),
         "is_exercise": queries.is_exercise(room),
-        "lines": list(overview.list_latest_lines(room)),
-        "next_report": overview.find_next_report(room),
+        "lines": list(overview.list_latest_entries(room)),
+        "next_report": overview.get_next_report_time(room),
         "places": shown,
-        "map": places.draw_places(territory, shown, places.find_help(room)),
+        "map": places.build_map(territory, shown, places.list_help_points(room)),
         "outline": reverse("maps:outline", args=[territory.slug]),
     }

@@ -1,1 +1,1 @@
-"""The log: lines written, struck out, ticked, settled; what one shift tells the next."""
+"""The room's log: entries that are written, struck out, acknowledged and settled, and shift handovers."""

@@ -1,4 +1,4 @@
-"""The lines of a filter as files: CSV for a spreadsheet, JSON for a program. Each says when it is an exercise."""
+"""Stream filtered log entries as CSV or JSON. Both formats mark an exercise."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -12,47 +12,48 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.during.watch import queries
-from boucle.during.watch.log import lines, showing
-from boucle.during.watch.log.showing import ShownLine
+from boucle.during.watch.log import display
+from boucle.during.watch.log.actions import entries as log_entries
+from boucle.during.watch.log.display import DisplayEntry
 from boucle.during.watch.models import LogEntry, Room
 from boucle.foundation.core import csv_writer
 
-AT_ONCE = 1000  # lines read from the database
+CHUNK_SIZE = 1000
 
 
-def name_file(room: Room, ending: str) -> str:
-    """`exercise-` stands first: a file outlives the page that it came from."""
+def build_filename(room: Room, extension: str) -> str:
+    """Prefix an exercise's filename: a file outlives the page it came from."""
     mark = f"{pgettext('file', 'exercise')}-" if queries.is_exercise(room) else ""
-    return f"{mark}{pgettext('file', 'log')}-{room.situation.slug}-{timezone.localdate()}.{ending}"
+    return f"{mark}{pgettext('file', 'log')}-{room.situation.slug}-{timezone.localdate()}.{extension}"
 
 
-def stream_lines(entries: QuerySet[LogEntry]) -> Iterator[ShownLine]:
-    for entry in showing.with_marks(entries).iterator(chunk_size=AT_ONCE):
-        yield showing.show_line(entry, "")
+def _iter_entries(entries: QuerySet[LogEntry]) -> Iterator[DisplayEntry]:
+    for entry in display.prefetch_annotations(entries).iterator(chunk_size=CHUNK_SIZE):
+        yield display.build_display_entry(entry, "")
 
 
 def stream_csv(room: Room, entries: QuerySet[LogEntry]) -> Iterator[bytes]:
-    """With semicolons and a byte-order mark, which a French spreadsheet needs to open it by a double click."""
+    """Use semicolons and a byte-order mark, which a French spreadsheet needs to open the file directly."""
     mark = _("exercise") if queries.is_exercise(room) else ""
-    rows = ([*list_line_cells(line), mark] for line in stream_lines(entries))
-    yield from csv_writer.stream_rows(chain([name_columns()], rows), for_excel=True)
+    rows = ([*_build_csv_row(shown), mark] for shown in _iter_entries(entries))
+    yield from csv_writer.stream_rows(chain([_list_headers()], rows), for_excel=True)
 
 
-def name_columns() -> list[str]:
-    """In the reader's language, in the order of `list_line_cells`."""
-    named = _(
+def _list_headers() -> list[str]:
+    """Return the translated headers, in the order of `build_csv_row`."""
+    headers = _(
         "number,when,written at,kind,direction,channel,from,to,what,priority,reason,rests on,due,to tick by,ticked,"
         "settles,settled by,signal,role,struck out because,corrected by,files,uid,exercise"
     )
-    return named.split(",")
+    return headers.split(",")
 
 
-def list_line_cells(line: ShownLine) -> list[Any]:
-    entry, strike = line.entry, line.strike
+def _build_csv_row(shown: DisplayEntry) -> list[Any]:
+    entry, strike = shown.entry, shown.strike
     return [
         entry.number,
-        write_local(entry.happened_at),
-        write_local(entry.written_at),
+        _format_local_time(entry.happened_at),
+        _format_local_time(entry.written_at),
         entry.get_kind_display(),
         entry.get_direction_display(),
         entry.get_channel_display(),
@@ -62,11 +63,11 @@ def list_line_cells(line: ShownLine) -> list[Any]:
         entry.get_priority_display(),
         entry.reason,
         entry.rests_on,
-        write_local(entry.due_at),
+        _format_local_time(entry.due_at),
         ", ".join(entry.asked_roles),
-        ", ".join(f"{role} {write_local(tick.at)}" for role, tick in line.asked if tick),
+        ", ".join(f"{role} {_format_local_time(tick.at)}" for role, tick in shown.asked if tick),
         entry.settles.number if entry.settles else "",
-        ", ".join(str(number) for number in line.settled_by),
+        ", ".join(str(number) for number in shown.settled_by),
         entry.signal_id or "",
         entry.role,
         strike.reason if strike else "",
@@ -76,28 +77,28 @@ def list_line_cells(line: ShownLine) -> list[Any]:
     ]
 
 
-def write_local(value: datetime | None) -> str:
-    """As a spreadsheet reads it, at the hour of the place."""
+def _format_local_time(value: datetime | None) -> str:
+    """Format in local time, as spreadsheets parse it."""
     return f"{timezone.localtime(value):%Y-%m-%d %H:%M:%S}" if value else ""
 
 
 def stream_json(room: Room, entries: QuerySet[LogEntry]) -> Iterator[bytes]:
-    """One line of the file for each line of the log."""
+    """Stream a JSON object with one log entry per line."""
     head = {"situation": room.situation.name, "exercise": queries.is_exercise(room)}
     yield orjson.dumps(head)[:-1] + b',"lines":['
-    between = b"\n"
-    for line in stream_lines(entries):
-        yield between + orjson.dumps(describe_whole(line))
-        between = b",\n"
+    separator = b"\n"
+    for shown in _iter_entries(entries):
+        yield separator + orjson.dumps(_serialize_for_export(shown))
+        separator = b",\n"
     yield b"\n]}\n"
 
 
-def describe_whole(line: ShownLine) -> dict[str, Any]:
-    strike = line.strike
+def _serialize_for_export(shown: DisplayEntry) -> dict[str, Any]:
+    strike = shown.strike
     return {
-        **lines.describe_line(line.entry, [file.name for file in line.entry.files.all()]),
-        "ticks": {role: tick.at.isoformat() for role, tick in line.asked if tick},
-        "settled_by": line.settled_by,
+        **log_entries.serialize_entry(shown.entry, [file.name for file in shown.entry.files.all()]),
+        "ticks": {role: tick.at.isoformat() for role, tick in shown.asked if tick},
+        "settled_by": shown.settled_by,
         "struck": {
             "reason": strike.reason,
             "at": strike.at.isoformat(),

@@ -1,4 +1,4 @@
-"""What may be typed in a line: the same checks for the form of the page, and for lines that a browser kept."""
+"""Validate a log entry, whether it comes from the page's form or from a browser's offline queue."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
@@ -7,36 +7,35 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.watch.enums import STAY_OPEN, Channel, Direction, EntryKind, Priority
-from boucle.during.watch.log.files import Attachment
-from boucle.during.watch.log.lines import LineDraft
+from boucle.during.watch.enums import OPEN_ENTRY_KINDS, Channel, Direction, EntryKind, Priority
+from boucle.during.watch.log.actions.entries import EntryDraft
+from boucle.during.watch.log.attachments import Attachment
 from boucle.during.watch.models import LogEntry, Room, Signal
-from boucle.foundation.core import ids
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import ids, text
 from boucle.foundation.core.fields import LineField, TextField
 
-MOST_ROLES = 20
-TOO_LONG = gettext_lazy("This is too long: %(limit_value)d signs at most.")
-NO_MOMENT = gettext_lazy("Write a day and an hour, such as 2026-07-15T22:40.")
+MAX_ROLES = 20
+MAX_LENGTH_ERROR = gettext_lazy("This is too long: %(limit_value)d signs at most.")
+INVALID_DATETIME_ERROR = gettext_lazy("Write a day and an hour, such as 2026-07-15T22:40.")
 
-MOMENT = forms.DateTimeInput({"type": "datetime-local"}, "%Y-%m-%dT%H:%M")
+DATETIME_WIDGET = forms.DateTimeInput({"type": "datetime-local"}, "%Y-%m-%dT%H:%M")
 
 
 class RolesField(forms.Field):
-    """Names of roles, each once; the empty ones are left out."""
+    """A list of distinct, non-empty role names."""
 
     widget = forms.CheckboxSelectMultiple
 
     def clean(self, value: Any) -> list[str]:
         if value is None or value == "":
             return []
-        if not isinstance(value, list) or len(value) > MOST_ROLES:
-            raise forms.ValidationError(_("Choose the roles one by one, %(most)d at most.") % {"most": MOST_ROLES})
-        return list(dict.fromkeys(name for each in value if (name := texts.clean_line(str(each))[:60])))
+        if not isinstance(value, list) or len(value) > MAX_ROLES:
+            raise forms.ValidationError(_("Choose the roles one by one, %(most)d at most.") % {"most": MAX_ROLES})
+        return list(dict.fromkeys(name for each in value if (name := text.clean_line(str(each))[:60])))
 
 
-class LineForm(forms.Form):
-    """A line of one room. `settles` is the number of a line, `signal` that of a signal."""
+class EntryForm(forms.Form):
+    """A log entry of one room. `settles` is an entry's number; `signal` is a signal's id."""
 
     uid = forms.UUIDField(
         required=False, error_messages={"invalid": gettext_lazy("This line has no valid identifier.")}
@@ -51,11 +50,15 @@ class LineForm(forms.Form):
     channel = forms.ChoiceField(choices=[("", ""), *Channel.choices], required=False)
     sender = LineField(max_length=120, required=False)
     recipient = LineField(max_length=120, required=False)
-    happened_at = forms.DateTimeField(required=False, widget=MOMENT, error_messages={"invalid": NO_MOMENT})
+    happened_at = forms.DateTimeField(
+        required=False, widget=DATETIME_WIDGET, error_messages={"invalid": INVALID_DATETIME_ERROR}
+    )
     priority = forms.TypedChoiceField(choices=Priority.choices, coerce=int, empty_value="0", required=False)
     reason = LineField(max_length=1000, required=False)
     rests_on = LineField(max_length=500, required=False)
-    due_at = forms.DateTimeField(required=False, widget=MOMENT, error_messages={"invalid": NO_MOMENT})
+    due_at = forms.DateTimeField(
+        required=False, widget=DATETIME_WIDGET, error_messages={"invalid": INVALID_DATETIME_ERROR}
+    )
     asked_roles = RolesField(required=False)
     settles = forms.IntegerField(required=False, min_value=1, max_value=10**9)
     signal = forms.IntegerField(required=False, min_value=1, max_value=10**15)
@@ -64,7 +67,7 @@ class LineForm(forms.Form):
         super().__init__(data, *args, **options)
         self.room = room
         for field in self.fields.values():
-            field.error_messages.setdefault("max_length", TOO_LONG)
+            field.error_messages.setdefault("max_length", MAX_LENGTH_ERROR)
 
     def clean_settles(self) -> LogEntry | None:
         number = self.cleaned_data["settles"]
@@ -73,7 +76,7 @@ class LineForm(forms.Form):
         entry = self.room.entries.filter(number=number).first()
         if entry is None:
             raise forms.ValidationError(_("This log has no line %(number)d.") % {"number": number})
-        if entry.kind not in STAY_OPEN:
+        if entry.kind not in OPEN_ENTRY_KINDS:
             raise forms.ValidationError(_("Line %(number)d waits for nothing.") % {"number": number})
         return entry
 
@@ -84,10 +87,10 @@ class LineForm(forms.Form):
             raise forms.ValidationError(_("This room has no signal %(number)d.") % {"number": number})
         return signal
 
-    def read_draft(self, files: Sequence[Attachment] = ()) -> LineDraft:
-        """Of a form that holds."""
+    def build_draft(self, files: Sequence[Attachment] = ()) -> EntryDraft:
+        """The form must be valid."""
         data = self.cleaned_data
-        return LineDraft(
+        return EntryDraft(
             text=data["text"],
             uid=data["uid"] or ids.uuid7(),
             happened_at=data["happened_at"],
@@ -106,7 +109,7 @@ class LineForm(forms.Form):
             files=files,
         )
 
-    def say_refusal(self) -> str:
-        """What is wrong, in one sentence after another."""
+    def format_errors(self) -> str:
+        """Join the distinct error messages into one string."""
         errors: Iterable[Any] = self.errors.values()
-        return " ".join(dict.fromkeys(str(said) for each in errors for said in each))
+        return " ".join(dict.fromkeys(str(message) for each in errors for message in each))

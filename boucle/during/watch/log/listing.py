@@ -1,7 +1,8 @@
-"""The lines of the log's page with their filters, as HTML that is made once for all who read the same.
+"""Render and cache the log page's entries and filters.
 
-After a tick or a correction every open page asks for it at once. Each change of a log is an event of its room, so the
-number of the latest event says whether what was made still holds."""
+After a tick or a correction every open page reloads at once. Each log change is a room event, so the latest event
+number is part of the cache key.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -16,15 +17,15 @@ from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import Channel, Direction, EntryKind
-from boucle.during.watch.log import filters, showing
+from boucle.during.watch.log import display, filters
 from boucle.during.watch.log.filters import LogFilter
 from boucle.during.watch.models import Room
-from boucle.during.watch.views import Inside
+from boucle.during.watch.views import RoomContext
 from boucle.foundation.core import clock
 
-SHOWN = 50  # lines on a page
-KEPT = 32  # listings, of some 30 kB each
-FORMATS = (
+PAGE_SIZE = 50
+CACHE_SIZE = 32  # listings of about 30 kB each
+EXPORT_FORMATS = (
     ("print", gettext_lazy("To print")),
     ("csv", gettext_lazy("For a spreadsheet (CSV)")),
     ("json", gettext_lazy("For a program (JSON)")),
@@ -33,62 +34,66 @@ CHOICES = {"kinds": EntryKind.choices, "directions": Direction.choices, "channel
 
 
 @dataclass(frozen=True)
-class Wanted:
-    """Everything that a listing depends on."""
+class ListingKey:
+    """Cache key: everything a listing depends on."""
 
     room: Room
-    after: int  # the latest event
+    after: int  # latest event number
     is_closed: bool
     query: str
     role: str
     language: str
-    minute: datetime  # lines become late without an event
+    minute: datetime  # entries become overdue without an event
 
 
 @dataclass(frozen=True)
 class Listing:
     html: str
-    is_newest: bool  # no filter: each new line belongs on it
+    is_newest: bool  # unfiltered, so every new entry belongs on it
     is_valid: bool
 
 
 @dataclass
-class OwnPage:
-    """The whole page as one browser got it last: without scripts, the log is followed by reading it again."""
+class SessionPage:
+    """The full page last served to one session; without JavaScript, the log is followed by reloading."""
 
-    around_uid: Sequence[bytes] = ()  # each form needs an identifier of its own, or a second line would be the first
+    parts_around_uid: Sequence[bytes] = ()  # each form needs a fresh uid, or its entry would be deduplicated
 
 
-def describe_wanted(inside: Inside, query: QueryDict) -> Wanted:
+def build_cache_key(inside: RoomContext, query: QueryDict) -> ListingKey:
     room, minute = inside.room, clock.now().replace(second=0, microsecond=0)
-    return Wanted(room, inside.after, room.situation.is_closed, query.urlencode(), inside.role, get_language(), minute)
+    return ListingKey(
+        room, inside.last_event_id, room.situation.is_closed, query.urlencode(), inside.role, get_language(), minute
+    )
 
 
-@lru_cache(maxsize=KEPT)
-def find_own_page(wanted: Wanted, cookies: str, roles: tuple[str, ...]) -> OwnPage:
-    """Empty until its view fills it. By the cookies, no page is ever given to another session."""
-    return OwnPage()
+@lru_cache(maxsize=CACHE_SIZE)
+def get_session_page(wanted: ListingKey, cookies: str, roles: tuple[str, ...]) -> SessionPage:
+    """Return a cache slot that the view fills. Keyed by cookies, so sessions never share a page."""
+    return SessionPage()
 
 
-@lru_cache(maxsize=KEPT)
-def render_listing(wanted: Wanted) -> Listing:
-    room, asked = wanted.room, LogFilter(QueryDict(wanted.query))
-    entries = list(showing.with_marks(asked.select_lines(room))[: SHOWN + 1])
+@lru_cache(maxsize=CACHE_SIZE)
+def render_listing(wanted: ListingKey) -> Listing:
+    room, log_filter = wanted.room, LogFilter(QueryDict(wanted.query))
+    entries = list(display.prefetch_annotations(log_filter.select_entries(room))[: PAGE_SIZE + 1])
     context = {
         **CHOICES,
         "room": room,
         "situation": room.situation,
-        "asked": asked,
-        "lines": showing.show_lines(entries[:SHOWN], wanted.role),
-        "older": asked.write_query(before=entries[SHOWN - 1].number) if len(entries) > SHOWN else "",
-        "quick": list_quick_filters(room, wanted.role, asked),
-        "addresses": [(label, asked.write_query(format=name)) for name, label in FORMATS],
+        "asked": log_filter,
+        "lines": display.build_display_entries(entries[:PAGE_SIZE], wanted.role),
+        "older": log_filter.build_query_string(before=entries[PAGE_SIZE - 1].number)
+        if len(entries) > PAGE_SIZE
+        else "",
+        "quick": _list_quick_filters(room, wanted.role, log_filter),
+        "addresses": [(label, log_filter.build_query_string(format=name)) for name, label in EXPORT_FORMATS],
     }
-    return Listing(render_to_string("watch/log/listing.html", context), not asked.asked, asked.is_valid())
+    return Listing(render_to_string("watch/log/listing.html", context), not log_filter.asked, log_filter.is_valid())
 
 
-def list_quick_filters(room: Room, role: str, asked: LogFilter) -> list[tuple[Any, str, bool]]:
-    """What is asked most, each with its address, and whether it is what the page shows."""
+def _list_quick_filters(room: Room, role: str, log_filter: LogFilter) -> list[tuple[Any, str, bool]]:
+    """Return (label, query string, is active) for the common filters."""
     choices: list[tuple[Any, dict[str, str]]] = [
         (_("Everything"), {}),
         (_("Urgent"), {"urgent": "1"}),
@@ -96,6 +101,6 @@ def list_quick_filters(room: Room, role: str, asked: LogFilter) -> list[tuple[An
         (_("Decisions"), {"kind": EntryKind.DECISION}),
     ]
     if role:
-        waiting = filters.select_to_tick(room.entries.all(), role).count()
+        waiting = filters.select_unacknowledged(room.entries.all(), role).count()
         choices.append((_("To tick by me (%(count)s)") % {"count": waiting}, {"tick": role}))
-    return [(label, "?" + urlencode(query), asked.chosen == query) for label, query in choices]
+    return [(label, "?" + urlencode(query), log_filter.chosen == query) for label, query in choices]

@@ -1,4 +1,4 @@
-"""The page of the log, the same lines as files, and the door by which browsers send the lines that they kept."""
+"""The log page, its exports, and the endpoint that syncs entries written offline."""
 
 from typing import Any
 
@@ -10,68 +10,72 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.watch.log import exports, files, listing, showing
-from boucle.during.watch.log.entry import submit_entry
+from boucle.during.watch.log import attachments, display, exports, listing
+from boucle.during.watch.log.actions.submission import submit_entry
 from boucle.during.watch.log.filters import LogFilter
-from boucle.during.watch.log.forms import LineForm
-from boucle.during.watch.views import Inside, enter_room, for_members, render_room
+from boucle.during.watch.log.forms import EntryForm
+from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock, csv_writer, downloads, ids
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
 
-MOST_SENT = 500  # lines at once
-PRINTED = 1000  # lines on a page
-FILES = {"csv": (exports.stream_csv, csv_writer.CONTENT_TYPE), "json": (exports.stream_json, "application/json")}
+MAX_SYNC_ENTRIES = 500  # per request
+PRINT_PAGE_SIZE = 1000
+EXPORTERS = {"csv": (exports.stream_csv, csv_writer.CONTENT_TYPE), "json": (exports.stream_json, "application/json")}
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_members
-def show_log(request: HttpRequest, number: int) -> HttpResponseBase:
-    """The latest lines, and the form that writes one; `format`: the same lines as a file, or to print."""
-    inside = enter_room(request, number)
+@room_view
+def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List the latest log entries and add one. `format` selects CSV, JSON or the print view."""
+    inside = get_room_context(request, number)
     wanted = request.GET.get("format", "")
-    if wanted in FILES and (asked := LogFilter(request.GET)).is_valid():
-        return give_file(inside, asked, wanted)
+    if wanted in EXPORTERS and (log_filter := LogFilter(request.GET)).is_valid():
+        return _stream_export(inside, log_filter, wanted)
     if wanted == "print":
-        return render_paper(request, inside, LogFilter(request.GET))
+        return _render_print_view(request, inside, LogFilter(request.GET))
     if request.method != "POST":
-        return give_own_page(request, inside)
-    form = LineForm(request.POST, room=inside.room)
+        return _serve_cached_page(request, inside)
+    form = EntryForm(request.POST, room=inside.room)
 
     def write() -> None:
-        draft = form.read_draft(files.read_attachments(request.FILES.getlist("files")))
+        draft = form.build_draft(attachments.clean_uploads(request.FILES.getlist("files")))
         submit_entry(room=inside.room, draft=draft, user=inside.user, role=inside.role)
 
-    return redirect("watch:log", inside.room.pk) if attempts.attempt(form, write) else render_log(request, inside, form)
+    return (
+        redirect("watch:log", inside.room.pk)
+        if form_actions.run_form_action(form, write)
+        else _render_log(request, inside, form)
+    )
 
 
-def give_own_page(request: HttpRequest, inside: Inside) -> HttpResponse:
-    """Made anew unless this browser just got the same; rights were checked all the same."""
-    wanted, initial = listing.describe_wanted(inside, request.GET), propose_line(request)
-    own = listing.find_own_page(wanted, request.headers.get("Cookie", ""), tuple(inside.room.roles))
-    uid, can_keep = str(initial["uid"]).encode(), "CSRF_COOKIE" in request.META and not get_messages(request)
-    if can_keep and own.around_uid:
-        return HttpResponse(uid.join(own.around_uid))
-    response = render_log(request, inside, LineForm(initial=initial, room=inside.room))
-    if can_keep and response.status_code == 200:
-        own.around_uid = response.content.split(uid)
+def _serve_cached_page(request: HttpRequest, inside: RoomContext) -> HttpResponse:
+    """Reuse the page this session last got if nothing changed. The caller has checked permissions."""
+    wanted, initial = listing.build_cache_key(inside, request.GET), _build_initial(request)
+    cached = listing.get_session_page(wanted, request.headers.get("Cookie", ""), tuple(inside.room.roles))
+    uid, can_cache = str(initial["uid"]).encode(), "CSRF_COOKIE" in request.META and not get_messages(request)
+    if can_cache and cached.parts_around_uid:
+        return HttpResponse(uid.join(cached.parts_around_uid))
+    response = _render_log(request, inside, EntryForm(initial=initial, room=inside.room))
+    if can_cache and response.status_code == 200:
+        cached.parts_around_uid = response.content.split(uid)
     return response
 
 
-def render_log(request: HttpRequest, inside: Inside, form: LineForm) -> HttpResponse:
-    listed = listing.render_listing(listing.describe_wanted(inside, request.GET))
-    context = {"listing": listed, **describe_form(inside, form)}
-    status = attempts.status_of(form) if listed.is_valid else 400
+def _render_log(request: HttpRequest, inside: RoomContext, form: EntryForm) -> HttpResponse:
+    rendered = listing.render_listing(listing.build_cache_key(inside, request.GET))
+    context = {"listing": rendered, **build_form_context(inside, form)}
+    status = form_actions.get_form_status(form) if rendered.is_valid else 400
     return render_room(request, inside, "watch/log/log.html", context, status=status)
 
 
-def propose_line(request: HttpRequest) -> dict[str, Any]:
-    """`settles` and `signal` in the address: what the new line answers."""
+def _build_initial(request: HttpRequest) -> dict[str, Any]:
+    """Return the form's initial data, with `settles` and `signal` from the query string."""
     return {"uid": ids.uuid7(), **{name: request.GET.get(name, "") for name in ("settles", "signal")}}
 
 
-def describe_form(inside: Inside, form: LineForm) -> dict[str, Any]:
-    """The room's own roles first, then those that were typed."""
+def build_form_context(inside: RoomContext, form: EntryForm) -> dict[str, Any]:
+    """The room's roles come first, then those the user entered."""
     return {
         "form": form,
         "roles": list(dict.fromkeys([*inside.room.roles, *filter(None, form["asked_roles"].value() or [])])),
@@ -79,64 +83,68 @@ def describe_form(inside: Inside, form: LineForm) -> dict[str, Any]:
     }
 
 
-def render_paper(request: HttpRequest, inside: Inside, asked: LogFilter) -> HttpResponse:
-    """In the order of the day, as paper is read."""
-    entries = list(showing.with_marks(asked.select_lines(inside.room))[: PRINTED + 1])
+def _render_print_view(request: HttpRequest, inside: RoomContext, log_filter: LogFilter) -> HttpResponse:
+    """Render the entries oldest first."""
+    entries = list(display.prefetch_annotations(log_filter.select_entries(inside.room))[: PRINT_PAGE_SIZE + 1])
     context = {
         "now": clock.now(),
-        "lines": showing.show_lines(reversed(entries[:PRINTED])),
-        "most": PRINTED,
-        "older": asked.write_query(before=entries[PRINTED - 1].number, format="print")
-        if len(entries) > PRINTED
+        "lines": display.build_display_entries(reversed(entries[:PRINT_PAGE_SIZE])),
+        "most": PRINT_PAGE_SIZE,
+        "older": log_filter.build_query_string(before=entries[PRINT_PAGE_SIZE - 1].number, format="print")
+        if len(entries) > PRINT_PAGE_SIZE
         else "",
-        "back": asked.write_query(),
+        "back": log_filter.build_query_string(),
     }
-    return render_room(request, inside, "watch/log/paper.html", context, status=400 if asked.errors else 200)
+    return render_room(request, inside, "watch/log/paper.html", context, status=400 if log_filter.errors else 200)
 
 
-def give_file(inside: Inside, asked: LogFilter, wanted: str) -> HttpResponseBase:
-    write, kind = FILES[wanted]
-    response = StreamingHttpResponse(write(inside.room, asked.select_lines(inside.room)), content_type=kind)
-    name = exports.name_file(inside.room, wanted)
+def _stream_export(inside: RoomContext, log_filter: LogFilter, wanted: str) -> HttpResponseBase:
+    write, content_type = EXPORTERS[wanted]
+    response = StreamingHttpResponse(
+        write(inside.room, log_filter.select_entries(inside.room)), content_type=content_type
+    )
+    name = exports.build_filename(inside.room, wanted)
     return downloads.as_file(response, name)
 
 
 @require_POST
 @never_cache
-def send_lines(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Each line on its own: one that is refused never loses the others, and one sent twice keeps its number.
+def sync_entries(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Save log entries queued by a browser.
 
-    401 for whoever is signed in no more: the browser keeps its lines, and says so."""
+    Each is handled separately: an invalid one does not affect the others, and a resent one keeps its number. A
+    signed-out user gets 401, and the browser keeps its queue.
+    """
     if not request.user.is_authenticated:
-        return refuse_lines(401, _("Sign in again: your lines are kept on this device."))
-    inside = enter_room(request, number)
+        return _build_problem_response(401, _("Sign in again: your lines are kept on this device."))
+    inside = get_room_context(request, number)
     try:
-        sent = orjson.loads(request.body)["lines"]
+        payload = orjson.loads(request.body)["lines"]
     except (orjson.JSONDecodeError, KeyError, TypeError):
-        return refuse_lines(400, _("These are no lines of a log."))
-    if not isinstance(sent, list):
-        return refuse_lines(400, _("These are no lines of a log."))
-    if len(sent) > MOST_SENT:
-        return refuse_lines(413, _("Send %(most)d lines at once, at most.") % {"most": MOST_SENT})
-    return JsonResponse({"lines": [take_line(inside, each) for each in sent]})
+        return _build_problem_response(400, _("These are no lines of a log."))
+    if not isinstance(payload, list):
+        return _build_problem_response(400, _("These are no lines of a log."))
+    if len(payload) > MAX_SYNC_ENTRIES:
+        return _build_problem_response(413, _("Send %(most)d lines at once, at most.") % {"most": MAX_SYNC_ENTRIES})
+    return JsonResponse({"lines": [_sync_entry(inside, each) for each in payload]})
 
 
-def take_line(inside: Inside, data: Any) -> dict[str, Any]:
-    """Its number, or why it was refused."""
-    known = data if isinstance(data, dict) else {}
-    answer = {"uid": known.get("uid"), "number": None, "refusal": ""}
-    form = LineForm(known, room=inside.room)
-    if not known.get("uid"):
-        return answer | {"refusal": _("This line has no identifier.")}
+def _sync_entry(inside: RoomContext, data: Any) -> dict[str, Any]:
+    """Return the entry's number or its error."""
+    form_data = data if isinstance(data, dict) else {}
+    result = {"uid": form_data.get("uid"), "number": None, "refusal": ""}
+    form = EntryForm(form_data, room=inside.room)
+    if not form_data.get("uid"):
+        return result | {"refusal": _("This line has no identifier.")}
     if not form.is_valid():
-        return answer | {"refusal": form.say_refusal()}
+        return result | {"refusal": form.format_errors()}
     try:
-        entry = submit_entry(room=inside.room, draft=form.read_draft(), user=inside.user, role=inside.role)
-    except NotPossible as refusal:
-        return answer | {"refusal": str(refusal)}
-    return answer | {"number": entry.number}
+        entry = submit_entry(room=inside.room, draft=form.build_draft(), user=inside.user, role=inside.role)
+    except NotAllowedError as error:
+        return result | {"refusal": str(error)}
+    return result | {"number": entry.number}
 
 
-def refuse_lines(status: int, said: str) -> JsonResponse:
-    """A problem, as RFC 9457 writes it."""
-    return JsonResponse({"title": said, "status": status}, status=status, content_type="application/problem+json")
+def _build_problem_response(status: int, message: str) -> JsonResponse:
+    """Return an RFC 9457 problem."""
+    return JsonResponse({"title": message, "status": status}, status=status, content_type="application/problem+json")

@@ -1,7 +1,8 @@
-"""Tables, by subject: see the package's introduction."""
+"""Models of the watch app, one module per subject."""
 
 from boucle.during.watch.models.escalation import Escalation
 from boucle.during.watch.models.log import LogEntry, LogFile, Strike, Tick
+from boucle.during.watch.models.publications import OutsideAlert, PublicAlert, Reader, SituationReport
 from boucle.during.watch.models.room import Room, Seat
 from boucle.during.watch.models.signals import (
     Check,
@@ -12,7 +13,6 @@ from boucle.during.watch.models.signals import (
     Signal,
     Source,
 )
-from boucle.during.watch.models.telling import OutsideAlert, PublicAlert, Reader, SituationReport
 
 __all__ = [
     "Check",

@@ -1,4 +1,4 @@
-"""The log: lines are added, never changed nor deleted; the database refuses it."""
+"""The append-only log: the database rejects updates and deletions."""
 
 from django.conf import settings
 from django.db import models
@@ -14,9 +14,9 @@ USER = settings.AUTH_USER_MODEL
 
 
 class LogEntry(models.Model):
-    uid = models.UUIDField(unique=True, default=ids.uuid7)  # given by the device that wrote it: sent twice, it is one
+    uid = models.UUIDField(unique=True, default=ids.uuid7)  # client-generated idempotency key
     room = models.ForeignKey(Room, models.PROTECT, related_name="entries")
-    number = models.PositiveIntegerField()  # from 1, without a gap
+    number = models.PositiveIntegerField()  # from 1, gapless
     kind = models.CharField(max_length=8, choices=EntryKind.choices, default=EntryKind.NOTE)
     happened_at = models.DateTimeField()
     written_at = models.DateTimeField()  # when it reached the server
@@ -26,14 +26,14 @@ class LogEntry(models.Model):
     recipient = models.CharField(max_length=120, blank=True)
     text = models.TextField(max_length=4000)
     priority = models.PositiveSmallIntegerField(choices=Priority.choices, default=Priority.NORMAL)
-    reason = models.CharField(max_length=1000, blank=True)  # of a decision: why
-    rests_on = models.CharField(max_length=500, blank=True)  # of a decision: "line 12, signal 4"
-    due_at = models.DateTimeField(null=True, blank=True)  # when an open line is looked at again
-    asked_roles = models.JSONField(default=list)  # who must tick it
+    reason = models.CharField(max_length=1000, blank=True)  # decisions only
+    rests_on = models.CharField(max_length=500, blank=True)  # decisions only: "line 12, signal 4"
+    due_at = models.DateTimeField(null=True, blank=True)  # review time of an open entry
+    asked_roles = models.JSONField(default=list)  # roles that must tick it
     settles = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="settled_by")
     signal = models.ForeignKey(Signal, models.PROTECT, null=True, blank=True, related_name="entries")
-    role = models.CharField(max_length=60, blank=True)  # of whoever wrote it
-    written_by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")  # none: Boucle itself
+    role = models.CharField(max_length=60, blank=True)  # the author's
+    written_by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")  # null: system entry
 
     class Meta:
         ordering = ["-number"]
@@ -65,7 +65,7 @@ class LogEntry(models.Model):
 
 
 class Strike(models.Model):
-    """A line is struck out: it stays readable, with why; `correction` is the line that replaces it."""
+    """Marks an entry as struck out, with a reason. The entry stays readable; `correction` replaces it."""
 
     entry = models.OneToOneField(LogEntry, models.PROTECT, related_name="strike")
     correction = models.OneToOneField(LogEntry, models.PROTECT, null=True, blank=True, related_name="corrects")
@@ -86,7 +86,7 @@ class Strike(models.Model):
 
 
 class Tick(models.Model):
-    """A role has read a line, or done what it asks."""
+    """A role's acknowledgement that it has read an entry or done what it asks."""
 
     entry = models.ForeignKey(LogEntry, models.PROTECT, related_name="ticks")
     role = models.CharField(max_length=60)
@@ -102,7 +102,7 @@ class Tick(models.Model):
 
 
 class LogFile(models.Model):
-    """What came with a line. Photos are drawn anew, without their metadata."""
+    """An attachment to a log entry. Photos are re-encoded without metadata."""
 
     entry = models.ForeignKey(LogEntry, models.PROTECT, related_name="files")
     name = models.CharField(max_length=120)

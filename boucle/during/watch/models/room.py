@@ -1,4 +1,4 @@
-"""A room and who sits in it."""
+"""Crisis rooms and their seats."""
 
 from django.conf import settings
 from django.db import models
@@ -10,12 +10,12 @@ USER = settings.AUTH_USER_MODEL
 
 
 class Room(models.Model):
-    """Made when somebody first opens it. Whoever writes a line holds this row: numbers have no gap."""
+    """A situation's crisis room, created on first use. Log writers lock this row so that numbering is gapless."""
 
     situation = models.OneToOneField(Situation, models.PROTECT, primary_key=True, related_name="room")
-    last_line = models.PositiveIntegerField(default=0)  # number of the latest line of the log
+    last_line = models.PositiveIntegerField(default=0)  # number of the latest log entry
     last_report = models.PositiveIntegerField(default=0)  # number of the latest signed situation report
-    roles = models.JSONField(default=list)  # who may be asked to tick a line: "Mayor", "Rescue"
+    roles = models.JSONField(default=list)  # roles that can be asked to tick an entry: "Mayor", "Rescue"
     opened_at = models.DateTimeField()
 
     class Meta:
@@ -26,12 +26,12 @@ class Room(models.Model):
 
     @property
     def channel(self) -> str:
-        """Of the live pages."""
+        """Name of the live-update channel."""
         return f"watch:{self.pk}"
 
 
 class Seat(models.Model):
-    """Somebody fills a role in the room, until they leave it or somebody takes over."""
+    """A member's period in a role, until they leave or are replaced."""
 
     room = models.ForeignKey(Room, models.CASCADE, related_name="seats")
     user = models.ForeignKey(USER, models.CASCADE, related_name="+")

@@ -1,11 +1,11 @@
-"""Messages, the signals that they are grouped into, how these are checked, and what becomes public."""
+"""Sources, messages, the signals that group them, verification history and public notices."""
 
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.watch.enums import Origin, Reading, Rung, SourceVariety, Topic, Urgency
+from boucle.during.watch.enums import MessageCategory, Origin, SourceType, Topic, Urgency, VerificationLevel
 from boucle.during.watch.models.room import Room
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.tasks.models import Task
@@ -15,22 +15,22 @@ USER = settings.AUTH_USER_MODEL
 
 
 class Source(models.Model):
-    """A public address that is read again and again."""
+    """A public URL that is polled."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
-    variety = models.CharField(max_length=8, choices=SourceVariety.choices)
+    variety = models.CharField(max_length=8, choices=SourceType.choices)
     name = models.CharField(max_length=120)
     address = models.URLField(max_length=500)
-    query = models.CharField(max_length=120, blank=True)  # Mastodon: a word without its # or an account
+    query = models.CharField(max_length=120, blank=True)  # Mastodon: hashtag without #, or account
     is_on = models.BooleanField(default=True)
     next_at = models.DateTimeField()
     read_at = models.DateTimeField(null=True, blank=True)
     news_at = models.DateTimeField(null=True, blank=True)
     etag = models.CharField(max_length=200, blank=True)
-    modified = models.CharField(max_length=60, blank=True)  # its own Last-Modified
-    cursor = models.CharField(max_length=200, blank=True)  # the latest that was read
-    failures = models.PositiveSmallIntegerField(default=0)  # in a row
-    trouble = models.CharField(max_length=300, blank=True)  # a sentence: why it could not be read
+    modified = models.CharField(max_length=60, blank=True)  # Last-Modified header
+    cursor = models.CharField(max_length=200, blank=True)  # latest item fetched
+    failures = models.PositiveSmallIntegerField(default=0)  # consecutive
+    trouble = models.CharField(max_length=300, blank=True)  # code of the last fetch error
     added_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
 
     class Meta:
@@ -49,29 +49,29 @@ class Source(models.Model):
 
 
 class Signal(models.Model):
-    """One thing that is said to happen, however many people say it."""
+    """One reported event, grouping all the messages about it."""
 
     room = models.ForeignKey(Room, models.PROTECT, related_name="signals")
     title = models.CharField(max_length=160)
     topic = models.CharField(max_length=8, choices=Topic.choices, default=Topic.OTHER)
-    reading = models.CharField(max_length=7, choices=Reading.choices, default=Reading.RUMOUR)
+    reading = models.CharField(max_length=7, choices=MessageCategory.choices, default=MessageCategory.RUMOUR)
     urgency = models.PositiveSmallIntegerField(choices=Urgency.choices, default=Urgency.LOW)
-    is_sorted = models.BooleanField(default=False)  # somebody said what it is; else the first reading did
-    certainty = models.FloatField(default=0.0)  # of the first reading, from 0 to 1
+    is_sorted = models.BooleanField(default=False)  # classified by a person rather than the classifier
+    certainty = models.FloatField(default=0.0)  # classifier confidence, 0 to 1
     place = models.CharField(max_length=200, blank=True)
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
-    rung = models.CharField(max_length=9, choices=Rung.choices, default=Rung.REPORTED)
-    holder = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")  # who checks it
+    rung = models.CharField(max_length=9, choices=VerificationLevel.choices, default=VerificationLevel.REPORTED)
+    holder = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")  # who is verifying it
     held_until = models.DateTimeField(null=True, blank=True)
-    first_at = models.DateTimeField()  # when it was first heard of
+    first_at = models.DateTimeField()  # earliest message
     last_at = models.DateTimeField()
     messages_count = models.PositiveIntegerField(default=0)
-    voices = models.PositiveIntegerField(default=0)  # that do not copy one another
+    voices = models.PositiveIntegerField(default=0)  # independent sources
     merged_into = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="merged")
-    ended_at = models.DateTimeField(null=True, blank=True)  # nothing is left to do about it
+    ended_at = models.DateTimeField(null=True, blank=True)  # nothing left to do
     outcome = models.CharField(max_length=300, blank=True)  # what was done
-    tasks = models.ManyToManyField(Task, related_name="signals", blank=True)  # given because of it, at its place
+    tasks = models.ManyToManyField(Task, related_name="signals", blank=True)  # assigned from this signal
     unread_since = models.DateTimeField(null=True, blank=True)  # when its oldest unread message arrived
     # When staff are notified unless somebody acts. Null only in situations closed before this column existed.
     attention_at = models.DateTimeField(null=True, blank=True)
@@ -82,7 +82,9 @@ class Signal(models.Model):
         ordering = ["-last_at", "-id"]
         constraints = [
             models.CheckConstraint(
-                condition=Q(rung__in=Rung.values, reading__in=Reading.values, topic__in=Topic.values),
+                condition=Q(
+                    rung__in=VerificationLevel.values, reading__in=MessageCategory.values, topic__in=Topic.values
+                ),
                 name="signal_words_known",
                 violation_error_message=_("Choose words of the lists."),
             ),
@@ -113,30 +115,33 @@ class Signal(models.Model):
     @property
     def is_open(self) -> bool:
         """Nobody has ended, denied or dismissed it."""
-        is_dismissed = self.rung == Rung.DENIED or (self.is_sorted and self.reading == Reading.NOISE)
+        is_dismissed = self.rung == VerificationLevel.DENIED or (
+            self.is_sorted and self.reading == MessageCategory.NOISE
+        )
         return self.ended_at is None and self.merged_into_id is None and not is_dismissed
 
 
 class Message(models.Model):
-    """One time that somebody said it. `author`: a digest, by which the same voice is known again."""
+    """One incoming report. `author` is a digest, used to recognise repeat authors."""
 
     room = models.ForeignKey(Room, models.PROTECT, related_name="messages")
     signal = models.ForeignKey(Signal, models.PROTECT, related_name="messages")
     origin = models.CharField(max_length=8, choices=Origin.choices)
     source = models.ForeignKey(Source, models.SET_NULL, null=True, blank=True, related_name="messages")
     contribution = models.ForeignKey(Contribution, models.CASCADE, null=True, blank=True, related_name="messages")
-    external_id = models.CharField(max_length=200, blank=True)  # where it comes from; read twice, it is one
+    external_id = models.CharField(max_length=200, blank=True)  # id at the origin, for deduplication
     text = models.TextField(max_length=4000)
     author = models.CharField(max_length=64, blank=True)
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
-    address = models.URLField(max_length=500, blank=True)  # where it can be read
-    place = models.CharField(max_length=200, blank=True)  # as it was typed beside the text
-    lat = models.FloatField(null=True, blank=True)  # of a house or a street, never the middle of a commune
+    address = models.URLField(max_length=500, blank=True)  # link to the original
+    place = models.CharField(max_length=200, blank=True)  # as entered in the place field
+    lat = models.FloatField(null=True, blank=True)  # house or street level, never a commune centre
     lon = models.FloatField(null=True, blank=True)
     said_at = models.DateTimeField()
     received_at = models.DateTimeField()
-    copies = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")  # repeats its words
-    photo = models.BinaryField(null=True)  # drawn anew, without its metadata
+    # Original, if duplicate.
+    copies = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")
+    photo = models.BinaryField(null=True)  # re-encoded without metadata
     is_unread = models.BooleanField(default=False)
     is_urgent = models.BooleanField(default=False)  # its author or a detector says that somebody may be in danger
 
@@ -157,7 +162,7 @@ class Message(models.Model):
 
 
 class LikenessKey(models.Model):
-    """Some words of a signal's messages, as a number: messages that share one may say the same thing."""
+    """Inverted index from a hashed token to the signals whose messages contain it."""
 
     room = models.ForeignKey(Room, models.CASCADE, related_name="+")
     value = models.BigIntegerField()
@@ -172,13 +177,13 @@ class LikenessKey(models.Model):
 
 
 class Check(models.Model):
-    """One move of a signal on the ladder, never changed nor deleted."""
+    """An append-only change of a signal's verification level."""
 
     signal = models.ForeignKey(Signal, models.PROTECT, related_name="checks")
-    source = models.CharField(max_length=9, choices=Rung.choices, blank=True)
-    target = models.CharField(max_length=9, choices=Rung.choices)
-    note = models.CharField(max_length=1000, blank=True)  # how it is known
-    messages = models.JSONField(default=list)  # ids of those that it rests on
+    source = models.CharField(max_length=9, choices=VerificationLevel.choices, blank=True)
+    target = models.CharField(max_length=9, choices=VerificationLevel.choices)
+    note = models.CharField(max_length=1000, blank=True)  # the evidence
+    messages = models.JSONField(default=list)  # ids of the supporting messages
     at = models.DateTimeField()
     by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")
     role = models.CharField(max_length=60, blank=True)
@@ -191,12 +196,12 @@ class Check(models.Model):
 
 
 class Observation(models.Model):
-    """What a resident reports. Closed, every one: see the registration of its kind."""
+    """A resident's report. Never public: see the registration of its kind."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="observation")
     topic = models.CharField(max_length=8, choices=Topic.choices, default=Topic.OTHER)
-    photo = models.BinaryField(null=True)  # drawn anew, without its metadata
-    awaits_erasure = models.BooleanField(default=False)  # asked for while it was an unchecked emergency
+    photo = models.BinaryField(null=True)  # re-encoded without metadata
+    awaits_erasure = models.BooleanField(default=False)  # requested while it was an unverified emergency
 
     class Meta:
         ordering = ["-pk"]
@@ -206,16 +211,16 @@ class Observation(models.Model):
 
 
 class Notice(models.Model):
-    """Checked information that everybody reads: its title says what is true."""
+    """Verified public information; its title states the fact."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="notice")
     signal = models.ForeignKey(Signal, models.SET_NULL, null=True, blank=True, related_name="notices")
     topic = models.CharField(max_length=8, choices=Topic.choices, default=Topic.OTHER)
     is_denial = models.BooleanField(default=False)
-    said = models.CharField(max_length=500, blank=True)  # of a denial: what is said, and false
-    seen = models.CharField(max_length=300, blank=True)  # of a denial: where it was seen
-    since = models.DateTimeField(null=True, blank=True)  # since when it is so
-    until = models.DateTimeField(null=True, blank=True)  # a road is open again
+    said = models.CharField(max_length=500, blank=True)  # denials: the false claim
+    seen = models.CharField(max_length=300, blank=True)  # denials: where the claim was seen
+    since = models.DateTimeField(null=True, blank=True)  # valid from
+    until = models.DateTimeField(null=True, blank=True)  # e.g. when a road reopens
 
     class Meta:
         ordering = ["-pk"]

@@ -8,20 +8,20 @@ from urllib.parse import urlencode
 from django.db.models import Count, Prefetch, Q, QuerySet
 from django.urls import reverse
 
-from boucle.before.plans.activation import open_items as activations
-from boucle.during.exchange import queries as exchange
-from boucle.during.initiatives.queries import open_items as initiatives
-from boucle.during.watch.alerts import open_items as approvals
+from boucle.before.plans.activation import open_items
+from boucle.during.exchange import queries as exchange_queries
+from boucle.during.initiatives.queries import open_items as initiatives_open_items
+from boucle.during.watch.alerts import open_items as alerts_open_items
 from boucle.during.watch.models import Escalation
 from boucle.during.watch.open_items import sources
-from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.messages.models import Letter
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 
 MAX_URGENT_SHOWN = 50  # emergencies are shown beyond the limit of their group, up to this many
 
@@ -54,14 +54,14 @@ class ItemGroup:
         return max(0, self.count - len(self.items))
 
 
-def list_sources() -> list[ItemSource]:
+def _list_sources() -> list[ItemSource]:
     signals, *rest = sources.list_item_sources()
     return [
         signals,
-        *exchange.list_item_sources(),
-        *initiatives.list_report_sources(),
-        *approvals.list_item_sources(),
-        *activations.list_item_sources(),
+        *exchange_queries.list_item_sources(),
+        *initiatives_open_items.list_report_sources(),
+        *alerts_open_items.list_item_sources(),
+        *open_items.list_item_sources(),
         *rest,
     ]
 
@@ -69,7 +69,7 @@ def list_sources() -> list[ItemSource]:
 def list_open_items(
     *,
     situation: Situation | None = None,
-    user: accounts.Somebody | None = None,
+    user: accounts_queries.AnyUser | None = None,
     limit: int = 5,
     kind: str = "",
     offset: int = 0,
@@ -79,14 +79,14 @@ def list_open_items(
     With `situation`, its items; for a real one, also those of its territory that are urgent or belong to no open
     situation. Without, everything real.
     With `user`, only where they may see everything."""
-    places = None if user is None else list_visible_places(user)
-    if places == []:
+    territory_ids = None if user is None else list_visible_territory_ids(user)
+    if territory_ids == []:
         return []
     query = {"situation": situation.pk} if situation else {}
     found = []
-    for source in list_sources():
+    for source in _list_sources():
         if kind in ("", source.kind):
-            rows = _select_rows(source, situation, places)
+            rows = _select_rows(source, situation, territory_ids)
             counts = rows.aggregate(all=Count("pk"), urgent=Count("pk", filter=source.urgent or Q(pk=None)))
             if counts["all"]:
                 shown = rows[offset : offset + max(limit, min(counts["urgent"], MAX_URGENT_SHOWN))]
@@ -108,15 +108,15 @@ def list_open_items(
     return sorted(groups, key=lambda group: not group.urgent_count)
 
 
-def list_visible_places(user: accounts.Somebody) -> list[int]:
-    scopes = accounts.scopes_of(user).filter(accounts.having(Right.SEE), theme=None)
+def list_visible_territory_ids(user: accounts_queries.AnyUser) -> list[int]:
+    scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.SEE), theme=None)
     return list(scopes.values_list("territory", flat=True))
 
 
 def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, OpenItem]]:
     """On the whole site. Exercises notify nobody."""
     now = clock.now()
-    for source in list_sources():
+    for source in _list_sources():
         if source.unattended is None or (urgent_only and source.urgent is None):
             continue
         rows = _select_rows(source, None, None).filter(source.unattended)
@@ -126,17 +126,21 @@ def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, 
                 yield source, item
 
 
-def _select_rows(source: ItemSource, situation: Situation | None, places: list[int] | None) -> QuerySet[Any]:
+def _select_rows(source: ItemSource, situation: Situation | None, territory_ids: list[int] | None) -> QuerySet[Any]:
     path = source.situation_field
     has_none = Q(**{f"{path}__isnull": True})
     is_real = Q(**{f"{path}__nature__in": PUBLIC_NATURES})
-    rows = source.rows if places is None else source.rows.filter(territories.lies_in(places, source.territory_field))
+    rows = (
+        source.rows
+        if territory_ids is None
+        else source.rows.filter(territories_queries.match_within(territory_ids, source.territory_field))
+    )
     if situation is None:
         return rows.filter(has_none | is_real)
     is_own = Q(**{path: situation.pk})
     if situation.is_closed or situation.nature not in PUBLIC_NATURES:
         return rows.filter(is_own)
-    is_inside = Q(territories.lies_in([situation.territory_id], source.territory_field))
+    is_inside = Q(territories_queries.match_within([situation.territory_id], source.territory_field))
     is_left_over = is_real & Q(**{f"{path}__closed_at__isnull": False})
     # Residents do not choose between two overlapping crises, so each room sees the emergencies of the other.
     is_other_emergency = is_real & (source.urgent or Q(pk=None))

@@ -9,15 +9,15 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.during.watch.checking import rules as checking
-from boucle.during.watch.enums import STAY_OPEN, EntryKind, Priority, Reading, Urgency
+from boucle.during.watch.enums import OPEN_ENTRY_KINDS, EntryKind, MessageCategory, Priority, Urgency
 from boucle.during.watch.models import LogEntry, Message, Signal
 from boucle.during.watch.signals import queue
+from boucle.during.watch.verification import rules as verification_rules
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.tasks import engine as tasks
-from boucle.foundation.tasks.enums import OPEN, Standing
+from boucle.foundation.tasks import engine as tasks_engine
+from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 from boucle.foundation.tasks.models import Task
 
 MAX_TITLE = 200
@@ -31,10 +31,10 @@ def list_item_sources() -> list[ItemSource]:
 def _signal_source() -> ItemSource:
     is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
     signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
-        has_task=Exists(Task.objects.filter(signals=OuterRef("pk"), standing__in=OPEN)),
+        has_task=Exists(Task.objects.filter(signals=OuterRef("pk"), standing__in=OPEN_STATUSES)),
         is_withdrawn=Exists(Message.objects.filter(signal=OuterRef("pk"), contribution__state=State.WITHDRAWN)),
     )
-    is_unanswered = (queue.URGENT | Q(reading=Reading.REQUEST)) & Q(has_task=False)
+    is_unanswered = (queue.URGENT | Q(reading=MessageCategory.REQUEST)) & Q(has_task=False)
     rows = signals.select_related("room__situation", "holder").prefetch_related(queue.prefetch_unread(1))
     return ItemSource(
         kind="signal",
@@ -51,7 +51,7 @@ def _signal_source() -> ItemSource:
 def _build_signal_item(signal: Any) -> OpenItem:
     """`signal` is a row of `_signal_source`, with its annotations."""
     is_urgent = signal.urgency == Urgency.HIGH
-    is_unanswered = (is_urgent or signal.reading == Reading.REQUEST) and not signal.has_task
+    is_unanswered = (is_urgent or signal.reading == MessageCategory.REQUEST) and not signal.has_task
     due_at = signal.attention_at if signal.unread or is_unanswered else None
     if signal.is_withdrawn:
         status = _("withdrawn by its author, to check")
@@ -71,7 +71,7 @@ def _build_signal_item(signal: Any) -> OpenItem:
         since=signal.unread_since or signal.first_at,
         due_at=None if is_urgent else due_at,
         is_urgent=is_urgent,
-        owner=str(signal.holder) if checking.is_held(signal) else "",
+        owner=str(signal.holder) if verification_rules.is_held(signal) else "",
         unattended_since=if_past(due_at),
     )
 
@@ -80,7 +80,7 @@ def _task_source() -> ItemSource:
     now = clock.now()
     emergencies = Signal.objects.filter(queue.URGENT, tasks=OuterRef("pk"))
     answered = Signal.objects.filter(tasks=OuterRef("pk"))
-    rows = Task.objects.filter(standing__in=OPEN, situation__isnull=False)
+    rows = Task.objects.filter(standing__in=OPEN_STATUSES, situation__isnull=False)
     rows = rows.annotate(is_urgent=Exists(emergencies), has_signal=Exists(answered))
     return ItemSource(
         kind="task",
@@ -95,8 +95,8 @@ def _task_source() -> ItemSource:
 
 
 def _build_task_item(task: Any) -> OpenItem:
-    is_started = task.standing == Standing.UNDER_WAY
-    due_at = task.due_at and max(task.due_at, task.created_at + tasks.AT_ONCE)
+    is_started = task.standing == TaskStatus.UNDER_WAY
+    due_at = task.due_at and max(task.due_at, task.created_at + tasks_engine.IMMEDIATE_GRACE)
     if due_at is None and (task.has_signal or not is_started):  # no task waits unseen for lack of a deadline
         due_at = task.created_at + DEFAULT_TASK_DELAY
     late_since = if_past(due_at)
@@ -119,7 +119,7 @@ def _build_task_item(task: Any) -> OpenItem:
 
 def _log_entry_source() -> ItemSource:
     settled = LogEntry.objects.filter(settles=OuterRef("pk"), strike=None)
-    entries = LogEntry.objects.filter(~Exists(settled), kind__in=STAY_OPEN, strike=None)
+    entries = LogEntry.objects.filter(~Exists(settled), kind__in=OPEN_ENTRY_KINDS, strike=None)
     return ItemSource(
         kind="log_entry",
         label=_("Open decisions, promises and questions"),

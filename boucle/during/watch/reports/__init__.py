@@ -1,6 +1,6 @@
-"""Situation reports: figures that write themselves, sentences that somebody writes and somebody else signs.
+"""Situation reports: computed figures, and texts that one member writes and another signs.
 
-A *figure* is counted once, with its hour and the page that shows its rows, and stays as it was. A *section* asks one
-question; its answer may be taken over from the last report until somebody has read it again. A *reader* gets each
-signed report by mail, and reads it without an account.
+A *figure* is a snapshot, with its time and a link to its rows. A *section* answers one question; its text may be
+carried over from the last report, flagged until reviewed. A *reader* gets each signed report by email and needs no
+account.
 """

@@ -1,30 +1,32 @@
-"""Words that two people write at the same moment, and figures that moved."""
+"""Merge concurrent edits, attribute authorship and rank changes in figures."""
 
 import hashlib
 from collections.abc import Mapping, Sequence
 from difflib import SequenceMatcher
 
-MINE = 0.5  # share of its words that somebody keeps when another person corrects their text
+MIN_UNCHANGED_SHARE = 0.5  # above this, an edit is a correction and authorship is unchanged
 
 
-def digest(text: str) -> str:
-    """By which a form says which text it was opened with."""
+def hash_text(text: str) -> str:
+    """Return the hash by which a form identifies the text it was opened with."""
     return hashlib.blake2b(text.encode(), digest_size=8).hexdigest()
 
 
-def settle_text(base: str, typed: str, current: str) -> tuple[str, bool]:
-    """What stands after somebody typed `typed` over the text of digest `base`, when `current` stands there by now; and
-    whether words of two people had to be joined."""
-    if typed == current or digest(current) == base:
-        return typed, False
-    if digest(typed) == base:  # they did not touch it
+def merge_edit(base: str, submitted: str, current: str) -> tuple[str, bool]:
+    """Three-way merge of `submitted` and `current`, where `base` is the hash of the text that was edited.
+
+    Returns the text, and whether both versions had to be combined.
+    """
+    if submitted == current or hash_text(current) == base:
+        return submitted, False
+    if hash_text(submitted) == base:  # not edited
         return current, False
-    return join_texts(current, typed), True
+    return _merge_lines(current, submitted), True
 
 
-def join_texts(one: str, other: str) -> str:
-    """Every line of both, those that they share once."""
-    old, new = one.split("\n"), other.split("\n")
+def _merge_lines(first: str, second: str) -> str:
+    """Keep the lines of both texts, shared lines once."""
+    old, new = first.split("\n"), second.split("\n")
     lines: list[str] = []
     for tag, old_from, old_to, new_from, new_to in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
         lines += old[old_from:old_to]
@@ -34,22 +36,22 @@ def join_texts(one: str, other: str) -> str:
 
 
 def is_correction(before: str, after: str) -> bool:
-    """Most words of a text are those of the text before."""
+    """Return whether at least half of the words of `after` come from `before`."""
     old, new = before.split(), after.split()
-    kept = sum(block.size for block in SequenceMatcher(None, old, new, autojunk=False).get_matching_blocks())
-    return bool(new) and kept >= MINE * len(new)
+    unchanged = sum(block.size for block in SequenceMatcher(None, old, new, autojunk=False).get_matching_blocks())
+    return bool(new) and unchanged >= MIN_UNCHANGED_SHARE * len(new)
 
 
-def find_writer(texts: Sequence[tuple[int, str]], otherwise: int) -> int:
-    """Who wrote most words, among texts with their writers; `otherwise` when nobody wrote any."""
-    words: dict[int, int] = {}
-    for writer, text in texts:
-        words[writer] = words.get(writer, 0) + len(text.split())
-    most = max(words.values(), default=0)
-    return next((writer for writer, count in words.items() if count == most), otherwise) if most else otherwise
+def find_main_author(texts: Sequence[tuple[int, str]], default: int) -> int:
+    """Return the author of the most words among (author, text) pairs, or `default` if there are none."""
+    word_counts: dict[int, int] = {}
+    for author, text in texts:
+        word_counts[author] = word_counts.get(author, 0) + len(text.split())
+    most = max(word_counts.values(), default=0)
+    return next((author for author, count in word_counts.items() if count == most), default) if most else default
 
 
-def rank_moves(before: Mapping[str, float], now: Mapping[str, float]) -> list[str]:
-    """Names of the figures that moved, the largest change against what there was first."""
-    moves = {name: abs(value - before[name]) / max(before[name], 1) for name, value in now.items() if name in before}
-    return sorted((name for name, move in moves.items() if move), key=lambda name: -moves[name])
+def rank_changes(before: Mapping[str, float], now: Mapping[str, float]) -> list[str]:
+    """Return the names of changed figures, largest relative change first."""
+    changes = {name: abs(value - before[name]) / max(before[name], 1) for name, value in now.items() if name in before}
+    return sorted((name for name, change in changes.items() if change), key=lambda name: -changes[name])

@@ -1,4 +1,4 @@
-"""What may be typed in a report, and on the list of its readers."""
+"""Forms for situation reports and their readers."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -11,9 +11,9 @@ from django.utils.translation import gettext_lazy as _
 from boucle.during.watch.enums import CapCertainty, CapSeverity
 from boucle.during.watch.models import LogEntry, SituationReport
 from boucle.during.watch.reports import engine, sections
-from boucle.during.watch.reports.sections import Section, Sentences
-from boucle.during.watch.reports.writing import ReportDraft, Typed
-from boucle.foundation.core.fields import LineField, MailField, PhoneField, TextField
+from boucle.during.watch.reports.actions.drafts import ReportDraft, SectionEdit
+from boucle.during.watch.reports.sections import Section, SectionText
+from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField
 
 TOO_LONG = _("This is too long: %(limit_value)d signs at most.")
 SEVERITIES = [
@@ -32,20 +32,22 @@ CONFIDENCES = [
 
 
 @dataclass(frozen=True)
-class Part:
-    """A section as the page shows it. `last`: what the last report said there, when it was not taken over; `lines`: of
-    the log, that could stand there."""
+class SectionEditor:
+    """Template data for one section.
+
+    `last` is the previous report's text, if not carried over; `entries` are suggested log entries.
+    """
 
     section: Section
     field: BoundField
-    there: Sentences
+    current: SectionText
     base: str
     last: str
     lines: list[LogEntry]
 
 
 class ReportForm(forms.Form):
-    """A text for each section, and the digest of the text that it was opened with."""
+    """A text field per section, each with the hash of the text it was opened with."""
 
     severity = forms.ChoiceField(label=_("How serious is it?"), choices=SEVERITIES, required=False)
     confidence = forms.ChoiceField(
@@ -64,50 +66,50 @@ class ReportForm(forms.Form):
         initial = {"severity": report.severity, "confidence": report.confidence, "next_at": report.next_at}
         super().__init__(data, initial=initial)
         self.last_report = last
-        self.there = sections.read_sentences(report)
-        self.last = sections.read_sentences(last) if last else {}
+        self.current = sections.load_texts(report)
+        self.last = sections.load_texts(last) if last else {}
         for section in sections.SECTIONS:
             self.fields[section.name] = TextField(
                 label=section.title,
-                initial=self.there[section.name].text,
+                initial=self.current[section.name].text,
                 required=False,
-                max_length=sections.LONGEST,
+                max_length=sections.MAX_TEXT_LENGTH,
                 error_messages={"max_length": TOO_LONG},
                 widget=forms.Textarea(attrs={"rows": 3}),
             )
 
-    def list_parts(self, offered: Sequence[LogEntry]) -> Iterator[Part]:
-        """Nothing was wrong in a report that there was not."""
+    def list_editors(self, offered: Sequence[LogEntry]) -> Iterator[SectionEditor]:
+        """The corrections section is skipped when there is no previous report."""
         for section in sections.SECTIONS:
             if section.name == "mended" and not self.last:
                 continue
-            there = self.there[section.name]
-            typed_base = self.data.get(f"base-{section.name}") if self.is_bound else None
-            last = self.last[section.name].text if section.begins_empty and self.last else ""
-            base = typed_base or engine.digest(there.text)
-            lines = [entry for entry in offered if sections.find_place(entry) == section.name]
-            yield Part(section, self[section.name], there, base, last, lines)
+            current = self.current[section.name]
+            submitted_base = self.data.get(f"base-{section.name}") if self.is_bound else None
+            last = self.last[section.name].text if section.starts_empty and self.last else ""
+            base = submitted_base or engine.hash_text(current.text)
+            entries = [entry for entry in offered if sections.choose_section(entry) == section.name]
+            yield SectionEditor(section, self[section.name], current, base, last, entries)
 
-    def read_draft(self, pressed: Mapping[str, Any]) -> ReportDraft:
-        """Of a form that holds; `pressed`: the buttons and boxes that came with it."""
-        data, is_all_read = self.cleaned_data, pressed.get("do") == "read"
-        typed = {
-            section.name: Typed(
+    def build_draft(self, post: Mapping[str, Any]) -> ReportDraft:
+        """For a valid form. `post` holds the submitted buttons and checkboxes."""
+        data, is_all_read = self.cleaned_data, post.get("do") == "read"
+        edits = {
+            section.name: SectionEdit(
                 text=data[section.name],
-                base=str(pressed.get(f"base-{section.name}", "")),
-                is_read=is_all_read or f"read-{section.name}" in pressed,
+                base=str(post.get(f"base-{section.name}", "")),
+                is_read=is_all_read or f"read-{section.name}" in post,
             )
             for section in sections.SECTIONS
-            if section.name in pressed
+            if section.name in post
         }
-        line = str(pressed.get("line", ""))
+        line = str(post.get("line", ""))
         return ReportDraft(
-            texts=typed,
+            texts=edits,
             severity=CapSeverity(data["severity"] or CapSeverity.UNKNOWN),
             confidence=CapCertainty(data["confidence"] or CapCertainty.UNKNOWN),
             next_at=data["next_at"],
             lines=[int(line)] if line.isdecimal() and len(line) < 9 else [],
-            is_ready=pressed.get("do") == "ready",
+            is_ready=post.get("do") == "ready",
         )
 
 
@@ -118,7 +120,7 @@ class ReaderForm(forms.Form):
         help_text=_("Rather than a name: “duty officer of the prefecture”."),
         error_messages={"required": _("Say who reads there."), "max_length": TOO_LONG},
     )
-    email = MailField(
+    email = EmailField(
         label=_("Address"),
         error_messages={
             "required": _("Write the address to which reports are sent."),

@@ -1,4 +1,4 @@
-"""The sections of a report, and the sentences that stand in them."""
+"""The sections of a report and their texts."""
 
 import re
 from collections.abc import Mapping
@@ -11,18 +11,18 @@ from django.utils.translation import gettext_lazy
 from boucle.during.watch.enums import EntryKind
 from boucle.during.watch.models import LogEntry, SituationReport
 from boucle.during.watch.reports import engine
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text as core_text
 
-LONGEST = 4000  # signs
+MAX_TEXT_LENGTH = 4000
 
 
 @dataclass(frozen=True)
 class Section:
     name: str
     title: Any  # lazy
-    question: Any  # lazy: what helps to write it
-    begins_empty: bool = False  # what was said of the last hours is no longer true
-    is_rare: bool = False  # put away until somebody needs it
+    question: Any  # lazy: the writing prompt
+    starts_empty: bool = False  # not carried over from the last report
+    is_rare: bool = False  # collapsed until needed
 
 
 SECTIONS = (
@@ -30,7 +30,7 @@ SECTIONS = (
         "changed",
         gettext_lazy("What has changed"),
         gettext_lazy("Since the last report, what is new, worse, better or over? Say where, and at what hour."),
-        begins_empty=True,
+        starts_empty=True,
     ),
     Section(
         "worries",
@@ -54,7 +54,7 @@ SECTIONS = (
         "mended",
         gettext_lazy("What was wrong in the last report"),
         gettext_lazy("A signed report is never changed: say here what was wrong, and what is true."),
-        begins_empty=True,
+        starts_empty=True,
         is_rare=True,
     ),
 )
@@ -62,61 +62,61 @@ BY_NAME = {section.name: section for section in SECTIONS}
 
 
 @dataclass(frozen=True)
-class Sentences:
-    """What stands in a section, as Markdown."""
+class SectionText:
+    """A section's Markdown text and its provenance."""
 
     text: str = ""
-    by: int | None = None  # the member who wrote most of it
-    since: int = 0  # the signed report in which it first stood; 0: written for this one
-    is_taken: bool = False  # taken over from the last report, and nobody has read it again
+    by: int | None = None  # id of its main author
+    since: int = 0  # number of the signed report where it first appeared; 0 if new
+    is_taken: bool = False  # carried over from the last report and not reviewed yet
 
 
-def read_sentences(report: SituationReport) -> dict[str, Sentences]:
-    """By name of section, every one of them."""
-    return {name: Sentences(**report.sentences.get(name, {})) for name in BY_NAME}
+def load_texts(report: SituationReport) -> dict[str, SectionText]:
+    """Return the text of every section, by section name."""
+    return {name: SectionText(**report.sentences.get(name, {})) for name in BY_NAME}
 
 
-def store_sentences(sentences: Mapping[str, Sentences]) -> dict[str, dict[str, Any]]:
-    """Those that say something, as the table keeps them."""
-    return {name: asdict(each) for name, each in sentences.items() if each.text}
+def serialize_texts(section_texts: Mapping[str, SectionText]) -> dict[str, dict[str, Any]]:
+    """Serialise the non-empty texts."""
+    return {name: asdict(each) for name, each in section_texts.items() if each.text}
 
 
-def carry_sentences(last: SituationReport) -> dict[str, Sentences]:
-    """Those with which the next report begins."""
+def carry_over_texts(last: SituationReport) -> dict[str, SectionText]:
+    """Return the texts that the next report starts with."""
     return {
-        name: Sentences(each.text, each.by, each.since or last.number or 0, is_taken=True)
-        for name, each in read_sentences(last).items()
-        if each.text and not BY_NAME[name].begins_empty
+        name: SectionText(each.text, each.by, each.since or last.number or 0, is_taken=True)
+        for name, each in load_texts(last).items()
+        if each.text and not BY_NAME[name].starts_empty
     }
 
 
-def change_sentences(there: Sentences, text: str, *, user: int, is_read: bool) -> Sentences:
-    """After somebody typed, or said that it is still true."""
-    if text != there.text:
-        is_theirs = there.by is not None and not there.since and engine.is_correction(there.text, text)
-        return Sentences(text, there.by if is_theirs else user)
-    return Sentences(there.text, there.by, there.since, is_taken=there.is_taken and not is_read)
+def apply_edit(current: SectionText, text: str, *, user: int, is_read: bool) -> SectionText:
+    """Return the section after an edit, or after a confirmation that it still holds."""
+    if text != current.text:
+        keeps_author = current.by is not None and not current.since and engine.is_correction(current.text, text)
+        return SectionText(text, current.by if keeps_author else user)
+    return SectionText(current.text, current.by, current.since, is_taken=current.is_taken and not is_read)
 
 
-def find_main_writer(sentences: Mapping[str, Sentences], otherwise: int) -> int:
-    """Whose signature would not be that of somebody else: of the words that are new in this report."""
-    texts = [(each.by, each.text) for each in sentences.values() if each.by is not None and not each.since]
-    return engine.find_writer(texts, otherwise)
+def find_main_writer(section_texts: Mapping[str, SectionText], default: int) -> int:
+    """Return who wrote most of the text that is new in this report; another member should sign it."""
+    texts = [(each.by, each.text) for each in section_texts.values() if each.by is not None and not each.since]
+    return engine.find_main_author(texts, default)
 
 
-def find_place(entry: LogEntry) -> str:
-    """The section where a line of the log belongs."""
+def choose_section(entry: LogEntry) -> str:
+    """Return the name of the section where a log entry belongs."""
     return "decided" if entry.kind == EntryKind.DECISION else "changed"
 
 
-def quote_line(entry: LogEntry) -> str:
-    """A line of the log as a sentence, with its number, by which it can be found."""
-    words = {"who": entry.sender, "what": texts.clean_line(entry.text), "number": entry.number}
+def quote_entry(entry: LogEntry) -> str:
+    """Format a log entry as a list item that cites its number."""
+    values = {"who": entry.sender, "what": core_text.clean_line(entry.text), "number": entry.number}
     if entry.kind == EntryKind.DECISION and entry.sender:
-        return "- " + _("%(who)s: %(what)s (line %(number)d)") % words
-    return "- " + _("%(what)s (line %(number)d)") % words
+        return "- " + _("%(who)s: %(what)s (line %(number)d)") % values
+    return "- " + _("%(what)s (line %(number)d)") % values
 
 
-def is_line_named(number: int, text: str) -> bool:
-    """Whether a text took this line over, in whatever language."""
+def is_entry_cited(number: int, text: str) -> bool:
+    """Return whether the text cites this log entry, in either language."""
     return re.search(rf"\((?:line|ligne) {number}\)", text) is not None

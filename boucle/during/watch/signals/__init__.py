@@ -1,1 +1,1 @@
-"""Messages come in, those that say the same thing become one signal, and signals wait in a queue."""
+"""Incoming messages, their grouping into signals, and the triage queue."""

@@ -1,1 +1,1 @@
-"""Watched sources: feeds, Mastodon, alerts of others, files of messages."""
+"""Watched sources: feeds, Mastodon, external alerts and message files."""

@@ -5,15 +5,15 @@ from datetime import timedelta
 
 from django.db.models import Q
 
-from boucle.during.watch.enums import SourceVariety
+from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Source
-from boucle.during.watch.sources.engine import manners
+from boucle.during.watch.sources.engine import backoff
 from boucle.foundation.core import clock
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-# The longest pause between two readings, plus a margin. Judged by the clock, because a stopped worker reports no error.
-STALE_AFTER = manners.LONGEST_REST + timedelta(minutes=10)
+# The longest polling interval, plus a margin. Judged by the clock, because a stopped worker reports no error.
+STALE_AFTER = backoff.MAX_POLL_INTERVAL + timedelta(minutes=10)
 
 
 @dataclass(frozen=True)
@@ -29,9 +29,9 @@ class Coverage:
 
 def get_coverage(territory: Territory) -> Coverage:
     # A source that answered 410 was switched off by the worker, not by a person: it still counts as failing.
-    watched = Source.objects.filter(Q(is_on=True) | ~Q(trouble=""), variety=SourceVariety.ALERTS)
-    around = territories.lies_around(territory.pk)
-    sources = list(watched.filter(around | territories.lies_in([territory.pk])).annotate(is_around=around))
+    watched = Source.objects.filter(Q(is_on=True) | ~Q(trouble=""), variety=SourceType.ALERTS)
+    around = territories_queries.match_containing(territory.pk)
+    sources = list(watched.filter(around | territories_queries.match_within([territory.pk])).annotate(is_around=around))
     return Coverage(
         current=[source for source in sources if is_current(source)],
         failing=[source for source in sources if not is_current(source)],

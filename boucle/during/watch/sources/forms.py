@@ -1,4 +1,4 @@
-"""What may be typed about watched sources."""
+"""Forms for watched sources and message files."""
 
 from typing import Any
 
@@ -6,14 +6,14 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from boucle.during.watch.enums import SourceVariety
+from boucle.during.watch.enums import SourceType
 from boucle.foundation.core.fields import LineField
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 
-class AddressForm(forms.Form):
+class SourceUrlForm(forms.Form):
     address = LineField(
         label=_("Address"),
         max_length=500,
@@ -27,17 +27,17 @@ class AddressForm(forms.Form):
 
 
 class SourceForm(forms.Form):
-    """What was found at an address, as it is kept."""
+    """Confirm and name a discovered source."""
 
     name = LineField(
         label=pgettext_lazy("source", "Name"), max_length=120, error_messages={"required": _("Give it a name.")}
     )
     address = forms.URLField(max_length=500, assume_scheme="https", widget=forms.HiddenInput)
-    variety = forms.ChoiceField(choices=SourceVariety.choices, widget=forms.HiddenInput)
+    variety = forms.ChoiceField(choices=SourceType.choices, widget=forms.HiddenInput)
     query = LineField(max_length=120, required=False, widget=forms.HiddenInput)
 
 
-class MessagesForm(forms.Form):
+class MessageImportForm(forms.Form):
     file = forms.FileField(
         label=_("The file"),
         help_text=_(
@@ -54,6 +54,6 @@ class MessagesForm(forms.Form):
 
     def __init__(self, territory: Territory, *arguments: Any, **options: Any) -> None:
         super().__init__(*arguments, **options)
-        chosen = self.fields["situation"]
-        assert isinstance(chosen, forms.ModelChoiceField)
-        chosen.queryset = situations.own(territory).filter(closed_at=None)
+        field = self.fields["situation"]
+        assert isinstance(field, forms.ModelChoiceField)
+        field.queryset = situations_queries.list_own_situations(territory).filter(closed_at=None)

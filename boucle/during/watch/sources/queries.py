@@ -1,4 +1,4 @@
-"""Watched sources, and the alerts of others that are in force."""
+"""Queries on watched sources and external alerts in force."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -8,67 +8,67 @@ from typing import Any
 from django.db.models import Count, Q, QuerySet
 from django.utils import translation
 
-from boucle.during.watch.enums import CapSeverity, CapStatus, SourceVariety
+from boucle.during.watch.enums import CapSeverity, CapStatus, SourceType
 from boucle.during.watch.models import OutsideAlert, Source
-from boucle.during.watch.sources import homes
+from boucle.during.watch.sources import footprints
 from boucle.during.watch.sources.engine import areas, mastodon
 from boucle.foundation.core import clock
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-IN_FORCE = ("Alert", "Update")
-MOST_SHOWN = 50
-RANKS = {severity: rank for rank, severity in enumerate(CapSeverity.values)}  # the worst first
+ACTIVE_TYPES = ("Alert", "Update")
+MAX_WARNINGS = 50
+SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(CapSeverity.values)}  # most severe first
 
 
 @dataclass(frozen=True)
-class SaidAlert:
-    """An alert of somebody else in the reader's language, or in the one that is closest to it."""
+class LocalizedAlert:
+    """An external alert in the active language, or the closest available."""
 
     alert: OutsideAlert
-    language: str  # of its words, as HTML wants it: "fr-FR"
+    language: str  # BCP 47 tag: "fr-FR"
     event: str
     headline: str
     description: str
     instruction: str
-    sender: str  # who gives it, by their own name
+    sender: str  # the issuer's display name
     area: str
     begins_at: datetime
-    address: str  # where they say more
+    address: str  # link to more information
 
     @property
     def severity(self) -> Any:
-        """In words; empty when it is not known."""
+        """The severity label; empty if unknown."""
         return "" if self.alert.severity == CapSeverity.UNKNOWN else self.alert.get_severity_display()
 
 
-def read_alert(alert: OutsideAlert) -> SaidAlert:
-    said = choose_text(alert.texts)
-    return SaidAlert(
+def localize_alert(alert: OutsideAlert) -> LocalizedAlert:
+    text = _pick_translation(alert.texts)
+    return LocalizedAlert(
         alert=alert,
-        language=said.get("language", ""),
-        event=said.get("event", ""),
-        headline=said.get("headline") or said.get("event") or alert.identifier,
-        description=said.get("description", ""),
-        instruction=said.get("instruction", ""),
-        sender=said.get("sender") or alert.sender,
+        language=text.get("language", ""),
+        event=text.get("event", ""),
+        headline=text.get("headline") or text.get("event") or alert.identifier,
+        description=text.get("description", ""),
+        instruction=text.get("instruction", ""),
+        sender=text.get("sender") or alert.sender,
         area=alert.area,
-        begins_at=datetime.fromisoformat(said["begins_at"]) if said.get("begins_at") else alert.sent_at,
-        address=said.get("web", ""),
+        begins_at=datetime.fromisoformat(text["begins_at"]) if text.get("begins_at") else alert.sent_at,
+        address=text.get("web", ""),
     )
 
 
-def choose_text(texts: Sequence[dict[str, str]]) -> dict[str, str]:
-    """In the reader's language, else in English, else the first one."""
-    for wanted in ((translation.get_language() or "")[:2], "en"):
-        for said in texts:
-            if said["language"][:2] == wanted:
-                return said
+def _pick_translation(texts: Sequence[dict[str, str]]) -> dict[str, str]:
+    """Prefer the active language, then English, then the first."""
+    for language in ((translation.get_language() or "")[:2], "en"):
+        for text in texts:
+            if text["language"][:2] == language:
+                return text
     return texts[0] if texts else {}
 
 
-def list_alerts_in_force(territory: Territory) -> list[SaidAlert]:
-    return [read_alert(each) for each in list_warnings(territory)]
+def list_alerts_in_force(territory: Territory) -> list[LocalizedAlert]:
+    return [localize_alert(each) for each in list_warnings(territory)]
 
 
 def list_warnings(territory: Territory) -> list[OutsideAlert]:
@@ -77,34 +77,40 @@ def list_warnings(territory: Territory) -> list[OutsideAlert]:
     An alert that was received for a wider territory is shown where its own area touches."""
     found = select_warnings(territory)
     alerts = {(each.sender, each.identifier): each for each in found.order_by("is_inside", "pk")}.values()
-    home = None if all(each.is_inside for each in alerts) else homes.find_home(territory)
-    near = [each for each in alerts if each.is_inside or (home is not None and areas.is_shape_near(each.shape, home))]
-    near.sort(key=lambda each: (RANKS.get(each.severity, len(RANKS)), -each.sent_at.timestamp(), each.pk))
-    return list(near[:MOST_SHOWN])
+    footprint = None if all(each.is_inside for each in alerts) else footprints.load_footprint(territory)
+    near = [
+        each
+        for each in alerts
+        if each.is_inside or (footprint is not None and areas.is_shape_relevant(each.shape, footprint))
+    ]
+    near.sort(
+        key=lambda each: (SEVERITY_RANKS.get(each.severity, len(SEVERITY_RANKS)), -each.sent_at.timestamp(), each.pk)
+    )
+    return list(near[:MAX_WARNINGS])
 
 
 def select_warnings(territory: Territory) -> QuerySet[Any]:
-    inside = territories.lies_in([territory.pk], "source__territory")
+    inside = territories_queries.match_within([territory.pk], "source__territory")
     return OutsideAlert.objects.annotate(is_inside=inside).filter(
-        inside | territories.lies_around(territory.pk, "source__territory"),
+        inside | territories_queries.match_containing(territory.pk, "source__territory"),
         source__is_on=True,
         is_here=True,
         is_over=False,
         status=CapStatus.ACTUAL,
-        type__in=IN_FORCE,
+        type__in=ACTIVE_TYPES,
         expires_at__gt=clock.now(),
     )
 
 
-def find_page(source: Source) -> str:
-    """Where people read what it brings."""
-    if source.variety != SourceVariety.MASTODON:
+def get_public_url(source: Source) -> str:
+    """Return the URL where people can read the source."""
+    if source.variety != SourceType.MASTODON:
         return source.address
-    return mastodon.write_page_address(mastodon.Place(source.address, source.query))
+    return mastodon.build_public_url(mastodon.Timeline(source.address, source.query))
 
 
 def list_sources(territory: Territory) -> list[Source]:
-    """With what each brought: `brought` messages, `warnings` that are in force here."""
+    """Annotated with `brought` (message count) and `warnings` (local alerts in force)."""
     in_force = Q(alerts__is_here=True, alerts__is_over=False)
     counted = Source.objects.filter(territory=territory).annotate(
         brought=Count("messages", distinct=True), warnings=Count("alerts", filter=in_force, distinct=True)

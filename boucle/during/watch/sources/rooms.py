@@ -1,4 +1,4 @@
-"""Where news go: the room of the latest situation that a territory lives for real."""
+"""Find the room that receives a territory's incoming items: that of its latest real situation."""
 
 from django.db.models import QuerySet
 
@@ -10,10 +10,10 @@ from boucle.foundation.territories.models import Territory
 
 
 def list_open_situations() -> QuerySet[Situation]:
-    """Without exercises, the latest first."""
+    """Newest first, without exercises."""
     return Situation.objects.filter(closed_at__isnull=True, nature__in=PUBLIC_NATURES).order_by("-activated_at", "-id")
 
 
-def find_room(territory: Territory) -> Room | None:
+def open_current_room(territory: Territory) -> Room | None:
     situation = list_open_situations().filter(territory=territory).select_related("territory").first()
-    return actions.open_room(situation) if situation else None
+    return actions.get_or_create_room(situation) if situation else None

@@ -1,4 +1,4 @@
-"""Pages of watched sources: what is watched for a territory, a new source, a file of messages."""
+"""Views for watched sources: list, preview, add, change, and import a message file."""
 
 from typing import Any
 
@@ -9,133 +9,146 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.during.watch import actions
-from boucle.during.watch import queries as rooms
-from boucle.during.watch.enums import SourceVariety
+from boucle.during.watch import queries as watch_queries
+from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Source
-from boucle.during.watch.sources import changes, coverage, files, finding, queries, ready, words
-from boucle.during.watch.sources.asking import Trouble
-from boucle.during.watch.sources.forms import AddressForm, MessagesForm, SourceForm
+from boucle.during.watch.sources import coverage, discovery, error_messages, presets, queries
+from boucle.during.watch.sources.actions import file_import
+from boucle.during.watch.sources.actions import sources as sources_actions
+from boucle.during.watch.sources.fetchers import FetchError
+from boucle.during.watch.sources.forms import MessageImportForm, SourceForm, SourceUrlForm
 from boucle.during.watch.sources.rooms import list_open_situations
-from boucle.during.watch.views import for_members
-from boucle.foundation.accounts import rules as accounts
+from boucle.during.watch.views import room_view
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations.views import standing
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-HEAVIEST = 10 * 1024 * 1024  # bytes
+MAX_UPLOAD_BYTES = 10 * 1024 * 1024
 
 
-def enter_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
-    """For the members who see everything in it."""
-    place = territories.by_slug(slug)
-    if place is None:
+def _enter_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+    """Load the territory, check that the user may see everything in it, and set the page context."""
+    territory = territories_queries.find_by_slug(slug)
+    if territory is None:
         raise Http404
-    accounts.check(request.user, Right.SEE, territory_id=place.pk, theme_id=None)
+    accounts_rules.check_right(request.user, Right.SEE, territory_id=territory.pk, theme_id=None)
     assert isinstance(request.user, User)
-    standing.stand(request, place, None)
-    return place, request.user
+    layout.set_page_context(request, territory, None)
+    return territory, request.user
 
 
 @require_safe
-@for_members
-def list_watched(request: HttpRequest, slug: str) -> HttpResponseBase:
-    place, user = enter_territory(request, slug)
-    sources = queries.list_sources(place)
+@room_view
+def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's watched sources and the external alerts in force."""
+    territory, user = _enter_territory(request, slug)
+    sources = queries.list_sources(territory)
     context = {
-        "place": place,
-        "sources": [(each, words.say_trouble(each.trouble), queries.find_page(each)) for each in sources],
-        "alerts": queries.list_alerts_in_force(place),
-        "stale": [source for source in coverage.get_coverage(place).failing if source.read_at],
-        "form": AddressForm(),
-        "can_change": accounts.can(user, Right.DECIDE, territory_id=place.pk, theme_id=None),
-        "ready": ready.list_ready_sources(place, sources),
-        "is_lived": list_open_situations().filter(territory=place).exists(),
+        "place": territory,
+        "sources": [
+            (each, error_messages.format_error(each.trouble), queries.get_public_url(each)) for each in sources
+        ],
+        "alerts": queries.list_alerts_in_force(territory),
+        "stale": [source for source in coverage.get_coverage(territory).failing if source.read_at],
+        "form": SourceUrlForm(),
+        "can_change": accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None),
+        "ready": presets.list_unused_presets(territory, sources),
+        "is_lived": list_open_situations().filter(territory=territory).exists(),
     }
     return render(request, "watch/sources/sources.html", context)
 
 
 @require_POST
-@for_members
-def look_at_source(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """What an address is, and what it would bring; nothing is kept yet."""
-    place, user = enter_territory(request, slug)
-    changes.check_decides(place, user)
-    form = AddressForm(request.POST)
+@room_view
+def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Detect what a URL is and preview its items, without saving anything."""
+    territory, user = _enter_territory(request, slug)
+    sources_actions.check_manage_sources(territory, user)
+    form = SourceUrlForm(request.POST)
     found = None
     if form.is_valid():
         try:
-            found = finding.find_source(form.cleaned_data["address"])
-        except Trouble as trouble:
-            form.add_error("address", words.say_trouble(trouble.code))
-    context: dict[str, Any] = {"place": place, "form": form, "found": found}
+            found = discovery.discover_source(form.cleaned_data["address"])
+        except FetchError as error:
+            form.add_error("address", error_messages.format_error(error.code))
+    context: dict[str, Any] = {"place": territory, "form": form, "found": found}
     if found is not None:
-        given = {name: getattr(found, name) for name in ("name", "address", "variety", "query")}
-        context |= {"kept": SourceForm(initial=given), "variety": found.variety.label}
-    return render(request, "watch/sources/found.html", context, status=200 if found else attempts.status_of(form))
+        initial = {name: getattr(found, name) for name in ("name", "address", "variety", "query")}
+        context |= {"kept": SourceForm(initial=initial), "variety": found.variety.label}
+    return render(
+        request, "watch/sources/found.html", context, status=200 if found else form_actions.get_form_status(form)
+    )
 
 
 @require_POST
-@for_members
-def add_found_source(request: HttpRequest, slug: str) -> HttpResponseBase:
-    place, user = enter_territory(request, slug)
+@room_view
+def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Add a previewed or preset source."""
+    territory, user = _enter_territory(request, slug)
     form = SourceForm(request.POST)
 
     def add() -> None:
-        said = form.cleaned_data
-        variety = SourceVariety(said.pop("variety"))
-        changes.add_source(territory=place, user=user, variety=variety, **said)
+        cleaned = form.cleaned_data
+        variety = SourceType(cleaned.pop("variety"))
+        sources_actions.add_source(territory=territory, user=user, variety=variety, **cleaned)
 
-    if attempts.attempt(form, add):
+    if form_actions.run_form_action(form, add):
         messages.success(request, _("It is watched from now on."))
-        return redirect("watch:sources", place.slug)
-    context = {"place": place, "form": AddressForm(), "kept": form, "found": None}
-    return render(request, "watch/sources/found.html", context, status=attempts.status_of(form))
+        return redirect("watch:sources", territory.slug)
+    context = {"place": territory, "form": SourceUrlForm(), "kept": form, "found": None}
+    return render(request, "watch/sources/found.html", context, status=form_actions.get_form_status(form))
 
 
 @require_POST
-@for_members
-def change_source(request: HttpRequest, number: int) -> HttpResponseBase:
-    """One button of the list: `do` is off, on or remove. On again, it is read at once."""
+@room_view
+def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Enable, disable or remove a source (`do` is on, off or remove). An enabled source is polled at once."""
     source = Source.objects.select_related("territory").filter(pk=number).first()
     if source is None:
         raise Http404
-    place, user = enter_territory(request, source.territory.slug)
-    wanted = request.POST.get("do", "")
-    if wanted == "remove":
-        changes.remove_source(source=source, user=user)
+    territory, user = _enter_territory(request, source.territory.slug)
+    action = request.POST.get("do", "")
+    if action == "remove":
+        sources_actions.delete_source(source=source, user=user)
         messages.success(request, _("It is watched no more. What it brought stays."))
-    elif wanted in ("on", "off"):
-        changes.switch_source(source=source, user=user, is_on=wanted == "on")
-        messages.success(request, _("It is read in a moment.") if wanted == "on" else _("It is left alone."))
-    return redirect("watch:sources", place.slug)
+    elif action in ("on", "off"):
+        sources_actions.set_source_enabled(source=source, user=user, is_on=action == "on")
+        messages.success(request, _("It is read in a moment.") if action == "on" else _("It is left alone."))
+    return redirect("watch:sources", territory.slug)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_members
-def bring_file(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Messages from a file; the answer says what was taken, and what was not."""
-    place, user = enter_territory(request, slug)
-    form = MessagesForm(place, attempts.typed(request), request.FILES or None)
+@room_view
+def import_messages(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Import messages from a file, and report what was imported and skipped."""
+    territory, user = _enter_territory(request, slug)
+    form = MessageImportForm(territory, form_actions.get_post_data(request), request.FILES or None)
     result: dict[str, Any] = {}
-    if attempts.attempt(form, lambda: result.update(take_file(form, user))):
-        return render(request, "watch/sources/brought.html", {"place": place, **result})
-    return render(request, "watch/sources/file.html", {"place": place, "form": form}, status=attempts.status_of(form))
-
-
-def take_file(form: MessagesForm, user: User) -> dict[str, Any]:
-    file, situation = form.cleaned_data["file"], form.cleaned_data["situation"]
-    if file.size > HEAVIEST:
-        raise NotPossible(
-            _("The file weighs more than %(most)s MB: cut it in several.") % {"most": HEAVIEST // 1024**2}
-        )
-    brought = files.read_messages(file, file.name)
-    room = actions.open_room(situation)
-    seat = rooms.find_seat(room, user)
-    count = files.bring_messages(
-        room=room, user=user, role=seat.role if seat else "", name=file.name, drafts=brought.drafts
+    if form_actions.run_form_action(form, lambda: result.update(_import_upload(form, user))):
+        return render(request, "watch/sources/brought.html", {"place": territory, **result})
+    return render(
+        request,
+        "watch/sources/file.html",
+        {"place": territory, "form": form},
+        status=form_actions.get_form_status(form),
     )
-    return {"room": room, "brought": brought, "count": count, "known": len(brought.drafts) - count}
+
+
+def _import_upload(form: MessageImportForm, user: User) -> dict[str, Any]:
+    file, situation = form.cleaned_data["file"], form.cleaned_data["situation"]
+    if file.size > MAX_UPLOAD_BYTES:
+        raise NotAllowedError(
+            _("The file weighs more than %(most)s MB: cut it in several.") % {"most": MAX_UPLOAD_BYTES // 1024**2}
+        )
+    parsed = file_import.parse_file(file, file.name)
+    room = actions.get_or_create_room(situation)
+    seat = watch_queries.find_seat(room, user)
+    count = file_import.import_messages(
+        room=room, user=user, role=seat.role if seat else "", name=file.name, drafts=parsed.drafts
+    )
+    return {"room": room, "brought": parsed, "count": count, "known": len(parsed.drafts) - count}

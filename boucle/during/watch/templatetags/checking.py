@@ -1,17 +1,17 @@
-"""Where a signal stands on the ladder of checks, for the part of its page that shows it."""
+"""Template tags for the verification panel of a signal's page."""
 
 from django import template
 
-from boucle.during.watch.checking import queries
 from boucle.during.watch.models import Notice, Signal
+from boucle.during.watch.verification import queries
 from boucle.foundation.accounts.models import User
 
 register = template.Library()
 
 
 @register.simple_tag
-def read_ladder(signal: Signal, user: User) -> queries.Ladder:
-    return queries.read_ladder(signal, user)
+def read_ladder(signal: Signal, user: User) -> queries.VerificationState:
+    return queries.get_verification_state(signal, user)
 
 
 @register.simple_tag

@@ -1,4 +1,4 @@
-"""What the script that keeps lines on a device needs to know of its reader."""
+"""Template filters that give the offline script the user's opaque identifier and encryption key."""
 
 from django import template
 
@@ -6,5 +6,5 @@ from boucle.during.watch.log.offline import keys
 
 register = template.Library()
 
-register.filter("reader_mark", keys.find_reader)
-register.filter("reader_key", keys.make_key)
+register.filter("reader_mark", keys.compute_user_fingerprint)
+register.filter("reader_key", keys.derive_encryption_key)

@@ -3,18 +3,18 @@
 from django.urls import path
 
 from boucle.during.watch import views
-from boucle.during.watch.urls import alerts, board, checking, handover, log, reports, signals, sources
+from boucle.during.watch.urls import alerts, board, handover, log, reports, signals, sources, verification
 
 app_name = "watch"
 
-patterns = [  # of those who work in a room
-    path("rooms/", views.list_rooms, name="rooms"),
+patterns = [  # staff routes
+    path("rooms/", views.room_list, name="rooms"),
     path("room/<int:number>/role/", views.choose_role, name="role"),
     *board.patterns,
     *log.patterns,
     *handover.patterns,
     *signals.patterns,
-    *checking.patterns,
+    *verification.patterns,
     *sources.patterns,
     *reports.patterns,
     *alerts.patterns,

@@ -1,13 +1,13 @@
-"""Routes of the handover between shifts, and of lines that are written without a network."""
+"""Routes for shift handover and offline logging."""
 
 from django.urls import URLPattern, path
 
-from boucle.during.watch.log.handover import views as handover
-from boucle.during.watch.log.offline import views as offline
+from boucle.during.watch.log.handover import views as handover_views
+from boucle.during.watch.log.offline import views as offline_views
 
 patterns: list[URLPattern] = [
-    path("room/offline.js", offline.serve_room_worker, name="offline_worker"),
-    path("room/<int:number>/handover/", handover.show_handover, name="handover"),
-    path("room/<int:number>/log/reader/", offline.tell_reader, name="reader"),
-    path("room/<int:number>/log/file/", offline.bring_lines, name="bring_lines"),
+    path("room/offline.js", offline_views.serve_service_worker, name="offline_worker"),
+    path("room/<int:number>/handover/", handover_views.handover_detail, name="handover"),
+    path("room/<int:number>/log/reader/", offline_views.session_status, name="reader"),
+    path("room/<int:number>/log/file/", offline_views.import_entries, name="bring_lines"),
 ]

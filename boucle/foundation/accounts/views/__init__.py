@@ -1,1 +1,1 @@
-"""Pages of an account: signing in, one's own space, people and their scopes, invitations."""
+"""Account views: sign-in, profile, members and invitations."""

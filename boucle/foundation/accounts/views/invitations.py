@@ -1,4 +1,4 @@
-"""Inviting, and answering an invitation."""
+"""Views to send and accept invitations."""
 
 from allauth.account.utils import perform_login
 from django.contrib import messages
@@ -12,80 +12,87 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts import actions, forms, queries, rules
 from boucle.foundation.accounts.models import Invitation, User
-from boucle.foundation.accounts.views import who
-from boucle.foundation.accounts.views.space import status_of
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.profile import get_form_status
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
-def invite(request: HttpRequest) -> HttpResponse:
-    user = who.member(request)
-    places = queries.coordinated(user)
-    own = queries.scopes_of(user).filter(post="coordinator").first()
+def create_invitation(request: HttpRequest) -> HttpResponse:
+    """Invite somebody to a scope by email; coordinators only."""
+    user = current_user.get_member(request)
+    places = queries.list_coordinated_territories(user)
+    own = queries.list_scopes(user).filter(post="coordinator").first()
     if own is None:
         raise PermissionDenied(_("Only a coordinator can invite."))
     form = forms.InviteForm(request.POST or None, user=user, initial={"territory": own.territory.name})
-    if form.is_valid() and send_invitation_form(request, form):
+    if form.is_valid() and _submit_invitation(request, form):
         messages.success(
             request,
             _("The invitation for %(email)s is created. Check below that its email is sent.") % form.cleaned_data,
         )
         return redirect("accounts:people")
-    shown = {"form": form, "places": places.order_by("name", "code")[: forms.SUGGESTED_PLACES]}
-    return render(request, "accounts/invite.html", shown, status=status_of(form))
+    context = {"form": form, "places": places.order_by("name", "code")[: forms.MAX_SUGGESTED_PLACES]}
+    return render(request, "accounts/invite.html", context, status=get_form_status(form))
 
 
-def send_invitation_form(request: HttpRequest, form: forms.InviteForm) -> bool:
+def _submit_invitation(request: HttpRequest, form: forms.InviteForm) -> bool:
     try:
         actions.invite(
-            by=who.member(request),
+            by=current_user.get_member(request),
             email=form.cleaned_data["email"],
             offer=form.offer(),
             phone=form.cleaned_data["phone"],
         )
     except ValidationError as error:
-        form.add_error("email", forms.sentences(error))
+        form.add_error("email", forms.list_error_messages(error))
     return not form.errors
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def invitation(request: HttpRequest, secret: str) -> HttpResponse:
-    """The one-time link: joins, or adds the scope to the account of whoever is signed in with that address."""
-    found = queries.invitation(secret)
-    if found is None or not rules.is_open(found):
-        return render(request, "accounts/invitation_closed.html", {"used": found and found.accepted_at}, status=410)
-    if rules.is_for(found, request.user):
-        return accept(request, found)
-    has_account = User.objects.filter(email=found.email).exists()
+def invitation_detail(request: HttpRequest, secret: str) -> HttpResponse:
+    """Accept an invitation: sign up, or add the scope to the signed-in invitee's account."""
+    invitation = queries.find_invitation(secret)
+    if invitation is None or not rules.is_invitation_open(invitation):
+        return render(
+            request, "accounts/invitation_closed.html", {"used": invitation and invitation.accepted_at}, status=410
+        )
+    if rules.is_invitee(invitation, request.user):
+        return _accept_as_member(request, invitation)
+    has_account = User.objects.filter(email=invitation.email).exists()
     if request.user.is_authenticated or has_account:
-        shown = {"invitation": found, "has_account": has_account}
-        return render(request, "accounts/invitation_sign_in.html", shown)
-    return join(request, found, needs_password=queries.is_fallback_secret(secret))
+        context = {"invitation": invitation, "has_account": has_account}
+        return render(request, "accounts/invitation_sign_in.html", context)
+    return sign_up(request, invitation, needs_password=queries.is_fallback_secret(secret))
 
 
-def accept(request: HttpRequest, found: Invitation) -> HttpResponse:
-    user = who.member(request)
+def _accept_as_member(request: HttpRequest, invitation: Invitation) -> HttpResponse:
+    user = current_user.get_member(request)
     form = forms.PhoneForm(
-        request.POST if request.method == "POST" else None, initial={"phone": user.phone or found.phone}
+        request.POST if request.method == "POST" else None, initial={"phone": user.phone or invitation.phone}
     )
     if form.is_valid():
-        actions.accept(invitation_id=found.pk, user=user)
+        actions.accept_invitation(invitation_id=invitation.pk, user=user)
         actions.update_profile(user=user, name=user.name, phone=form.cleaned_data["phone"] or user.phone)
         messages.success(request, _("Thank you: the scope is yours."))
         return redirect("accounts:space")
-    return render(request, "accounts/invitation.html", {"invitation": found, "form": form}, status=status_of(form))
+    return render(
+        request, "accounts/invitation.html", {"invitation": invitation, "form": form}, status=get_form_status(form)
+    )
 
 
-def join(request: HttpRequest, found: Invitation, *, needs_password: bool) -> HttpResponse:
-    posted = request.POST if request.method == "POST" else None
-    form = forms.JoinForm(posted, email=found.email, needs_password=needs_password, initial={"phone": found.phone})
+def sign_up(request: HttpRequest, invitation: Invitation, *, needs_password: bool) -> HttpResponse:
+    form_data = request.POST if request.method == "POST" else None
+    form = forms.JoinForm(
+        form_data, email=invitation.email, needs_password=needs_password, initial={"phone": invitation.phone}
+    )
     if form.is_valid():
         data = form.cleaned_data
-        user = actions.join(
-            invitation_id=found.pk, name=data["name"], password=data["password"] or None, phone=data["phone"]
+        user = actions.sign_up_with_invitation(
+            invitation_id=invitation.pk, name=data["name"], password=data["password"] or None, phone=data["phone"]
         )
-        answer: HttpResponse = perform_login(request, user, email_verification="none")
-        return answer
-    return render(request, "accounts/join.html", {"invitation": found, "form": form}, status=status_of(form))
+        response: HttpResponse = perform_login(request, user, email_verification="none")
+        return response
+    return render(request, "accounts/join.html", {"invitation": invitation, "form": form}, status=get_form_status(form))

@@ -1,4 +1,4 @@
-"""The link that signs a member in without a mail: whoever runs the site prints it with `boucle link`."""
+"""Sign-in without email, through a link printed by `boucle link`."""
 
 from allauth.account.utils import perform_login
 from django.http import HttpRequest, HttpResponse
@@ -7,27 +7,29 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts import actions, forms, rules
-from boucle.foundation.accounts.views.space import status_of
+from boucle.foundation.accounts.views.profile import get_form_status
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def sign_in_by_link(request: HttpRequest, secret: str) -> HttpResponse:
-    """Signs its member in, once; they may choose a password there."""
-    found = rules.user_of_link(secret)
-    if found is None:
-        return closed(request)
-    posted = request.POST if request.method == "POST" else None
-    form = forms.JoinForm(posted, email=found.email, initial={"name": found.name, "phone": found.phone})
+    """Sign in with a single-use link, optionally setting a password."""
+    link_user = rules.find_link_user(secret)
+    if link_user is None:
+        return _render_link_expired(request)
+    form_data = request.POST if request.method == "POST" else None
+    form = forms.JoinForm(form_data, email=link_user.email, initial={"name": link_user.name, "phone": link_user.phone})
     if not form.is_valid():
-        return render(request, "accounts/link.html", {"member": found, "form": form}, status=status_of(form))
+        return render(request, "accounts/link.html", {"member": link_user, "form": form}, status=get_form_status(form))
     data = form.cleaned_data
-    user = actions.use_link(secret=secret, name=data["name"], password=data["password"] or None, phone=data["phone"])
+    user = actions.redeem_sign_in_link(
+        secret=secret, name=data["name"], password=data["password"] or None, phone=data["phone"]
+    )
     if user is None:
-        return closed(request)
-    answer: HttpResponse = perform_login(request, user, email_verification="none")
-    return answer
+        return _render_link_expired(request)
+    response: HttpResponse = perform_login(request, user, email_verification="none")
+    return response
 
 
-def closed(request: HttpRequest) -> HttpResponse:
+def _render_link_expired(request: HttpRequest) -> HttpResponse:
     return render(request, "accounts/link_closed.html", status=410)

@@ -1,4 +1,4 @@
-"""How Boucle bends django-allauth: who may open an account, where people land, how agents leave for their sign-on."""
+"""django-allauth adapters and views: sign-up policy, redirects, emails and single sign-on."""
 
 import io
 import logging
@@ -19,21 +19,21 @@ from django.shortcuts import render
 from django.urls import NoReverseMatch, reverse
 
 from boucle.foundation.accounts import queries
-from boucle.foundation.guard import rules as guard
+from boucle.foundation.guard import rules as guard_rules
 
 log = logging.getLogger(__name__)
-# Mails that somebody waits for before they can go on
-AWAITED = ("login_code", "password_reset_key", "email_confirmation", "email_confirmation_signup")
+# Emails without which the user cannot continue.
+BLOCKING_EMAILS = ("login_code", "password_reset_key", "email_confirmation", "email_confirmation_signup")
 
 
 class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth has no types
     def is_open_for_signup(self, request: HttpRequest) -> bool:
-        """Accounts are opened by invitation only."""
+        """Accounts are created by invitation only."""
         return False
 
     def get_login_redirect_url(self, request: HttpRequest) -> str:
-        """Members land on what awaits them."""
-        if queries.scopes_of(request.user).exists():
+        """Send members who have a scope to the moderation queue."""
+        if queries.list_scopes(request.user).exists():
             try:
                 return reverse("moderation:queue")
             except NoReverseMatch:
@@ -41,56 +41,59 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth ha
         return reverse("accounts:space")
 
     def get_client_ip(self, request: HttpRequest) -> str:
-        """Attempts are counted by the same address as forms."""
-        return guard.find_client_address(request)
+        """Rate-limit by the same IP address as forms."""
+        return guard_rules.get_client_ip(request)
 
-    def render_mail(self, *given: Any, **named: Any) -> EmailMessage:
-        """The worker sends it: no page waits for a mail server."""
-        mail: EmailMessage = super().render_mail(*given, **named)
+    def render_mail(self, *args: Any, **kwargs: Any) -> EmailMessage:
+        """Queue the email for the worker, so that no page waits for the mail server."""
+        mail: EmailMessage = super().render_mail(*args, **kwargs)
         mail.connection = get_connection(settings.WAITING_MAIL)
         return mail
 
     def send_mail(self, template_prefix: str, email: str, context: dict[str, Any]) -> None:
-        """A code or a link that cannot leave is said; a notice of what is already done is only logged."""
+        """Log a failure; also answer 503 if the user needs this email to continue."""
         try:
             super().send_mail(template_prefix, email, context)
         except (SMTPException, OSError):
             log.warning("a mail of an account could not leave: %s", template_prefix)
-            if template_prefix.endswith(AWAITED):
+            if template_prefix.endswith(BLOCKING_EMAILS):
                 raise ImmediateHttpResponse(render(self.request, "accounts/mail_down.html", status=503)) from None
 
 
 class SecondFactorAdapter(DefaultMFAAdapter):  # type: ignore[misc]  # allauth has no types
     def build_totp_svg(self, url: str) -> str:
-        """On white in the dark too: a telephone reads nothing else."""
-        drawn = io.BytesIO()
-        segno.make_qr(url).save(drawn, kind="svg", scale=4, border=4, dark="black", light="white")
-        return drawn.getvalue().decode()
+        """Draw black on white even in dark mode, or phones cannot scan it."""
+        buffer = io.BytesIO()
+        segno.make_qr(url).save(buffer, kind="svg", scale=4, border=4, dark="black", light="white")
+        return buffer.getvalue().decode()
 
 
 class SingleSignOnAdapter(DefaultSocialAccountAdapter):  # type: ignore[misc]  # allauth has no types
     def is_open_for_signup(self, request: HttpRequest, sociallogin: Any) -> bool:
-        """An agent without an account asks for an invitation first."""
+        """Single sign-on also requires an invitation."""
         return False
 
 
-def leave_for_single_sign_on(request: HttpRequest, provider_id: str) -> HttpResponse:
-    """Leaves by a page instead of a redirect: our security policy lets a form lead nowhere outside, and the agents'
-    provider may send them on to hosts that nobody can list here."""
-    answer: HttpResponse = openid.login(request, provider_id)
-    if isinstance(answer, HttpResponseRedirect) and answer.url.startswith(("http://", "https://")):
-        return render(request, "accounts/leave.html", {"url": answer.url})
-    return answer
+def start_single_sign_on(request: HttpRequest, provider_id: str) -> HttpResponse:
+    """Start single sign-on through an intermediate page.
+
+    The content security policy forbids forms to redirect off-site, and the provider may forward to hosts that cannot be
+    listed in advance.
+    """
+    response: HttpResponse = openid.login(request, provider_id)
+    if isinstance(response, HttpResponseRedirect) and response.url.startswith(("http://", "https://")):
+        return render(request, "accounts/leave.html", {"url": response.url})
+    return response
 
 
-class SignOut(LogoutView):  # type: ignore[misc]  # allauth has no types
-    """Takes what pages kept on the device with it: drafts, a plan without a network (W3C, Clear Site Data)."""
+class SignOutView(LogoutView):  # type: ignore[misc]  # allauth has no types
+    """Sign out and clear the browser's drafts and offline plan (W3C Clear Site Data)."""
 
     def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
         response: HttpResponse = super().post(*args, **kwargs)
-        return emptied(response)
+        return clear_site_data(response)
 
 
-def emptied(response: HttpResponse) -> HttpResponse:
+def clear_site_data(response: HttpResponse) -> HttpResponse:
     response["Clear-Site-Data"] = '"storage"'
     return response

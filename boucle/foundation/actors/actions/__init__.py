@@ -1,19 +1,16 @@
-"""Writes of actors."""
+"""Writes of actors, ties and meetings."""
 
-from boucle.foundation.actors.actions.agreement import come_back
-from boucle.foundation.actors.actions.ending import let_go
-from boucle.foundation.actors.actions.meet import accept as accept_meeting
-from boucle.foundation.actors.actions.meet import decline as decline_meeting
-from boucle.foundation.actors.actions.tie import accept as accept_tie
-from boucle.foundation.actors.actions.tie import decline as decline_tie
-from boucle.foundation.actors.actions.tie import end as end_tie
+from boucle.foundation.actors.actions.consent import renew_consent
+from boucle.foundation.actors.actions.meetings import accept_meeting, decline_meeting
+from boucle.foundation.actors.actions.retention import expire_and_purge_requests
+from boucle.foundation.actors.actions.ties import accept_tie, decline_tie, end_tie
 
 __all__ = [
     "accept_meeting",
     "accept_tie",
-    "come_back",
     "decline_meeting",
     "decline_tie",
     "end_tie",
-    "let_go",
+    "expire_and_purge_requests",
+    "renew_consent",
 ]

@@ -1,4 +1,4 @@
-"""Writes a content on the row of an actor."""
+"""Save a contribution's content on its Actor row."""
 
 from typing import Any
 
@@ -9,32 +9,34 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Theme
 
-LINES = ("knows", "seeks", "offers", "link")
+TEXT_FIELDS = ("knows", "seeks", "offers", "link")
 
 
-def apply_actor(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Writes the fields that `content` holds; the row is made when it is missing, with what was agreed to. Later,
-    agreement moves by `agreement` alone: no correction that waits can give it back."""
-    actor = fields.actor(contribution) or Actor(contribution=contribution)
+def save_actor_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Save the fields present in `content`, creating the row if needed.
+
+    Consent is read only on creation, so that a pending revision cannot restore withdrawn consent.
+    """
+    actor = fields.get_actor(contribution) or Actor(contribution=contribution)
     if actor._state.adding:
         actor.agreed_at = clock.now() if content.get("agrees") else None
         actor.is_shared = bool(content.get("is_shared")) and (
             actor.agreed_at is not None or not content.get("is_person")
         )
-    for name in LINES:
+    for name in TEXT_FIELDS:
         if name in content:
             setattr(actor, name, text.clean_line(content[name]))
     for name in ("is_person", "role"):
         if name in content:
             setattr(actor, name, content[name])
     actor.save(force_insert=actor._state.adding)
-    for side, name in fields.THEMES.items():
+    for side, name in fields.THEME_FIELDS.items():
         if name in content:
-            write_subjects(actor, side, content[name])
+            _set_subjects(actor, side, content[name])
 
 
-def write_subjects(actor: Actor, side: Side, slugs: list[str]) -> None:
-    """The themes of one side, as they are now; a slug that no longer names a theme is left out."""
+def _set_subjects(actor: Actor, side: Side, slugs: list[str]) -> None:
+    """Replace the themes of one side, ignoring unknown slugs."""
     wanted = set(Theme.objects.filter(slug__in=slugs).values_list("pk", flat=True)) if slugs else set()
     themes = set(actor.subjects.filter(side=side).values_list("theme", flat=True))
     if themes - wanted:

@@ -1,12 +1,12 @@
-"""Pure computation: who should meet whom, and why."""
+"""Pure matching of actors."""
 
-from boucle.foundation.actors.engine.matching import Ground, Match, Profile, Reason, match, rank
+from boucle.foundation.actors.engine.matching import Match, Profile, Reason, ReasonType, compute_match, rank_matches
 
 __all__ = [
-    "Ground",
     "Match",
     "Profile",
     "Reason",
-    "match",
-    "rank",
+    "ReasonType",
+    "compute_match",
+    "rank_matches",
 ]

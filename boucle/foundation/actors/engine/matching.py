@@ -1,21 +1,20 @@
-"""Who should meet whom: complementary asks, shared themes, nearness, research beside practice. Plain values in and out.
+"""Score how well two actors match, symmetrically.
 
-The score of a pair is the same from both sides. It counts what one seeks and the other offers (or knows) first, then
-themes that both work on, at most three of them; nearness and a meeting of research and practice only add to that: two
-actors without a theme between them are never suggested, however close they live.
+Themes that one seeks and the other offers or knows count most, then up to three shared themes. Proximity and pairing
+research with practice are only bonuses: actors with no theme in common never match.
 """
 
 from collections.abc import Iterable, Set
 from dataclasses import dataclass
 from enum import StrEnum
 
-OFFERED, KNOWN, SHARED = 3, 2, 1  # points of a theme: sought and offered, sought and known, worked on by both
-MOST_SHARED = 3  # themes: beyond, two generalists would outrank an ask and its answer
-SAME_PLACE, NEAR = 2, 1
-BRIDGE = 2  # one studies, the other does
+OFFERED_POINTS, KNOWN_POINTS, SHARED_POINTS = 3, 2, 1  # per theme: sought and offered, sought and known, shared
+MAX_SHARED_THEMES = 3  # with more, two generalists would outrank a need and its offer
+SAME_PLACE_POINTS, NEAR_POINTS = 2, 1
+BRIDGE_POINTS = 2  # research paired with practice
 
 
-class Ground(StrEnum):
+class ReasonType(StrEnum):
     """Why two actors match, seen from the first."""
 
     THEY_OFFER = "they_offer"
@@ -30,14 +29,14 @@ class Ground(StrEnum):
 
 @dataclass(frozen=True)
 class Profile:
-    """What is compared of an actor: identifiers of themes and of territories."""
+    """The theme and territory ids on which an actor is compared."""
 
     id: int
     knows: frozenset[int] = frozenset()
     seeks: frozenset[int] = frozenset()
     offers: frozenset[int] = frozenset()
-    place: int = 0  # their territory
-    circles: frozenset[int] = frozenset()  # the intercommunality and the basins around it
+    place: int = 0  # territory id
+    circles: frozenset[int] = frozenset()  # enclosing intercommunality and basins
     is_research: bool = False
 
     @property
@@ -47,80 +46,80 @@ class Profile:
 
 @dataclass(frozen=True)
 class Reason:
-    ground: Ground
-    themes: tuple[int, ...] = ()  # in the order of their identifiers
+    ground: ReasonType
+    themes: tuple[int, ...] = ()  # sorted ids
 
 
 @dataclass(frozen=True)
 class Match:
-    id: int  # of the other one
+    id: int  # of the other actor
     score: int
-    reasons: tuple[Reason, ...]  # themes first, in the order of `Ground`
+    reasons: tuple[Reason, ...]  # theme reasons first
 
 
-def rank(profile: Profile, others: Iterable[Profile], most: int) -> list[Match]:
-    """The best matches of an actor, best first; equal scores in the order of identifiers. Linear in `others`."""
-    matches = (match(profile, other) for other in others)
-    return sorted((each for each in matches if each is not None), key=lambda each: (-each.score, each.id))[:most]
+def rank_matches(profile: Profile, others: Iterable[Profile], limit: int) -> list[Match]:
+    """Return the best matches, by descending score and then by id."""
+    matches = (compute_match(profile, other) for other in others)
+    return sorted((each for each in matches if each is not None), key=lambda each: (-each.score, each.id))[:limit]
 
 
-def match(profile: Profile, other: Profile) -> Match | None:
-    """How two actors match, with the reasons as the first one reads them; None without a theme between them."""
+def compute_match(profile: Profile, other: Profile) -> Match | None:
+    """Return the match with reasons from `profile`'s side, or None without a common theme."""
     if profile.id == other.id:
         return None
-    on_themes = theme_reasons(profile, other)
+    on_themes = _list_theme_reasons(profile, other)
     if not on_themes:
         return None
-    reasons = (*on_themes, *around_reasons(profile, other))
-    return Match(other.id, sum(worth(reason) for reason in reasons), reasons)
+    reasons = (*on_themes, *_list_bonus_reasons(profile, other))
+    return Match(other.id, sum(_score_reason(reason) for reason in reasons), reasons)
 
 
-def theme_reasons(profile: Profile, other: Profile) -> list[Reason]:
-    """A theme is named once on each way: what is offered is not told as known besides, nor as shared."""
+def _list_theme_reasons(profile: Profile, other: Profile) -> list[Reason]:
+    """List each theme once per direction: offered, else known, else shared."""
     they_offer = profile.seeks & other.offers
     they_know = (profile.seeks & other.knows) - they_offer
     you_offer = profile.offers & other.seeks
     you_know = (profile.knows & other.seeks) - you_offer
     shared = (profile.themes & other.themes) - they_offer - they_know - you_offer - you_know
     found = (
-        (Ground.THEY_OFFER, they_offer),
-        (Ground.YOU_OFFER, you_offer),
-        (Ground.THEY_KNOW, they_know),
-        (Ground.YOU_KNOW, you_know),
-        (Ground.SHARED, shared),
+        (ReasonType.THEY_OFFER, they_offer),
+        (ReasonType.YOU_OFFER, you_offer),
+        (ReasonType.THEY_KNOW, they_know),
+        (ReasonType.YOU_KNOW, you_know),
+        (ReasonType.SHARED, shared),
     )
-    return [Reason(ground, ordered(themes)) for ground, themes in found if themes]
+    return [Reason(ground, _sort_themes(themes)) for ground, themes in found if themes]
 
 
-def around_reasons(profile: Profile, other: Profile) -> list[Reason]:
+def _list_bonus_reasons(profile: Profile, other: Profile) -> list[Reason]:
     reasons: list[Reason] = []
     if profile.is_research != other.is_research:
-        reasons.append(Reason(Ground.BRIDGE))
+        reasons.append(Reason(ReasonType.BRIDGE))
     if profile.place and profile.place == other.place:
-        reasons.append(Reason(Ground.SAME_PLACE))
+        reasons.append(Reason(ReasonType.SAME_PLACE))
     elif profile.circles & other.circles:
-        reasons.append(Reason(Ground.NEAR))
+        reasons.append(Reason(ReasonType.NEAR))
     return reasons
 
 
-WORTH = {
-    Ground.THEY_OFFER: OFFERED,
-    Ground.YOU_OFFER: OFFERED,
-    Ground.THEY_KNOW: KNOWN,
-    Ground.YOU_KNOW: KNOWN,
-    Ground.SHARED: SHARED,
-    Ground.BRIDGE: BRIDGE,
-    Ground.SAME_PLACE: SAME_PLACE,
-    Ground.NEAR: NEAR,
+POINTS = {
+    ReasonType.THEY_OFFER: OFFERED_POINTS,
+    ReasonType.YOU_OFFER: OFFERED_POINTS,
+    ReasonType.THEY_KNOW: KNOWN_POINTS,
+    ReasonType.YOU_KNOW: KNOWN_POINTS,
+    ReasonType.SHARED: SHARED_POINTS,
+    ReasonType.BRIDGE: BRIDGE_POINTS,
+    ReasonType.SAME_PLACE: SAME_PLACE_POINTS,
+    ReasonType.NEAR: NEAR_POINTS,
 }
 
 
-def worth(reason: Reason) -> int:
-    """Points of one reason: for each of its themes, or once where it has none."""
-    if reason.ground == Ground.SHARED:
-        return SHARED * min(len(reason.themes), MOST_SHARED)
-    return WORTH[reason.ground] * max(1, len(reason.themes))
+def _score_reason(reason: Reason) -> int:
+    """Return a reason's points: per theme, or once if it has none."""
+    if reason.ground == ReasonType.SHARED:
+        return SHARED_POINTS * min(len(reason.themes), MAX_SHARED_THEMES)
+    return POINTS[reason.ground] * max(1, len(reason.themes))
 
 
-def ordered(themes: Set[int]) -> tuple[int, ...]:
+def _sort_themes(themes: Set[int]) -> tuple[int, ...]:
     return tuple(sorted(themes))

@@ -1,7 +1,7 @@
-"""Tables of actors."""
+"""Actor models."""
 
 from boucle.foundation.actors.models.actor import Actor, Subject
-from boucle.foundation.actors.models.asking import Meeting, Tie
+from boucle.foundation.actors.models.requests import Meeting, Tie
 
 __all__ = [
     "Actor",

@@ -1,4 +1,4 @@
-"""An actor, and the themes of what they know, seek and offer."""
+"""Actors and the themes that they know, seek and offer."""
 
 from django.db import models
 from django.db.models import Q
@@ -10,8 +10,7 @@ from boucle.foundation.situations.models import Theme
 
 
 class Actor(models.Model):
-    """The name under which they appear is the title of the contribution; who they are, its text. Their e-mail and their
-    telephone are a `Contact`, never here."""
+    """A directory entry. Its name and description are the contribution's; email and phone are in `Contact`."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="actor")
     is_person = models.BooleanField(default=False)
@@ -19,9 +18,9 @@ class Actor(models.Model):
     knows = models.CharField(max_length=600, blank=True)
     seeks = models.CharField(max_length=600, blank=True)
     offers = models.CharField(max_length=600, blank=True)
-    link = models.URLField(max_length=300, blank=True)  # a public page of theirs
-    agreed_at = models.DateTimeField(null=True, blank=True)  # to appear; null: never, or taken back
-    is_shared = models.BooleanField(default=False)  # agreed, besides, to leave as open data
+    link = models.URLField(max_length=300, blank=True)  # their public web page
+    agreed_at = models.DateTimeField(null=True, blank=True)  # consent to be listed; null: never given, or withdrawn
+    is_shared = models.BooleanField(default=False)  # separate consent to open data
 
     class Meta:
         ordering = ["-contribution"]

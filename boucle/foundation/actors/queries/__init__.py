@@ -1,2 +1,1 @@
-"""Reads of actors: `finding` by name or link, `fields` of their content, `joined` for who works with whom, `asking` for
-questions that wait, `suggestions` of whom to meet."""
+"""Queries on actors, their content, ties, requests and suggestions."""

@@ -1,4 +1,4 @@
-"""What an actor adds to the content of their contribution, as JSON values: public words only."""
+"""An actor's public fields, as JSON content of its contribution."""
 
 from typing import Any
 
@@ -7,38 +7,36 @@ from boucle.foundation.actors.models import Actor
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Theme
 
-PLAIN = ("is_person", "role", "knows", "seeks", "offers", "link")
-THEMES = {side: f"{side.value}_themes" for side in Side}
+SCALAR_FIELDS = ("is_person", "role", "knows", "seeks", "offers", "link")
+THEME_FIELDS = {side: f"{side.value}_themes" for side in Side}
 
 
-def actor(contribution: Contribution) -> Actor | None:
-    """Its own row, loaded once; None when its author had it erased."""
+def get_actor(contribution: Contribution) -> Actor | None:
+    """Return the contribution's Actor, or None if it was erased."""
     try:
         return contribution.actor
     except Actor.DoesNotExist:
         return None
 
 
-def read_actor_content(contribution: Contribution) -> dict[str, Any]:
-    """The public fields of its own row; empty when the row is erased. What was agreed to is no content: it is taken
-    back at once, by no referent."""
-    row = actor(contribution)
+def get_actor_content(contribution: Contribution) -> dict[str, Any]:
+    """Return the public fields, or {} if erased. Consent is excluded: it changes without moderation."""
+    row = get_actor(contribution)
     if row is None:
         return {}
-    return {**{name: getattr(row, name) for name in PLAIN}, **read_theme_sides(row)}
+    return {**{name: getattr(row, name) for name in SCALAR_FIELDS}, **_get_themes_by_side(row)}
 
 
-def read_theme_sides(row: Actor) -> dict[str, list[str]]:
-    """Slugs of themes by side, sorted; one query."""
-    theme_sides: dict[str, list[str]] = {name: [] for name in THEMES.values()}
+def _get_themes_by_side(row: Actor) -> dict[str, list[str]]:
+    """Return sorted theme slugs by side; one query."""
+    theme_sides: dict[str, list[str]] = {name: [] for name in THEME_FIELDS.values()}
     for side, slug in row.subjects.order_by("theme__slug").values_list("side", "theme__slug"):
-        theme_sides[THEMES[Side(side)]].append(slug)
+        theme_sides[THEME_FIELDS[Side(side)]].append(slug)
     return theme_sides
 
 
-def searched(contribution: Contribution) -> str:
-    """Words of its own that a search finds it by."""
-    row = actor(contribution)
+def build_search_text(contribution: Contribution) -> str:
+    row = get_actor(contribution)
     if row is None:
         return ""
     names = row.subjects.select_related("theme").order_by("pk")
@@ -47,11 +45,11 @@ def searched(contribution: Contribution) -> str:
     )
 
 
-def say_actor_field(name: str, value: Any) -> Any:
-    """A field's value in words, for whoever decides; None: as any other field."""
+def format_actor_field(name: str, value: Any) -> Any:
+    """Format a field's value for moderators; None selects the default formatting."""
     if name == "role" and value in Role.values:
         return Role(value).label
-    if name in THEMES.values() and isinstance(value, list):
+    if name in THEME_FIELDS.values() and isinstance(value, list):
         named = Theme.objects.filter(slug__in=value).order_by("rank", "slug") if value else ()
         return ", ".join(theme.name for theme in named)
     return None

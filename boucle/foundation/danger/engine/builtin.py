@@ -7,7 +7,7 @@ from pathlib import Path
 
 import numpy as np
 
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text as core_text
 from boucle.foundation.danger.engine import lexicon, passages
 
 WEIGHTS = Path(__file__).parents[1] / "data" / "builtin.npz"
@@ -29,7 +29,7 @@ def score_text(text: str) -> float:
 
 def _score_passage(passage: str, weights: np.ndarray, bias: float) -> float:
     if _is_in_another_alphabet(passage):
-        return SURE_SCORE  # nothing here can tell that it is calm: a person must read it
+        return SURE_SCORE  # the classifier cannot read it, so a person must
     normalized = lexicon.normalize(passage)
     if not normalized.strip(" ."):
         return _EMPTY_SCORE
@@ -54,7 +54,7 @@ def extract_features(normalized: str, concepts: list[str]) -> tuple[np.ndarray, 
 
 
 def _is_in_another_alphabet(passage: str) -> bool:
-    letters = [letter for letter in texts.fold(passage) if letter.isalpha()]
+    letters = [letter for letter in core_text.fold(passage) if letter.isalpha()]
     return sum(not letter.isascii() for letter in letters) > max(1, len(letters) / 2)
 
 

@@ -4,7 +4,7 @@ import re
 from functools import cache
 from pathlib import Path
 
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text as core_text
 
 SOURCE = Path(__file__).parents[1] / "data" / "concepts.txt"
 SURE = "sure"
@@ -28,7 +28,7 @@ _SMS_SPELLINGS = {
 
 def normalize(text: str) -> str:
     """Folded words between single spaces, with the usual misspellings and abbreviations evened out."""
-    tokens = [token if token.isalnum() else "." for token in _TOKEN.findall(texts.fold(text))]
+    tokens = [token if token.isalnum() else "." for token in _TOKEN.findall(core_text.fold(text))]
     words = (_REPEATED_LETTER.sub(r"\1", _SMS_SPELLINGS.get(token, token)) for token in tokens)
     return _FRENCH_NE.sub("", f" {' '.join(_SMS_SPELLINGS.get(word, word) for word in words)} ")
 

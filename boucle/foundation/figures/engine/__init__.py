@@ -1,1 +1,1 @@
-"""Pure drawing: plain values in, SVG text out. Colours are classes of the style sheet, geometry is in attributes."""
+"""Pure SVG drawing. Colours are CSS classes; geometry is in attributes."""

@@ -1,4 +1,4 @@
-"""Who is joined to whom: names one below the other, and an arc beside them for each pair. A phone shows it as well."""
+"""Arc diagram: a column of names with an arc for each pair, narrow enough for a phone."""
 
 from collections import defaultdict, deque
 from collections.abc import Sequence
@@ -7,24 +7,24 @@ from xml.etree.ElementTree import Element
 
 from boucle.foundation.figures.engine import shapes
 
-WIDTH, ROW, ARCS = 460, 32, 292  # the arcs begin at the marks, names end before them
-SIGNS = 30  # of a name
-BULGE = 30  # how far an arc leans out for each row that it spans
-WIDEST = WIDTH - ARCS - 4
-MARKS = (("circle", "f-loop"), ("square", "f-clay"))  # of a node: shape and colour say the same
+WIDTH, ROW_HEIGHT, MARKER_X = 460, 32, 292  # names end left of the markers, arcs start at them
+MAX_NAME_LENGTH = 30
+BULGE_PER_ROW = 30
+MAX_ARC_WIDTH = WIDTH - MARKER_X - 4
+MARKERS = (("circle", "f-loop"), ("square", "f-clay"))  # shape repeats what colour shows
 
 
 @dataclass(frozen=True)
 class Node:
-    """`mark`: 0 or 1, told in the legend."""
+    """`mark` is an index into `MARKERS`."""
 
     name: str
     mark: int
 
 
 @dataclass(frozen=True)
-class Arcs:
-    """`pairs`: ranks of two nodes; `names`: of the marks, for the legend."""
+class ArcDiagram:
+    """`pairs` holds node indexes; `names` are the markers' legend labels."""
 
     nodes: Sequence[Node]
     pairs: Sequence[tuple[int, int]]
@@ -32,7 +32,7 @@ class Arcs:
 
     @property
     def height(self) -> int:
-        return ROW * len(self.nodes)
+        return ROW_HEIGHT * len(self.nodes)
 
     @property
     def box(self) -> str:
@@ -41,54 +41,56 @@ class Arcs:
     @property
     def legend(self) -> list[tuple[str, str]]:
         used = sorted({node.mark for node in self.nodes})
-        return [(swatch(mark), self.names[mark]) for mark in used]
+        return [(_render_swatch(mark), self.names[mark]) for mark in used]
 
     def draw(self, svg: Element) -> None:
-        at = {rank: row for row, rank in enumerate(self.order())}
-        for one, other in self.pairs:
-            arc(svg, *sorted((at[one], at[other])))
+        at = {rank: row for row, rank in enumerate(self.order_nodes())}
+        for first, other in self.pairs:
+            _draw_arc(svg, *sorted((at[first], at[other])))
         for rank, node in enumerate(self.nodes):
-            y = middle(at[rank])
-            draw_mark(svg, node.mark, ARCS, y)
-            shapes.write(svg, "e", shapes.cut(node.name, SIGNS), x=ARCS - 14, y=y + 5)
+            y = _row_centre(at[rank])
+            _draw_marker(svg, node.mark, MARKER_X, y)
+            shapes.add_text(svg, "e", shapes.truncate(node.name, MAX_NAME_LENGTH), x=MARKER_X - 14, y=y + 5)
 
-    def order(self) -> list[int]:
-        """Those who are joined stand close: from the most joined outward, group after group."""
-        near: defaultdict[int, set[int]] = defaultdict(set)
-        for one, other in self.pairs:
-            near[one].add(other)
-            near[other].add(one)
+    def order_nodes(self) -> list[int]:
+        """Order nodes breadth-first from the best connected, so that neighbours are close."""
+        neighbours: defaultdict[int, set[int]] = defaultdict(set)
+        for first, other in self.pairs:
+            neighbours[first].add(other)
+            neighbours[other].add(first)
         placed: dict[int, None] = {}
-        for start in sorted(range(len(self.nodes)), key=lambda rank: (-len(near[rank]), rank)):
-            waiting = deque([start])
-            while waiting:
-                rank = waiting.popleft()
+        for start in sorted(range(len(self.nodes)), key=lambda rank: (-len(neighbours[rank]), rank)):
+            queue = deque([start])
+            while queue:
+                rank = queue.popleft()
                 if rank not in placed:
                     placed[rank] = None
-                    waiting.extend(sorted(near[rank] - placed.keys()))
+                    queue.extend(sorted(neighbours[rank] - placed.keys()))
         return list(placed)
 
 
-def middle(row: int) -> int:
-    return ROW * row + ROW // 2
+def _row_centre(row: int) -> int:
+    return ROW_HEIGHT * row + ROW_HEIGHT // 2
 
 
-def arc(svg: Element, first: int, last: int) -> None:
-    top, bottom = middle(first), middle(last)
-    wide, tall = min(WIDEST, BULGE * (last - first) + 10), (bottom - top) / 2
-    shapes.add(svg, "path", "l-ink", d=f"M{ARCS} {top}A{wide} {shapes.plain(tall)} 0 0 1 {ARCS} {bottom}")
+def _draw_arc(svg: Element, first: int, last: int) -> None:
+    top, bottom = _row_centre(first), _row_centre(last)
+    wide, tall = min(MAX_ARC_WIDTH, BULGE_PER_ROW * (last - first) + 10), (bottom - top) / 2
+    shapes.add_element(
+        svg, "path", "l-ink", d=f"M{MARKER_X} {top}A{wide} {shapes.format_number(tall)} 0 0 1 {MARKER_X} {bottom}"
+    )
 
 
-def draw_mark(svg: Element, mark: int, x: int, y: int) -> None:
-    shape, style = MARKS[mark]
+def _draw_marker(svg: Element, mark: int, x: int, y: int) -> None:
+    shape, style = MARKERS[mark]
     if shape == "circle":
-        shapes.add(svg, "circle", style, cx=x, cy=y, r=6)
+        shapes.add_element(svg, "circle", style, cx=x, cy=y, r=6)
     else:
-        shapes.add(svg, "rect", style, x=x - 6, y=y - 6, width=12, height=12)
+        shapes.add_element(svg, "rect", style, x=x - 6, y=y - 6, width=12, height=12)
 
 
-def swatch(mark: int) -> str:
-    shape, style = MARKS[mark]
+def _render_swatch(mark: int) -> str:
+    shape, style = MARKERS[mark]
     if shape == "circle":
-        return shapes.swatch("circle", style, cx=8, cy=7, r=6)
-    return shapes.swatch("rect", style, x=2, y=1, width=12, height=12)
+        return shapes.render_swatch("circle", style, cx=8, cy=7, r=6)
+    return shapes.render_swatch("rect", style, x=2, y=1, width=12, height=12)

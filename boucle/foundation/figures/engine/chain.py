@@ -1,4 +1,4 @@
-"""A chain of causes: boxes from top to bottom, what is waited for beside each arrow; one branch beside it."""
+"""Causal chain diagram: boxes from top to bottom, labelled arrows and one optional branch."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -6,14 +6,14 @@ from xml.etree.ElementTree import Element
 
 from boucle.foundation.figures.engine import shapes
 
-WIDTH, HALF, BOX, STEP = 460, 222, 56, 116
-NARROW, WIDE = 22, 46  # signs that a box holds
-ARROW = 17  # signs beside an arrow; what is longer stands on two lines
+WIDTH, NARROW_BOX_WIDTH, BOX_HEIGHT, ROW_STEP = 460, 222, 56, 116
+NARROW_BOX_CHARACTERS, WIDE_BOX_CHARACTERS = 22, 46
+ARROW_LABEL_CHARACTERS = 17  # longer labels take two lines
 
 
 @dataclass(frozen=True)
 class Box:
-    """`wait`: what is said beside the arrow that leads to it."""
+    """`wait` labels the arrow that leads to the box."""
 
     title: str
     note: str
@@ -21,8 +21,8 @@ class Box:
 
 
 @dataclass(frozen=True)
-class Chain:
-    """`main` from its root to what is asked about; `branch` hangs on the box number `fork` of the main one."""
+class ChainDiagram:
+    """`main` runs from the root cause to the effect; `branch` starts from `main[fork]`."""
 
     main: Sequence[Box]
     branch: Sequence[Box] = ()
@@ -32,22 +32,24 @@ class Chain:
         last = len(self.main) - 1
         for index, box in enumerate(self.main):
             is_wide = bool(self.branch) and index <= self.fork
-            self.draw_box(svg, box, 0, index, kind(index, last), is_wide)
+            self.draw_box(svg, box, 0, index, _choose_box_style(index, last), is_wide)
         for index, box in enumerate(self.branch, start=self.fork + 1):
-            self.draw_box(svg, box, WIDTH - HALF, index, "o-ink", False)
+            self.draw_box(svg, box, WIDTH - NARROW_BOX_WIDTH, index, "o-ink", False)
 
     def draw_box(self, svg: Element, box: Box, x: int, row: int, style: str, is_wide: bool) -> None:
-        y = STEP * row
-        room = WIDE if is_wide else NARROW
+        y = ROW_STEP * row
+        max_length = WIDE_BOX_CHARACTERS if is_wide else NARROW_BOX_CHARACTERS
         if row:
-            shapes.add(svg, "path", "l-ink", d=f"M{x + 60} {y - 60}V{y - 8}")
-            shapes.add(svg, "path", "f-ink", d=f"M{x + 60} {y}l-5-8h10z")
-            for line, text in enumerate(lines(box.wait)):
-                shapes.write(svg, "", text, x=x + 74, y=y - 24 - 10 * (len(lines(box.wait)) - 1) + 20 * line)
-        shapes.add(svg, "rect", style, x=x, y=y, width=WIDTH if is_wide else HALF, height=BOX, rx=4)
+            shapes.add_element(svg, "path", "l-ink", d=f"M{x + 60} {y - 60}V{y - 8}")
+            shapes.add_element(svg, "path", "f-ink", d=f"M{x + 60} {y}l-5-8h10z")
+            for line, text in enumerate(_split_label(box.wait)):
+                shapes.add_text(svg, "", text, x=x + 74, y=y - 24 - 10 * (len(_split_label(box.wait)) - 1) + 20 * line)
+        shapes.add_element(
+            svg, "rect", style, x=x, y=y, width=WIDTH if is_wide else NARROW_BOX_WIDTH, height=BOX_HEIGHT, rx=4
+        )
         inverse = " inv" if style == "f-clay" else ""
-        shapes.write(svg, f"b{inverse}", shapes.cut(box.title, room), x=x + 12, y=y + 23)
-        shapes.write(svg, "inv" if inverse else "s", shapes.cut(box.note, room + 3), x=x + 12, y=y + 44)
+        shapes.add_text(svg, f"b{inverse}", shapes.truncate(box.title, max_length), x=x + 12, y=y + 23)
+        shapes.add_text(svg, "inv" if inverse else "s", shapes.truncate(box.note, max_length + 3), x=x + 12, y=y + 44)
 
     @property
     def rows(self) -> int:
@@ -55,7 +57,7 @@ class Chain:
 
     @property
     def height(self) -> int:
-        return STEP * self.rows - (STEP - BOX) + 4
+        return ROW_STEP * self.rows - (ROW_STEP - BOX_HEIGHT) + 4
 
     @property
     def box(self) -> str:
@@ -66,13 +68,13 @@ class Chain:
         return []
 
 
-def kind(index: int, last: int) -> str:
+def _choose_box_style(index: int, last: int) -> str:
     if index == 0:
         return "o-clay"
     return "f-clay" if index == last else "o-ink"
 
 
-def lines(wait: str) -> list[str]:
-    """In two at its bracket, where it is too long."""
+def _split_label(wait: str) -> list[str]:
+    """Split a long label at its opening parenthesis."""
     first, bracket, rest = wait.partition(" (")
-    return [wait] if len(wait) <= ARROW or not bracket else [first, f"({rest}"]
+    return [wait] if len(wait) <= ARROW_LABEL_CHARACTERS or not bracket else [first, f"({rest}"]

@@ -1,4 +1,4 @@
-"""A picture, the sentence that reads it, the same figures as a table."""
+"""A figure: headline, chart and data table."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -8,8 +8,8 @@ from xml.etree.ElementTree import Element
 from boucle.foundation.figures.engine import shapes
 
 
-class Picture(Protocol):
-    """As wide as its column and so many pixels high; one with a `box` (a viewBox) keeps its proportions instead."""
+class Chart(Protocol):
+    """A full-width chart of fixed height; one with a `box` (viewBox) keeps its aspect ratio instead."""
 
     @property
     def height(self) -> int: ...
@@ -24,38 +24,38 @@ class Picture(Protocol):
 class Table:
     caption: str
     head: Sequence[str]
-    rows: Sequence[Sequence[str | float]]  # the first cell names its row
-    texts: Sequence[int] = ()  # columns that hold words rather than figures, from 0
-    links: Sequence[str] = ()  # an address for each row, empty where there is none
+    rows: Sequence[Sequence[str | float]]  # the first cell is the row header
+    texts: Sequence[int] = ()  # zero-based indexes of non-numeric columns
+    links: Sequence[str] = ()  # one URL per row, or ""
 
     @property
     def lines(self) -> list[tuple[str, Sequence[str | float]]]:
-        """Each row after its address."""
+        """Each row as `(url, cells)`."""
         return [(self.links[index] if self.links else "", row) for index, row in enumerate(self.rows)]
 
 
 @dataclass(frozen=True)
 class Figure:
-    key: str  # unique in the page, an identifier
-    headline: str  # the sentence that reads the picture
-    reading: str  # what is counted, when, how
-    title: str  # of the picture, for whoever does not see it
+    key: str  # HTML id, unique in the page
+    headline: str  # the chart's main finding
+    reading: str  # what is counted, when and how
+    title: str  # for screen readers
     description: str
-    picture: Picture
+    picture: Chart
     table: Table
 
     def svg(self) -> str:
-        return svg(self.key, self.picture, self.title, self.description)
+        return render_svg(self.key, self.picture, self.title, self.description)
 
 
-def svg(key: str, picture: Picture, title: str, description: str) -> str:
-    """A picture alone, where its page gives the figures otherwise."""
-    drawn = shapes.chart(key, picture.height, title, description)
-    if box := getattr(picture, "box", ""):
-        drawn.set("class", "chart draw")
-        drawn.set("viewBox", box)
-        del drawn.attrib["height"]
-    if any(getattr(picture, "links", ())):
-        drawn.set("role", "group")  # the parts of an image are not read out, and its links must be
-    picture.draw(drawn)
-    return shapes.text_of(drawn)
+def render_svg(key: str, chart: Chart, title: str, description: str) -> str:
+    """Render a chart alone, for pages that give its data elsewhere."""
+    root = shapes.create_svg(key, chart.height, title, description)
+    if box := getattr(chart, "box", ""):
+        root.set("class", "chart draw")
+        root.set("viewBox", box)
+        del root.attrib["height"]
+    if any(getattr(chart, "links", ())):
+        root.set("role", "group")  # screen readers skip the children of role=img, including links
+    chart.draw(root)
+    return shapes.serialize(root)

@@ -7,8 +7,8 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 Number = int | float
 
 
-def chart(key: str, height: int, title: str, description: str) -> Element:
-    """A picture as wide as its column, named for screen readers."""
+def create_svg(key: str, height: int, title: str, description: str) -> Element:
+    """Return a full-width root element, labelled for screen readers."""
     svg = Element("svg", {"class": "chart", "height": str(height), "role": "img"})
     svg.set("aria-labelledby", f"{key}-t {key}-d")
     SubElement(svg, "title", {"id": f"{key}-t"}).text = title
@@ -16,36 +16,35 @@ def chart(key: str, height: int, title: str, description: str) -> Element:
     return svg
 
 
-def add(parent: Element, tag: str, kind: str, **attributes: Number | str) -> Element:
-    given = {name: value if isinstance(value, str) else plain(value) for name, value in attributes.items()}
-    return SubElement(parent, tag, given | ({"class": kind} if kind else {}))
+def add_element(parent: Element, tag: str, kind: str, **attributes: Number | str) -> Element:
+    formatted = {name: value if isinstance(value, str) else format_number(value) for name, value in attributes.items()}
+    return SubElement(parent, tag, formatted | ({"class": kind} if kind else {}))
 
 
-def write(parent: Element, kind: str, text: str, *, x: Number | str, y: Number) -> None:
-    """Words at a place; their class says size and side (m: middle, e: end)."""
-    add(parent, "text", kind, x=x, y=y).text = text
+def add_text(parent: Element, css_class: str, text: str, *, x: Number | str, y: Number) -> None:
+    """The CSS class sets size and anchor (m: middle, e: end)."""
+    add_element(parent, "text", css_class, x=x, y=y).text = text
 
 
-def at(parent: Element, share: float, y: Number) -> Element:
-    """A place at a share of the width: what is drawn in it counts in pixels from there."""
-    return add(parent, "svg", "", x=percent(share), y=y, overflow="visible")
+def add_origin(parent: Element, share: float, y: Number) -> Element:
+    """Add a nested `<svg>` at a fraction of the width; its children are positioned in pixels."""
+    return add_element(parent, "svg", "", x=format_percent(share), y=y, overflow="visible")
 
 
-def percent(share: float) -> str:
-    """`0.25` as `25%`."""
-    return f"{plain(share * 100)}%"
+def format_percent(share: float) -> str:
+    return f"{format_number(share * 100)}%"
 
 
-def plain(value: Number) -> str:
+def format_number(value: Number) -> str:
     return f"{value:.2f}".rstrip("0").rstrip(".") if isinstance(value, float) else str(value)
 
 
-def text_of(element: Element) -> str:
+def serialize(element: Element) -> str:
     return tostring(element, encoding="unicode", short_empty_elements=True)
 
 
-def ticks(top: float, about: int = 3) -> list[float]:
-    """Round values from 0 to at least `top`, steps of 1, 2 or 5 times a power of ten, about so many steps."""
+def compute_ticks(top: float, about: int = 3) -> list[float]:
+    """Return about `about` steps of 1, 2 or 5 times a power of ten, from 0 to at least `top`."""
     if top <= 0:
         return [0.0, 1.0]
     rough = top / about
@@ -54,20 +53,19 @@ def ticks(top: float, about: int = 3) -> list[float]:
     return [step * count for count in range(math.ceil(top / step - 1e-9) + 1)]
 
 
-def shown_labels(labels: Sequence[str], most: int = 12) -> list[str]:
-    """At most so many labels, evenly apart, the last one always there; the others are empty."""
-    every = math.ceil(len(labels) / most) if labels else 1
+def thin_labels(labels: Sequence[str], limit: int = 12) -> list[str]:
+    """Blank all but at most `limit` evenly spaced labels, always keeping the last."""
+    every = math.ceil(len(labels) / limit) if labels else 1
     last = len(labels) - 1
     return [label if (last - index) % every == 0 else "" for index, label in enumerate(labels)]
 
 
-def swatch(tag: str, kind: str, **attributes: Number | str) -> str:
-    """What a legend shows of a shape."""
+def render_swatch(tag: str, css_class: str, **attributes: Number | str) -> str:
+    """Render a shape as a legend swatch."""
     svg = Element("svg", {"width": "16", "height": "14", "aria-hidden": "true"})
-    add(svg, tag, kind, **attributes)
-    return text_of(svg)
+    add_element(svg, tag, css_class, **attributes)
+    return serialize(svg)
 
 
-def cut(text: str, most: int) -> str:
-    """At most so many signs; the table beside the picture holds the whole."""
-    return text if len(text) <= most else f"{text[: most - 1].rstrip()}…"
+def truncate(text: str, limit: int) -> str:
+    return text if len(text) <= limit else f"{text[: limit - 1].rstrip()}…"

@@ -1,4 +1,4 @@
-"""Stacks: for each line, how a whole is shared out."""
+"""Horizontal stacked bar chart."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -6,49 +6,51 @@ from xml.etree.ElementTree import Element
 
 from boucle.foundation.figures.engine import shapes
 
-FIRST_LINE, BAR_TOP, BAR, STEP = 13, 6, 9, 40
+FIRST_ROW_Y, BAR_TOP, BAR_HEIGHT, ROW_STEP = 13, 6, 9, 40
 
 
 @dataclass(frozen=True)
 class Stack:
-    """`parts` of a whole, 0 to 1, from the left; `label` says them at the right."""
+    """`parts` are fractions from 0 to 1, from the left; `label` is shown on the right."""
 
     name: str
     parts: Sequence[float]
     label: str
     is_marked: bool = False
-    styles: Sequence[str] = ()  # of its own parts, where they differ from the others'
+    styles: Sequence[str] = ()  # overrides the chart's styles
 
 
 @dataclass(frozen=True)
-class Stacks:
-    """One bar per line, as wide as its column; what the parts leave is drawn as the ground."""
+class StackedBarChart:
+    """One full-width bar per row; `has_track` draws the remainder."""
 
     rows: Sequence[Stack]
-    names: Sequence[str] = ()  # of the parts; none where the labels say it
+    names: Sequence[str] = ()  # legend; empty when the labels suffice
     styles: Sequence[str] = ("f-loop", "f-line", "f-clay")
-    has_ground: bool = False
+    has_track: bool = False
 
     def draw(self, svg: Element) -> None:
         for index, stack in enumerate(self.rows):
-            self.draw_row(svg, stack, FIRST_LINE + STEP * index)
+            self.draw_row(svg, stack, FIRST_ROW_Y + ROW_STEP * index)
 
     def draw_row(self, svg: Element, stack: Stack, y: int) -> None:
-        shapes.write(svg, "b" if stack.is_marked else "", stack.name, x="0", y=y)
-        shapes.write(svg, "e s", stack.label, x="100%", y=y)
-        if self.has_ground:
-            shapes.add(svg, "rect", "f-line", width="100%", y=y + BAR_TOP, height=BAR)
+        shapes.add_text(svg, "b" if stack.is_marked else "", stack.name, x="0", y=y)
+        shapes.add_text(svg, "e s", stack.label, x="100%", y=y)
+        if self.has_track:
+            shapes.add_element(svg, "rect", "f-line", width="100%", y=y + BAR_TOP, height=BAR_HEIGHT)
         left = 0.0
         for part, style in zip(stack.parts, stack.styles or self.styles, strict=False):
-            place = {"x": shapes.percent(left)} if left else {}
-            shapes.add(svg, "rect", style, **place, width=shapes.percent(part), y=y + BAR_TOP, height=BAR)
+            place = {"x": shapes.format_percent(left)} if left else {}
+            shapes.add_element(
+                svg, "rect", style, **place, width=shapes.format_percent(part), y=y + BAR_TOP, height=BAR_HEIGHT
+            )
             left += part
 
     @property
     def height(self) -> int:
-        return STEP * len(self.rows) - 8
+        return ROW_STEP * len(self.rows) - 8
 
     @property
     def legend(self) -> list[tuple[str, str]]:
         shown = zip(self.styles, self.names, strict=False)
-        return [(shapes.swatch("rect", style, y=1, width=16, height=12), name) for style, name in shown]
+        return [(shapes.render_swatch("rect", style, y=1, width=16, height=12), name) for style, name in shown]

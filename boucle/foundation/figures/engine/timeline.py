@@ -1,4 +1,4 @@
-"""A timeline: for each line, what state it is in and when, on one axis of minutes."""
+"""Timeline chart: each row's states over an axis in minutes."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -6,7 +6,7 @@ from xml.etree.ElementTree import Element
 
 from boucle.foundation.figures.engine import shapes
 
-TOP, STEP, BAR = 32, 50, 16
+TOP, ROW_STEP, BAR_HEIGHT = 32, 50, 16
 HATCH = "hach"
 
 
@@ -22,85 +22,85 @@ class Span:
 @dataclass(frozen=True)
 class Line:
     name: str
-    label: str  # said at its right
+    label: str  # shown on the right
     spans: Sequence[Span]
-    tints: Sequence[tuple[float, float]] = ()  # what happens from outside meanwhile
+    tints: Sequence[tuple[float, float]] = ()  # periods of external events
     is_bad: bool = False
 
 
 @dataclass(frozen=True)
-class Timeline:
-    """From minute `start` to minute `end`; `ticks`: minutes and their words; `cursor`: the minute that is looked at."""
+class TimelineChart:
+    """`start` and `end` are minutes; `ticks` and `cursor` are `(minute, label)` pairs."""
 
     lines: Sequence[Line]
     start: float
     end: float
     ticks: Sequence[tuple[float, str]]
-    names: Sequence[tuple[str, str]] = ()  # style and meaning, for the legend
+    names: Sequence[tuple[str, str]] = ()  # legend: (style, label)
     cursor: tuple[float, str] | None = None
 
     def draw(self, svg: Element) -> None:
-        hatch(svg)
+        _add_hatch_pattern(svg)
         for minute, label in self.ticks:
-            at_end = self.share(minute) > 0.97
-            shapes.write(svg, "e s" if at_end else "m s", label, x=shapes.percent(self.share(minute)), y=12)
+            at_end = self.scale_x(minute) > 0.97
+            shapes.add_text(svg, "e s" if at_end else "m s", label, x=shapes.format_percent(self.scale_x(minute)), y=12)
         for index, line in enumerate(self.lines):
-            self.draw_line(svg, line, TOP + STEP * index)
+            self.draw_line(svg, line, TOP + ROW_STEP * index)
         if self.cursor:
             minute, label = self.cursor
-            place = shapes.at(svg, self.share(minute), self.height - 6)
+            place = shapes.add_origin(svg, self.scale_x(minute), self.height - 6)
             place.set("class", "cursor-word")
-            shapes.write(place, "m b halo", label, x=0, y=0)
+            shapes.add_text(place, "m b halo", label, x=0, y=0)
 
     def draw_line(self, svg: Element, line: Line, y: int) -> None:
         for start, end in line.tints:
-            self.rect(svg, "f-warm", start, end, y + 11, BAR + 6)
+            self.draw_span(svg, "f-warm", start, end, y + 11, BAR_HEIGHT + 6)
         for minute, _label in self.ticks:
-            side = shapes.percent(self.share(minute))
-            shapes.add(svg, "line", "grid", x1=side, x2=side, y1=y + 11, y2=y + 33)
-        shapes.add(svg, "line", "l-loop", x1="0", x2="100%", y1=y + 22, y2=y + 22)
+            side = shapes.format_percent(self.scale_x(minute))
+            shapes.add_element(svg, "line", "grid", x1=side, x2=side, y1=y + 11, y2=y + 33)
+        shapes.add_element(svg, "line", "l-loop", x1="0", x2="100%", y1=y + 22, y2=y + 22)
         for span in line.spans:
-            self.rect(svg, span.style, span.start, span.end, y + 14, BAR)
+            self.draw_span(svg, span.style, span.start, span.end, y + 14, BAR_HEIGHT)
         if self.cursor:
-            side = shapes.percent(self.share(self.cursor[0]))
-            shapes.add(svg, "line", "cursor", x1=side, x2=side, y1=y + 9, y2=y + 35)
-        shapes.write(svg, "b halo", line.name, x="0", y=y + 6)
-        shapes.write(svg, "e halo b k" if line.is_bad else "e halo s", line.label, x="100%", y=y + 6)
+            side = shapes.format_percent(self.scale_x(self.cursor[0]))
+            shapes.add_element(svg, "line", "cursor", x1=side, x2=side, y1=y + 9, y2=y + 35)
+        shapes.add_text(svg, "b halo", line.name, x="0", y=y + 6)
+        shapes.add_text(svg, "e halo b k" if line.is_bad else "e halo s", line.label, x="100%", y=y + 6)
 
-    def rect(self, svg: Element, style: str, start: float, end: float, y: int, height: int) -> None:
-        left, right = self.share(start), self.share(end)
+    def draw_span(self, svg: Element, style: str, start: float, end: float, y: int, height: int) -> None:
+        left, right = self.scale_x(start), self.scale_x(end)
         if right <= left:
             return
-        place = {"x": shapes.percent(left), "width": shapes.percent(right - left)}
-        drawn = shapes.add(svg, "rect", "" if style == HATCH else style, **place, y=y, height=height)
+        place = {"x": shapes.format_percent(left), "width": shapes.format_percent(right - left)}
+        element = shapes.add_element(svg, "rect", "" if style == HATCH else style, **place, y=y, height=height)
         if style == HATCH:
-            drawn.set("fill", f"url(#{HATCH})")
+            element.set("fill", f"url(#{HATCH})")
 
-    def share(self, minute: float) -> float:
+    def scale_x(self, minute: float) -> float:
         return min(1.0, max(0.0, (minute - self.start) / max(1.0, self.end - self.start)))
 
     @property
     def height(self) -> int:
-        return TOP + STEP * len(self.lines) + (22 if self.cursor else 0)
+        return TOP + ROW_STEP * len(self.lines) + (22 if self.cursor else 0)
 
     @property
     def legend(self) -> list[tuple[str, str]]:
-        return [(choose_mark(style), name) for style, name in self.names]
+        return [(_render_swatch(style), name) for style, name in self.names]
 
 
-def hatch(svg: Element) -> None:
-    """The pattern of a reserve: told apart without its colour."""
-    holder = shapes.add(svg, "defs", "")
-    pattern = shapes.add(
-        holder, "pattern", "", id=HATCH, width=6, height=6, patternUnits="userSpaceOnUse", patternTransform="rotate(45)"
+def _add_hatch_pattern(svg: Element) -> None:
+    """Define the pattern that identifies a reserve without relying on colour."""
+    defs = shapes.add_element(svg, "defs", "")
+    pattern = shapes.add_element(
+        defs, "pattern", "", id=HATCH, width=6, height=6, patternUnits="userSpaceOnUse", patternTransform="rotate(45)"
     )
-    shapes.add(pattern, "rect", "f-tint", width=6, height=6)
-    shapes.add(pattern, "rect", "f-loop", width=2.5, height=6)
+    shapes.add_element(pattern, "rect", "f-tint", width=6, height=6)
+    shapes.add_element(pattern, "rect", "f-loop", width=2.5, height=6)
 
 
-def choose_mark(style: str) -> str:
+def _render_swatch(style: str) -> str:
     if style == HATCH:
-        return shapes.swatch("rect", "", y=0, width=16, height=14, fill=f"url(#{HATCH})")
+        return shapes.render_swatch("rect", "", y=0, width=16, height=14, fill=f"url(#{HATCH})")
     if style.startswith("l-"):
-        return shapes.swatch("path", style, d="M0 7h16")
-    return shapes.swatch("rect", style, y=0, width=16, height=14)
+        return shapes.render_swatch("path", style, d="M0 7h16")
+    return shapes.render_swatch("rect", style, y=0, width=16, height=14)

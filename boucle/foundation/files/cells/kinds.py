@@ -1,12 +1,12 @@
-"""Places and people by their everyday names: `EHPAD`, `École communale`, `station de pompage`, `personnes âgées`."""
+"""Recognize types of places and people from everyday names: `EHPAD`, `École communale`, `personnes âgées`."""
 
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
 
 from boucle.foundation.core import text
 
-# code → names, folded; a longer text that begins with one is of its kind, the longest name first
-PLACES: Mapping[str, str] = {
+# code → folded aliases; the longest alias that starts a text wins
+PLACE_ALIASES: Mapping[str, str] = {
     "school": "ecole|groupe scolaire|college|lycee|universite|faculte|campus|institut|athenee|internat|school"
     "|university|high school|primary school|etablissement scolaire",
     "nursery": "creche|micro creche|halte garderie|garderie|jardin d enfants|nursery|kindergarten|day care"
@@ -54,7 +54,7 @@ PLACES: Mapping[str, str] = {
     "|personnes dependantes d un appareil|people who depend on a device|devices",
     "other": "autre|autres|other|divers",
 }
-PEOPLE: Mapping[str, str] = {
+PEOPLE_ALIASES: Mapping[str, str] = {
     "everybody": "tout le monde|tous|toutes|tout public|tous publics|grand public|population|habitant|riverain"
     "|everybody|everyone|all|general public",
     "elderly": "personne agee|personnes agees|aine|senior|retraite|3e age|troisieme age|elderly|older people"
@@ -71,37 +71,37 @@ PEOPLE: Mapping[str, str] = {
     "|personnes seules ou loin|personnes seules ou eloignees|personnes isolees ou seules|isolated"
     "|people who live alone or far|lives alone",
 }
-SHORT = 3  # letters of an abbreviation
+MAX_ABBREVIATION_LENGTH = 3
 
 
-def find_kind(said: str, names: Mapping[str, str]) -> str:
-    """The code of the kind that a cell names; empty where none does. An abbreviation names one alone."""
-    if said in names:
-        return said
-    words = " ".join(word.removesuffix("s") for word in text.words(said))
+def find_kind(value: str, names: Mapping[str, str]) -> str:
+    """Return the code whose alias starts the text, or "". An abbreviation must match the whole text."""
+    if value in names:
+        return value
+    words = " ".join(word.removesuffix("s") for word in text.tokenize(value))
     return next(
         (
             code
-            for name, code in order_names(tuple(names.items()))
-            if words == name or (len(name) > SHORT and words.startswith(f"{name} "))
+            for name, code in _sort_aliases(tuple(names.items()))
+            if words == name or (len(name) > MAX_ABBREVIATION_LENGTH and words.startswith(f"{name} "))
         ),
         "",
     )
 
 
-def guess_kind(said: str, names: Mapping[str, str]) -> str:
-    """The first kind that a text names anywhere: `Tracteur avec benne` is a tractor."""
-    words = text.words(said)
+def guess_kind(value: str, names: Mapping[str, str]) -> str:
+    """Return the first kind named anywhere in the text: `Tracteur avec benne` is a tractor."""
+    words = text.tokenize(value)
     starts = (find_kind(" ".join(words[at:]), names) for at in range(len(words)))
     return next((code for code in starts if code), "")
 
 
 @lru_cache(maxsize=8)
-def order_names(names: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
-    """Each name without the marks of its plural, the longest first."""
-    told = [
+def _sort_aliases(names: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
+    """Return `(alias, code)` pairs without plural endings, longest first."""
+    pairs = [
         (" ".join(word.removesuffix("s") for word in name.split()), code)
-        for code, several in names
-        for name in [code.replace("_", " "), *several.split("|")]
+        for code, aliases in names
+        for name in [code.replace("_", " "), *aliases.split("|")]
     ]
-    return sorted(told, key=lambda each: len(each[0]), reverse=True)
+    return sorted(pairs, key=lambda each: len(each[0]), reverse=True)

@@ -1,1 +1,1 @@
-"""Files as tables, without Django: bytes, then lines of cells, then columns and rows."""
+"""Parse files into tables, without Django: bytes, then lines of cells, then columns and rows."""

@@ -1,7 +1,6 @@
-"""CSV as people save it: any usual delimiter, quoted line breaks, rows that are broken.
+"""Streaming CSV parser that tolerates any usual delimiter, quoted line breaks and broken rows.
 
-A quote that is opened and never closed costs one row, not the rest of the file: the rows after it are read again
-(frictionless-py #1048 swallows them). Nothing is held but the row being read.
+An unclosed quote loses one row, not the rest of the file (compare frictionless-py #1048).
 """
 
 import csv
@@ -16,23 +15,25 @@ from boucle.foundation.files.engine import encodings
 from boucle.foundation.files.engine.table import Line
 
 DELIMITERS = (";", ",", "\t", "|")
-LONGEST_QUOTE = 300  # lines: a longer one was never closed
-SAMPLE = 60  # records by which the delimiter is chosen
-TOLD = re.compile(r"\"?sep=(.)\"?\s*$", re.IGNORECASE)  # the first line of some exports, for Excel
-FENCE = "```"  # around a list that was copied from a chat or a page of documentation
-GUARDED = re.compile(r"'[=@+\-\t\r]")  # an export's apostrophe, by which a spreadsheet runs no formula (OWASP)
+MAX_QUOTED_LINES = 300  # a longer field is treated as unclosed
+SAMPLE_SIZE = 60  # records used to detect the delimiter
+SEP_DIRECTIVE = re.compile(r"\"?sep=(.)\"?\s*$", re.IGNORECASE)  # Excel's `sep=` first line
+CODE_FENCE = "```"  # around a list pasted from a chat or documentation
+ESCAPED_FORMULA = re.compile(r"'[=@+\-\t\r]")  # apostrophe added by exports against formula injection (OWASP)
 
 
-def choose_delimiter(file: BinaryIO, encoding: str) -> str:
-    """The delimiter that the file tells, else the one that gives most records the same number of cells, and many."""
-    sample = list(islice(join_quoted(encodings.decode_lines(file, encoding)), SAMPLE))
-    told = TOLD.match(sample[0][1]) if sample else None
-    if told:
-        return told.group(1)
-    texts = [text for _, text, is_whole in sample if is_whole and text.strip() and not text.startswith(FENCE)]
+def detect_delimiter(file: BinaryIO, encoding: str) -> str:
+    """Return the declared delimiter, else the one that gives the most consistent and widest records."""
+    sample = list(islice(_iter_records(encodings.decode_lines(file, encoding)), SAMPLE_SIZE))
+    declared = SEP_DIRECTIVE.match(sample[0][1]) if sample else None
+    if declared:
+        return declared.group(1)
+    texts = [
+        text for _, text, is_complete in sample if is_complete and text.strip() and not text.startswith(CODE_FENCE)
+    ]
 
     def score(delimiter: str) -> float:
-        counts = [len(split_record(text, delimiter)) for text in texts]
+        counts = [len(_split_record(text, delimiter)) for text in texts]
         usual = max(counts, key=lambda count: (count > 1, counts.count(count), count), default=1)
         return (counts.count(usual) / len(counts)) ** 2 * log(usual) if usual > 1 else 0.0
 
@@ -40,76 +41,75 @@ def choose_delimiter(file: BinaryIO, encoding: str) -> str:
 
 
 def read_lines(file: BinaryIO, encoding: str, delimiter: str) -> Iterator[Line]:
-    """Every record with something in it, its cells without spaces at their ends."""
-    for number, text, is_whole in join_quoted(encodings.decode_lines(file, encoding), delimiter):
-        if not is_whole:
+    """Yield the non-blank records, with stripped cells."""
+    for number, text, is_complete in _iter_records(encodings.decode_lines(file, encoding), delimiter):
+        if not is_complete:
             yield Line(number, [], "quote")
-        elif text.strip() and not text.startswith(FENCE) and not (number == 1 and TOLD.match(text)):
-            yield Line(number, [unguard(cell.strip()) for cell in split_record(text, delimiter)])
+        elif text.strip() and not text.startswith(CODE_FENCE) and not (number == 1 and SEP_DIRECTIVE.match(text)):
+            yield Line(number, [_unescape_formula(cell.strip()) for cell in _split_record(text, delimiter)])
 
 
-def unguard(cell: str) -> str:
-    return cell[1:] if cell[:1] == "'" and GUARDED.match(cell) else cell
+def _unescape_formula(cell: str) -> str:
+    return cell[1:] if cell[:1] == "'" and ESCAPED_FORMULA.match(cell) else cell
 
 
-def join_quoted(physical: Iterable[str], delimiter: str = "") -> Iterator[tuple[int, str, bool]]:
-    """Records as (line, text, is whole): physical lines joined where a quote holds a line break."""
+def _iter_records(physical: Iterable[str], delimiter: str = "") -> Iterator[tuple[int, str, bool]]:
+    """Yield `(line number, text, is_complete)`, joining lines across quoted line breaks."""
     rest = iter(physical)
-    waiting: deque[str] = deque()
+    pushed_back: deque[str] = deque()
     number = 1
     while True:
-        taken = take_record(rest, waiting)
-        if taken is None:
+        first_line = _next_line(rest, pushed_back)
+        if first_line is None:
             return
-        held = [taken]
-        while has_open_quote("".join(held), delimiter) and len(held) < LONGEST_QUOTE:
-            more = take_record(rest, waiting)
+        record_lines = [first_line]
+        while _has_open_quote("".join(record_lines), delimiter) and len(record_lines) < MAX_QUOTED_LINES:
+            more = _next_line(rest, pushed_back)
             if more is None:
                 break
-            held.append(more)
-        is_whole = not has_open_quote("".join(held), delimiter)
-        if not is_whole:
-            waiting.extendleft(reversed(held[1:]))
-            held = held[:1]
-        yield number, "".join(held), is_whole
-        number += len(held)
+            record_lines.append(more)
+        is_complete = not _has_open_quote("".join(record_lines), delimiter)
+        if not is_complete:
+            pushed_back.extendleft(reversed(record_lines[1:]))
+            record_lines = record_lines[:1]
+        yield number, "".join(record_lines), is_complete
+        number += len(record_lines)
 
 
-def take_record(rest: Iterator[str], waiting: deque[str]) -> str | None:
-    return waiting.popleft() if waiting else next(rest, None)
+def _next_line(rest: Iterator[str], pushed_back: deque[str]) -> str | None:
+    return pushed_back.popleft() if pushed_back else next(rest, None)
 
 
-def has_open_quote(text: str, delimiter: str) -> bool:
-    """Whether a quoted field is still open at the end. Without a delimiter yet, an odd number of quotes says so."""
+def _has_open_quote(text: str, delimiter: str) -> bool:
+    """Return whether the text ends inside a quoted field; without a delimiter, count the quotes."""
     if '"' not in text:
         return False
     if not delimiter:
         return text.count('"') % 2 == 1
-    at = 0
-    while 0 <= at <= len(text):
-        if text.startswith('"', at):
-            at = find_end(text, at + 1)
-            if at < 0:
+    index = 0
+    while 0 <= index <= len(text):
+        if text.startswith('"', index):
+            index = _find_closing_quote(text, index + 1)
+            if index < 0:
                 return True
-        at = text.find(delimiter, at) + 1
-        if at == 0:
+        index = text.find(delimiter, index) + 1
+        if index == 0:
             return False
     return False
 
 
-def find_end(text: str, at: int) -> int:
-    """Where a quoted field that began before `at` ends, -1 when it does not."""
+def _find_closing_quote(text: str, index: int) -> int:
+    """Return the index after the closing quote, or -1."""
     while True:
-        at = text.find('"', at)
-        if at < 0:
+        index = text.find('"', index)
+        if index < 0:
             return -1
-        if not text.startswith('""', at):
-            return at + 1
-        at += 2
+        if not text.startswith('""', index):
+            return index + 1
+        index += 2
 
 
-def split_record(text: str, delimiter: str) -> list[str]:
-    """The cells of one record, as `csv` reads them."""
+def _split_record(text: str, delimiter: str) -> list[str]:
     if '"' not in text:
         return text.rstrip("\r\n").split(delimiter)
     return next(csv.reader([*text.rstrip("\r\n").splitlines(keepends=True)], delimiter=delimiter), [])

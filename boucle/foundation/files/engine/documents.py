@@ -1,7 +1,7 @@
-"""Texts of word processors as plain text with the marks of Markdown: one line for each paragraph.
+"""Extract Markdown-like text from docx and odt files, one line per paragraph.
 
-Word (ECMA-376, part 1, §17) and OpenDocument (ISO 26300) keep a text in one XML file of an archive. A part of a
-paragraph in bold or italics keeps its stars, a list its dashes, a heading its `#`, a link its address.
+Word (ECMA-376, part 1, §17) and OpenDocument (ISO 26300) store the text in one XML file of an archive. Bold, italics,
+lists, headings and link URLs are preserved.
 """
 
 import io
@@ -11,178 +11,193 @@ from collections.abc import Iterator
 from typing import BinaryIO
 from xml.etree import ElementTree
 
-from boucle.foundation.core import sentences
-from boucle.foundation.core.sentences import gettext_noop as _
+from boucle.foundation.core import errors
+from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.engine import encodings
 
-LARGEST = 64 * 1024 * 1024  # bytes of XML
-ZIP = b"PK\x03\x04"
-OTHERS = (b"%PDF", b"{\\rtf", b"\xd0\xcf\x11\xe0")  # printed pages, RTF, old Word
-SOME = 100  # signs of a text for one that none holds: a stray one is left out later
-CONTROL = re.compile("[\\x00-\\x08\\x0e-\\x1f]")  # signs that no text holds
-NO_TEXT = _(
+MAX_XML_BYTES = 64 * 1024 * 1024
+ZIP_MAGIC = b"PK\x03\x04"
+UNSUPPORTED_MAGIC = (b"%PDF", b"{\\rtf", b"\xd0\xcf\x11\xe0")  # PDF, RTF, legacy Word
+CHARACTERS_PER_CONTROL = 100  # a higher density of control characters means binary; strays are cleaned later
+CONTROL_CHARACTER = re.compile("[\\x00-\\x08\\x0e-\\x1f]")
+NO_TEXT_MESSAGE = _(
     "This file holds no text that can be read. Open it where it was made, and save it as docx, odt or plain text."
 )
-WORD = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
-RELATION = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
-TEXT = "{urn:oasis:names:tc:opendocument:xmlns:text:1.0}"
-STYLE = "{urn:oasis:names:tc:opendocument:xmlns:style:1.0}"
-FORMAT = "{urn:oasis:names:tc:opendocument:xmlns:xsl-fo-compatible:1.0}"
-OFFICE = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}"
+WORD_NS = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
+RELATION_ID = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
+TEXT_NS = "{urn:oasis:names:tc:opendocument:xmlns:text:1.0}"
+STYLE_NS = "{urn:oasis:names:tc:opendocument:xmlns:style:1.0}"
+FORMAT_NS = "{urn:oasis:names:tc:opendocument:xmlns:xsl-fo-compatible:1.0}"
+OFFICE_NS = "{urn:oasis:names:tc:opendocument:xmlns:office:1.0}"
 HREF = "{http://www.w3.org/1999/xlink}href"
-FALLBACK = "{http://schemas.openxmlformats.org/markup-compatibility/2006}Fallback"  # says a frame a second time
-HEADINGS = ("heading", "titre", "title")  # how the names of styles begin
-PASSED_OVER = {f"{TEXT}tracked-changes", f"{TEXT}note", f"{OFFICE}annotation", f"{OFFICE}annotation-end"}
+FALLBACK = "{http://schemas.openxmlformats.org/markup-compatibility/2006}Fallback"  # duplicates a text box
+HEADING_PREFIXES = ("heading", "titre", "title")  # of style names
+SKIPPED_ODT_TAGS = {
+    f"{TEXT_NS}tracked-changes",
+    f"{TEXT_NS}note",
+    f"{OFFICE_NS}annotation",
+    f"{OFFICE_NS}annotation-end",
+}
 
-Run = tuple[str, str]  # its text, and the stars around it
+Run = tuple[str, str]  # (text, emphasis markers)
 
 
 def read_text(file: BinaryIO) -> str:
-    """The text of a file: plain in any encoding, docx or odt. Raises Refusal for anything else."""
+    """Return the text of a docx, odt or plain file in any encoding; raise TranslatableError otherwise."""
     file.seek(0)
     head = file.read(4096)
-    if head.startswith(ZIP):
-        return read_archive(file)
+    if head.startswith(ZIP_MAGIC):
+        return _read_archive(file)
     encoding = encodings.detect(file).name
-    text = "" if head.startswith(OTHERS) else "".join(encodings.decode_lines(file, encoding))
-    if head.startswith(OTHERS) or len(CONTROL.findall(text[:4096])) > len(text[:4096]) / SOME:
-        raise sentences.Refusal(NO_TEXT)
+    text = "" if head.startswith(UNSUPPORTED_MAGIC) else "".join(encodings.decode_lines(file, encoding))
+    if (
+        head.startswith(UNSUPPORTED_MAGIC)
+        or len(CONTROL_CHARACTER.findall(text[:4096])) > len(text[:4096]) / CHARACTERS_PER_CONTROL
+    ):
+        raise errors.TranslatableError(NO_TEXT_MESSAGE)
     return text
 
 
-def read_archive(file: BinaryIO) -> str:
+def _read_archive(file: BinaryIO) -> str:
     try:
         with zipfile.ZipFile(file) as archive:
             names = archive.namelist()
             if "word/document.xml" in names:
-                links = read_links(archive) if "word/_rels/document.xml.rels" in names else {}
-                return join_lines(list_word_lines(parse(archive, "word/document.xml"), links))
+                links = _read_links(archive) if "word/_rels/document.xml.rels" in names else {}
+                return _join_lines(_iter_docx_lines(_parse_xml(archive, "word/document.xml"), links))
             if "content.xml" in names and archive.read("mimetype").endswith(b".text"):
-                return join_lines(list_open_lines(parse(archive, "content.xml")))
+                return _join_lines(_iter_odt_lines(_parse_xml(archive, "content.xml")))
     except (zipfile.BadZipFile, ElementTree.ParseError, KeyError, OSError, RuntimeError) as error:
-        raise sentences.Refusal(NO_TEXT) from error  # RuntimeError: a password
-    raise sentences.Refusal(NO_TEXT)
+        raise errors.TranslatableError(NO_TEXT_MESSAGE) from error  # RuntimeError: encrypted archive
+    raise errors.TranslatableError(NO_TEXT_MESSAGE)
 
 
-def parse(archive: zipfile.ZipFile, name: str) -> ElementTree.Element:
+def _parse_xml(archive: zipfile.ZipFile, name: str) -> ElementTree.Element:
     with archive.open(name) as part:
-        data = part.read(LARGEST + 1)
-    if len(data) > LARGEST or b"<!DOCTYPE" in data[:1024]:
-        raise sentences.Refusal(NO_TEXT)
+        data = part.read(MAX_XML_BYTES + 1)
+    if len(data) > MAX_XML_BYTES or b"<!DOCTYPE" in data[:1024]:
+        raise errors.TranslatableError(NO_TEXT_MESSAGE)
     return ElementTree.parse(io.BytesIO(data)).getroot()
 
 
-def join_lines(lines: Iterator[str]) -> str:
+def _join_lines(lines: Iterator[str]) -> str:
     return "\n".join(lines) + "\n"
 
 
-def read_links(archive: zipfile.ZipFile) -> dict[str, str]:
-    relations = parse(archive, "word/_rels/document.xml.rels")
+def _read_links(archive: zipfile.ZipFile) -> dict[str, str]:
+    relations = _parse_xml(archive, "word/_rels/document.xml.rels")
     return {str(each.get("Id")): str(each.get("Target")) for each in relations if each.get("TargetMode") == "External"}
 
 
-def list_word_lines(root: ElementTree.Element, links: dict[str, str]) -> Iterator[str]:
-    for element in walk(root, {FALLBACK}):
-        if element.tag != f"{WORD}p":
+def _iter_docx_lines(root: ElementTree.Element, links: dict[str, str]) -> Iterator[str]:
+    for element in _walk(root, {FALLBACK}):
+        if element.tag != f"{WORD_NS}p":
             continue
-        properties = element.find(f"{WORD}pPr")
-        style = find_value(properties, "pStyle").lower()
-        number = properties.find(f"{WORD}numPr/{WORD}numId") if properties is not None else None
-        is_listed = number.get(f"{WORD}val") != "0" if number is not None else style.startswith("listbullet")
-        mark = "# " if style.startswith(HEADINGS) else "- " if is_listed else ""
-        yield write_line(mark, list(list_word_runs(element, links)))
+        properties = element.find(f"{WORD_NS}pPr")
+        style = _get_docx_property(properties, "pStyle").lower()
+        number = properties.find(f"{WORD_NS}numPr/{WORD_NS}numId") if properties is not None else None
+        is_listed = number.get(f"{WORD_NS}val") != "0" if number is not None else style.startswith("listbullet")
+        mark = "# " if style.startswith(HEADING_PREFIXES) else "- " if is_listed else ""
+        yield _format_paragraph(mark, list(_iter_docx_runs(element, links)))
 
 
-def find_value(properties: ElementTree.Element | None, name: str) -> str:
-    found = properties.find(f"{WORD}{name}") if properties is not None else None
-    return str(found.get(f"{WORD}val", "")) if found is not None else ""
+def _get_docx_property(properties: ElementTree.Element | None, name: str) -> str:
+    found = properties.find(f"{WORD_NS}{name}") if properties is not None else None
+    return str(found.get(f"{WORD_NS}val", "")) if found is not None else ""
 
 
-def list_word_runs(parent: ElementTree.Element, links: dict[str, str]) -> Iterator[Run]:
+def _iter_docx_runs(parent: ElementTree.Element, links: dict[str, str]) -> Iterator[Run]:
     for element in parent:
-        if element.tag == f"{WORD}hyperlink":
-            runs = list(list_word_runs(element, links))
-            yield from (*runs, *list_address(runs, links.get(str(element.get(RELATION)), "")))
-        elif element.tag == f"{WORD}r":
-            properties = element.find(f"{WORD}rPr")
-            stars = "".join(stars for name, stars in (("b", "**"), ("i", "*")) if is_on(properties, name))
-            yield "".join(read_sign(sign) for sign in element), stars
-        elif element.tag in {f"{WORD}ins", f"{WORD}smartTag", f"{WORD}sdt", f"{WORD}sdtContent"}:
-            yield from list_word_runs(element, links)
+        if element.tag == f"{WORD_NS}hyperlink":
+            runs = list(_iter_docx_runs(element, links))
+            yield from (*runs, *_iter_link_suffix(runs, links.get(str(element.get(RELATION_ID)), "")))
+        elif element.tag == f"{WORD_NS}r":
+            properties = element.find(f"{WORD_NS}rPr")
+            stars = "".join(
+                stars for name, stars in (("b", "**"), ("i", "*")) if _is_property_enabled(properties, name)
+            )
+            yield "".join(_get_run_text(sign) for sign in element), stars
+        elif element.tag in {f"{WORD_NS}ins", f"{WORD_NS}smartTag", f"{WORD_NS}sdt", f"{WORD_NS}sdtContent"}:
+            yield from _iter_docx_runs(element, links)
 
 
-def is_on(properties: ElementTree.Element | None, name: str) -> bool:
-    found = properties.find(f"{WORD}{name}") if properties is not None else None
-    return found is not None and found.get(f"{WORD}val", "1") not in {"0", "false", "off"}
+def _is_property_enabled(properties: ElementTree.Element | None, name: str) -> bool:
+    found = properties.find(f"{WORD_NS}{name}") if properties is not None else None
+    return found is not None and found.get(f"{WORD_NS}val", "1") not in {"0", "false", "off"}
 
 
-def read_sign(element: ElementTree.Element) -> str:
-    if element.tag == f"{WORD}t":
+def _get_run_text(element: ElementTree.Element) -> str:
+    if element.tag == f"{WORD_NS}t":
         return element.text or ""
-    return {f"{WORD}tab": "\t", f"{WORD}br": "\n", f"{WORD}cr": "\n", f"{WORD}noBreakHyphen": "-"}.get(element.tag, "")
+    return {f"{WORD_NS}tab": "\t", f"{WORD_NS}br": "\n", f"{WORD_NS}cr": "\n", f"{WORD_NS}noBreakHyphen": "-"}.get(
+        element.tag, ""
+    )
 
 
-def list_address(runs: list[Run], address: str) -> Iterator[Run]:
-    """The address of a link whose words do not say it."""
-    if address.startswith("http") and address not in "".join(said for said, _stars in runs):
-        yield f" : {address}", ""
+def _iter_link_suffix(runs: list[Run], url: str) -> Iterator[Run]:
+    """Yield a link's URL unless its text already contains it."""
+    if url.startswith("http") and url not in "".join(content for content, _stars in runs):
+        yield f" : {url}", ""
 
 
-def list_open_lines(root: ElementTree.Element) -> Iterator[str]:
-    stars = {str(style.get(f"{STYLE}name")): read_stars(style) for style in root.iter(f"{STYLE}style")}
-    listed = {paragraph for each in root.iter(f"{TEXT}list-item") for paragraph in each.iter(f"{TEXT}p")}
-    for element in walk(root, PASSED_OVER):
-        if element.tag in {f"{TEXT}p", f"{TEXT}h"}:
-            mark = "# " if element.tag == f"{TEXT}h" else "- " if element in listed else ""
-            yield write_line(mark, list(list_open_runs(element, "", stars)))
+def _iter_odt_lines(root: ElementTree.Element) -> Iterator[str]:
+    stars = {str(style.get(f"{STYLE_NS}name")): _get_emphasis(style) for style in root.iter(f"{STYLE_NS}style")}
+    listed = {paragraph for each in root.iter(f"{TEXT_NS}list-item") for paragraph in each.iter(f"{TEXT_NS}p")}
+    for element in _walk(root, SKIPPED_ODT_TAGS):
+        if element.tag in {f"{TEXT_NS}p", f"{TEXT_NS}h"}:
+            mark = "# " if element.tag == f"{TEXT_NS}h" else "- " if element in listed else ""
+            yield _format_paragraph(mark, list(_iter_odt_runs(element, "", stars)))
 
 
-def read_stars(style: ElementTree.Element) -> str:
-    said = style.find(f"{STYLE}text-properties")
-    if said is None:
+def _get_emphasis(style: ElementTree.Element) -> str:
+    content = style.find(f"{STYLE_NS}text-properties")
+    if content is None:
         return ""
-    is_bold, is_italic = said.get(f"{FORMAT}font-weight") == "bold", said.get(f"{FORMAT}font-style") == "italic"
+    is_bold, is_italic = (
+        content.get(f"{FORMAT_NS}font-weight") == "bold",
+        content.get(f"{FORMAT_NS}font-style") == "italic",
+    )
     return "**" * is_bold + "*" * is_italic
 
 
-def list_open_runs(parent: ElementTree.Element, marks: str, stars: dict[str, str]) -> Iterator[Run]:
+def _iter_odt_runs(parent: ElementTree.Element, marks: str, stars: dict[str, str]) -> Iterator[Run]:
     yield parent.text or "", marks
     for element in parent:
-        if element.tag in {f"{TEXT}s", f"{TEXT}tab", f"{TEXT}line-break"}:
-            sign = {f"{TEXT}tab": "\t", f"{TEXT}line-break": "\n"}.get(element.tag, " ")
-            yield sign * min(int(element.get(f"{TEXT}c", "1")), 100), marks
-        elif element.tag == f"{TEXT}a":
-            runs = list(list_open_runs(element, marks, stars))
-            yield from (*runs, *list_address(runs, str(element.get(HREF, ""))))
-        elif element.tag not in PASSED_OVER:
-            own = stars.get(str(element.get(f"{TEXT}style-name")), "")
-            yield from list_open_runs(element, own or marks, stars)
+        if element.tag in {f"{TEXT_NS}s", f"{TEXT_NS}tab", f"{TEXT_NS}line-break"}:
+            sign = {f"{TEXT_NS}tab": "\t", f"{TEXT_NS}line-break": "\n"}.get(element.tag, " ")
+            yield sign * min(int(element.get(f"{TEXT_NS}c", "1")), 100), marks
+        elif element.tag == f"{TEXT_NS}a":
+            runs = list(_iter_odt_runs(element, marks, stars))
+            yield from (*runs, *_iter_link_suffix(runs, str(element.get(HREF, ""))))
+        elif element.tag not in SKIPPED_ODT_TAGS:
+            own = stars.get(str(element.get(f"{TEXT_NS}style-name")), "")
+            yield from _iter_odt_runs(element, own or marks, stars)
         yield element.tail or "", marks
 
 
-def walk(root: ElementTree.Element, passed_over: set[str]) -> Iterator[ElementTree.Element]:
+def _walk(root: ElementTree.Element, skipped: set[str]) -> Iterator[ElementTree.Element]:
     yield root
     for element in root:
-        if element.tag not in passed_over:
-            yield from walk(element, passed_over)
+        if element.tag not in skipped:
+            yield from _walk(element, skipped)
 
 
-def write_line(mark: str, runs: list[Run]) -> str:
-    """A paragraph that is in bold as a whole says nothing by it."""
+def _format_paragraph(mark: str, runs: list[Run]) -> str:
+    """Emphasis that covers the whole paragraph is dropped."""
     joined: list[Run] = []
-    for said, stars in runs:
-        if joined and (joined[-1][1] == stars or not said.strip()):
-            joined[-1] = (joined[-1][0] + said, joined[-1][1])
-        elif said:
-            joined.append((said, stars))
-    line = "".join(map(star, joined) if len(joined) > 1 else (said for said, _stars in joined)).strip()
+    for content, stars in runs:
+        if joined and (joined[-1][1] == stars or not content.strip()):
+            joined[-1] = (joined[-1][0] + content, joined[-1][1])
+        elif content:
+            joined.append((content, stars))
+    line = "".join(map(_format_run, joined) if len(joined) > 1 else (content for content, _stars in joined)).strip()
     return mark + line if line and not line.startswith(("- ", "#", "• ", "→")) else line
 
 
-def star(run: Run) -> str:
-    said, stars = run
-    bare = said.strip()
+def _format_run(run: Run) -> str:
+    content, stars = run
+    bare = content.strip()
     if not stars or not bare:
-        return said
-    before, after = said[: len(said) - len(said.lstrip())], said[len(said.rstrip()) :]
+        return content
+    before, after = content[: len(content) - len(content.lstrip())], content[len(content.rstrip()) :]
     return f"{before}{stars}{bare}{stars[::-1]}{after}"

@@ -1,7 +1,7 @@
-"""Bytes as text, without asking anybody how they were saved.
+"""Detect a text file's encoding and decode it.
 
-A mark decides; then UTF-16 by its zeros; then UTF-8, with the few letters that were pasted from elsewhere; then
-Windows-1252, which Excel, Notepad and Word write here; then old Macs and DOS.
+In order: a BOM; UTF-16 by its zero bytes; UTF-8, tolerating a few pasted Windows bytes; Windows-1252, which Excel,
+Notepad and Word write in Western Europe; Mac Roman and DOS.
 """
 
 import codecs
@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import BinaryIO
 
-MARKS = (
+BOMS = (
     (codecs.BOM_UTF8, "utf-8-sig"),
     (codecs.BOM_UTF32_LE, "utf-32"),
     (codecs.BOM_UTF32_BE, "utf-32"),
@@ -19,19 +19,19 @@ MARKS = (
     (codecs.BOM_UTF16_BE, "utf-16"),
 )
 WINDOWS = "cp1252"
-OTHERS = ("mac_roman", "cp850")
-BLOCK = 256 * 1024
-PLAUSIBLE = frozenset("éèàêçôûîâùëïüöäœæÉÈÀÊÇÔÎÂËÏÜÖŒßñáíóúãõ’‘“”«»°–—€…•·²³©®\u00a0")
-USUAL = frozenset("éèàêçôûîâùëïœ’«»° ")
-ENOUGH = 0.8  # of the signs above 127 that Windows-1252 must explain
-STRAY = re.compile("[\udc80-\udcff]")
-# Python keeps a byte that is no UTF-8 as a lone surrogate: here is the letter that Windows meant by it.
+LEGACY_ENCODINGS = ("mac_roman", "cp850")
+CHUNK_BYTES = 256 * 1024
+PLAUSIBLE_CHARACTERS = frozenset("éèàêçôûîâùëïüöäœæÉÈÀÊÇÔÎÂËÏÜÖŒßñáíóúãõ’‘“”«»°–—€…•·²³©®\u00a0")
+COMMON_CHARACTERS = frozenset("éèàêçôûîâùëïœ’«»° ")
+MIN_WINDOWS_SHARE = 0.8  # of non-ASCII bytes that must be plausible
+STRAY_BYTE = re.compile("[\udc80-\udcff]")
+# Maps the lone surrogates that `surrogateescape` makes of invalid bytes to Windows-1252 characters.
 FROM_WINDOWS = {0xDC00 + byte: bytes([byte]).decode(WINDOWS, "replace") for byte in range(0x80, 0x100)}
 
 
 @dataclass(frozen=True)
 class Encoding:
-    """`strays`: letters of a UTF-8 file that are none, and are read as Windows-1252; `line` and `word`: the first."""
+    """`strays` counts invalid UTF-8 bytes read as Windows-1252; `line` and `word` locate the first."""
 
     name: str
     strays: int = 0
@@ -40,16 +40,16 @@ class Encoding:
 
 
 def detect(file: BinaryIO) -> Encoding:
-    """How a text was saved; the file is read from its beginning, and left there."""
+    """Detect the encoding, and rewind the file."""
     file.seek(0)
-    sample = file.read(BLOCK)
-    marked = next((name for mark, name in MARKS if sample.startswith(mark)), "") or by_zeros(sample)
-    encoding = Encoding(marked) if marked not in ("", "utf-8-sig") else by_letters(file, marked or "utf-8")
+    sample = file.read(CHUNK_BYTES)
+    marked = next((name for mark, name in BOMS if sample.startswith(mark)), "") or _detect_utf16(sample)
+    encoding = Encoding(marked) if marked not in ("", "utf-8-sig") else _detect_utf8_or_legacy(file, marked or "utf-8")
     file.seek(0)
     return encoding
 
 
-def by_zeros(sample: bytes) -> str:
+def _detect_utf16(sample: bytes) -> str:
     """In UTF-16 every second byte of a Latin text is zero."""
     half = max(1, len(sample) // 2)
     if sample[1::2].count(0) > 0.4 * half:
@@ -57,60 +57,64 @@ def by_zeros(sample: bytes) -> str:
     return "utf-16-be" if sample[0::2].count(0) > 0.4 * half else ""
 
 
-def by_letters(file: BinaryIO, name: str) -> Encoding:
-    """UTF-8 where most letters above 127 are; a whole file is looked at, a block at a time."""
+def _detect_utf8_or_legacy(file: BinaryIO, name: str) -> Encoding:
+    """Scan the whole file; choose UTF-8 if most non-ASCII characters are valid in it."""
     strays, letters, lines, first = 0, 0, 1, (0, "")
     foreign = bytearray()
     decoder = codecs.getincrementaldecoder("utf-8")("surrogateescape")
     file.seek(0)
-    while block := file.read(BLOCK):
-        text = decoder.decode(block)
+    while chunk := file.read(CHUNK_BYTES):
+        text = decoder.decode(chunk)
         if not text.isascii():
             letters += len(text) - len(text.encode("ascii", "ignore"))
-            if met := STRAY.search(text):
-                first = first if strays else (lines + text.count("\n", 0, met.start()), word_at(text, met.start()))
-                strays += len(STRAY.findall(text))
-                foreign += block if len(foreign) < BLOCK else b""
+            if match := STRAY_BYTE.search(text):
+                first = (
+                    first
+                    if strays
+                    else (lines + text.count("\n", 0, match.start()), _extract_word(text, match.start()))
+                )
+                strays += len(STRAY_BYTE.findall(text))
+                foreign += chunk if len(foreign) < CHUNK_BYTES else b""
         lines += text.count("\n")
     if not strays or letters > 2 * strays:
         return Encoding(name, strays, *first)
-    return Encoding(by_signs(bytes(foreign)))
+    return Encoding(_detect_legacy(bytes(foreign)))
 
 
-def word_at(text: str, at: int) -> str:
-    """The word around a letter, as Windows meant it."""
-    before = re.search(r"[^\W\d]*\Z", text[max(0, at - 30) : at])
-    after = re.match(r"[^\s;,\t|\"]*", text[at : at + 30])
+def _extract_word(text: str, index: int) -> str:
+    """Return the word around an index, with stray bytes read as Windows-1252."""
+    before = re.search(r"[^\W\d]*\Z", text[max(0, index - 30) : index])
+    after = re.match(r"[^\s;,\t|\"]*", text[index : index + 30])
     return ((before.group() if before else "") + (after.group() if after else "")).translate(FROM_WINDOWS)
 
 
-def by_signs(sample: bytes) -> str:
-    """Windows-1252 when it makes sense of the signs above 127, else whichever encoding makes more of them."""
-    signs = bytes(byte for byte in sample if byte > 0x7F)
+def _detect_legacy(sample: bytes) -> str:
+    """Choose Windows-1252 if the non-ASCII bytes are plausible in it, else the best-fitting encoding."""
+    high_bytes = bytes(byte for byte in sample if byte > 0x7F)
 
     def share(encoding: str, expected: frozenset[str]) -> float:
-        return sum(sign in expected for sign in signs.decode(encoding, "replace")) / max(1, len(signs))
+        return sum(char in expected for char in high_bytes.decode(encoding, "replace")) / max(1, len(high_bytes))
 
-    if share(WINDOWS, PLAUSIBLE) >= ENOUGH:
+    if share(WINDOWS, PLAUSIBLE_CHARACTERS) >= MIN_WINDOWS_SHARE:
         return WINDOWS
-    return max((WINDOWS, *OTHERS), key=lambda encoding: share(encoding, USUAL))
+    return max((WINDOWS, *LEGACY_ENCODINGS), key=lambda encoding: share(encoding, COMMON_CHARACTERS))
 
 
 def decode_lines(file: BinaryIO, encoding: str) -> Iterator[str]:
-    """The lines of a file, each with one line feed whatever it had; the caller closes the file."""
+    """Yield decoded lines with normalized line endings; the caller closes the file."""
     is_utf8 = encoding.startswith("utf-8")
     letters = codecs.getincrementaldecoder(encoding)("surrogateescape" if is_utf8 else "replace")
     decoder = io.IncrementalNewlineDecoder(letters, translate=True)
     file.seek(0)
     rest = ""
     while True:
-        block = file.read(BLOCK)
-        text = str(decoder.decode(block, final=not block))
-        if is_utf8 and not text.isascii() and STRAY.search(text):
+        chunk = file.read(CHUNK_BYTES)
+        text = str(decoder.decode(chunk, final=not chunk))
+        if is_utf8 and not text.isascii() and STRAY_BYTE.search(text):
             text = text.translate(FROM_WINDOWS)
-        *whole, rest = (rest + text).split("\n")
-        yield from (line + "\n" for line in whole)
-        if not block:
+        *complete_lines, rest = (rest + text).split("\n")
+        yield from (line + "\n" for line in complete_lines)
+        if not chunk:
             break
     if rest:
         yield rest

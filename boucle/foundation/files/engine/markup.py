@@ -1,4 +1,4 @@
-"""Places of a KML file, tables that a site calls “Excel” and writes as HTML, and texts with tags in them."""
+"""Parse KML and HTML tables (which some sites export as “Excel”), and strip HTML tags."""
 
 import re
 from collections.abc import Iterator
@@ -7,8 +7,8 @@ from html.parser import HTMLParser
 from typing import Any
 from xml.etree import ElementTree
 
-from boucle.foundation.files.engine import features
-from boucle.foundation.files.engine.table import Line, Unreadable
+from boucle.foundation.files.engine import geojson
+from boucle.foundation.files.engine.table import Line, UnreadableFileError
 
 TAG = re.compile(r"</?[a-zA-Z][^<>]*>")
 BREAK = re.compile(r"<br\s*/?>|</(?:p|div|li|h\d|tr)>", re.IGNORECASE)
@@ -17,7 +17,7 @@ GEOMETRIES = frozenset({"Point", "LineString", "Polygon"})
 
 
 def strip_tags(value: str) -> str:
-    """A text without its HTML; a line stays a line."""
+    """Remove HTML, preserving line breaks."""
     if "<" not in value and "&" not in value:
         return value
     if not TAG.search(value):
@@ -26,60 +26,60 @@ def strip_tags(value: str) -> str:
     return re.sub(r"\s*\n\s*\n\s*", "\n\n", plain).strip()
 
 
-def read_kml(content: bytes) -> list[dict[str, str]]:
-    """The placemarks, each with the name of its folder as category. Raises Unreadable."""
-    if b"<!ENTITY" in content:  # no map writes any, and they can be made to fill the memory
-        raise Unreadable("xml")
+def parse_kml(content: bytes) -> list[dict[str, str]]:
+    """Return the placemarks, with their folder's name as default category. Raise UnreadableFileError."""
+    if b"<!ENTITY" in content:  # entity expansion attack; real maps declare none
+        raise UnreadableFileError("xml")
     try:
         root = ElementTree.fromstring(content)
     except ElementTree.ParseError as error:
-        raise Unreadable("xml") from error
-    return [read_placemark(placemark, folder) for placemark, folder in list_placemarks(root, "")]
+        raise UnreadableFileError("xml") from error
+    return [_parse_placemark(placemark, folder) for placemark, folder in _iter_placemarks(root, "")]
 
 
-def list_placemarks(element: ElementTree.Element, folder: str) -> Iterator[tuple[ElementTree.Element, str]]:
+def _iter_placemarks(element: ElementTree.Element, folder: str) -> Iterator[tuple[ElementTree.Element, str]]:
     for child in element:
-        kind = local_name(child)
+        kind = _local_name(child)
         if kind == "Placemark":
             yield child, folder
         elif kind in ("Document", "Folder"):
-            named = next((each.text or "" for each in child if local_name(each) == "name"), "")
-            yield from list_placemarks(child, named.strip() if kind == "Folder" else folder)
+            folder_name = next((each.text or "" for each in child if _local_name(each) == "name"), "")
+            yield from _iter_placemarks(child, folder_name.strip() if kind == "Folder" else folder)
 
 
-def read_placemark(placemark: ElementTree.Element, folder: str) -> dict[str, str]:
+def _parse_placemark(placemark: ElementTree.Element, folder: str) -> dict[str, str]:
     cells: dict[str, Any] = {"id": placemark.get("id")}
     geometry: dict[str, Any] | None = None
     for element in placemark.iter():
-        kind = local_name(element)
+        kind = _local_name(element)
         if kind in ("name", "description", "address", "phoneNumber") and element.text:
             cells.setdefault(kind, strip_tags(element.text.strip()))
         elif kind == "SimpleData":
             cells.setdefault(element.get("name", ""), strip_tags(element.text or ""))
         elif kind == "Data":
-            said = next((each.text for each in element if local_name(each) == "value"), None)
-            cells.setdefault(element.get("name", ""), strip_tags(said or ""))
+            data_value = next((each.text for each in element if _local_name(each) == "value"), None)
+            cells.setdefault(element.get("name", ""), strip_tags(data_value or ""))
         elif kind in GEOMETRIES and geometry is None:
-            geometry = read_geometry(element, kind)
-    lat, lon = features.find_point(geometry)
-    cells = {**cells, "category": cells.get("category") or folder, features.LAT: lat, features.LON: lon}
+            geometry = _parse_geometry(element, kind)
+    lat, lon = geojson.find_point(geometry)
+    cells = {**cells, "category": cells.get("category") or folder, geojson.LAT: lat, geojson.LON: lon}
     return {name: value.strip() for name, value in cells.items() if name and value and value.strip()}
 
 
-def read_geometry(element: ElementTree.Element, kind: str) -> dict[str, Any]:
-    """As GeoJSON writes it: KML has longitude, latitude and height between spaces."""
-    written = next((each.text or "" for each in element.iter() if local_name(each) == "coordinates"), "")
-    points = [[float(lon), float(lat)] for lon, lat in POINT.findall(written)]
+def _parse_geometry(element: ElementTree.Element, kind: str) -> dict[str, Any]:
+    """Convert KML's space-separated `lon,lat,alt` tuples to a GeoJSON geometry."""
+    raw = next((each.text or "" for each in element.iter() if _local_name(each) == "coordinates"), "")
+    points = [[float(lon), float(lat)] for lon, lat in POINT.findall(raw)]
     coordinates: Any = {"Point": points[:1] and points[0], "LineString": points, "Polygon": [points]}[kind]
     return {"type": kind, "coordinates": coordinates}
 
 
-def local_name(element: ElementTree.Element) -> str:
+def _local_name(element: ElementTree.Element) -> str:
     return element.tag.rpartition("}")[2]
 
 
-class TableReader(HTMLParser):
-    """Collects the cells of the rows of a page."""
+class TableParser(HTMLParser):
+    """Collect the cells of a page's table rows."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -104,8 +104,8 @@ class TableReader(HTMLParser):
             self.rows[-1][-1] += data
 
 
-def read_html(text: str) -> Iterator[Line]:
-    reader = TableReader()
+def parse_html_table(text: str) -> Iterator[Line]:
+    reader = TableParser()
     reader.feed(text)
     for number, row in enumerate(reader.rows, start=1):
         cells = [cell.strip() for cell in row]

@@ -1,13 +1,13 @@
-"""What a file becomes: columns, rows with their lines, and notes on what was understood."""
+"""Parsed tables, with their rows, notes and errors."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from boucle.foundation.core import sentences
-from boucle.foundation.core.sentences import gettext_noop as _
+from boucle.foundation.core import errors
+from boucle.foundation.core.errors import gettext_noop as _
 
-REFUSALS = {
+ERROR_MESSAGES = {
     "empty": _("The file is empty: it needs a first line with the names of the columns, then a line for each thing."),
     "columns": _("Only one column can be seen in this file. In your spreadsheet, choose “Save as”, then CSV or xlsx."),
     "binary": _("This file holds no list: bring a spreadsheet (xlsx, xls, ods), CSV, GeoJSON or KML."),
@@ -21,29 +21,29 @@ REFUSALS = {
 }
 
 
-class Unreadable(sentences.Refusal):
-    """A file that is no table. `code` is a key of REFUSALS; `gettext(error.sentence) % error.values` says it."""
+class UnreadableFileError(errors.TranslatableError):
+    """The file holds no readable table; `code` is a key of `ERROR_MESSAGES`."""
 
     def __init__(self, code: str, **values: object) -> None:
-        super().__init__(REFUSALS[code], **values)
+        super().__init__(ERROR_MESSAGES[code], **values)
         self.code = code
 
 
 @dataclass(frozen=True)
 class Note:
-    """Something that was understood, or left out, while reading: `gettext(note.sentence) % note.values`."""
+    """Something inferred or skipped while parsing; display it as `gettext(note.message) % note.values`."""
 
     code: str
-    sentence: str
+    message: str
     values: Mapping[str, Any] = field(default_factory=dict)
 
     def __str__(self) -> str:
-        return self.sentence % self.values
+        return self.message % self.values
 
 
 @dataclass(frozen=True)
 class Line:
-    """Cells as they stand side by side, before anybody knows what their columns are called."""
+    """A line's cells, before the columns are named."""
 
     number: int
     cells: list[str]
@@ -52,10 +52,9 @@ class Line:
 
 @dataclass(frozen=True)
 class Row:
-    """One row: its line in the file (its place in a list for maps), and its cells by column, without empty ones.
+    """A row's line number (its position, for map data) and non-empty cells by column.
 
-    `problem`: "quote" (one that never closes), "cells" (more than there are columns), "json" (a line that is cut
-    short), "empty", or "".
+    `problem` is "quote" (unclosed), "cells" (too many), "json" (truncated line), "empty" or "".
     """
 
     line: int
@@ -65,13 +64,13 @@ class Row:
 
 @dataclass(frozen=True)
 class Table:
-    """`notes` grows while `rows` are read: they are read once, and hold only the row being read."""
+    """`rows` is a one-pass iterator; `notes` grows as it is consumed."""
 
     columns: list[str]
     rows: Iterator[Row]
     notes: list[Note] = field(default_factory=list)
-    encoding: str = ""  # of a text
-    delimiter: str = ""  # of CSV
-    licence: str = ""  # what the file itself says of its rights
-    sheet: str = ""  # of a workbook: the one that was read
-    sheets: tuple[str, ...] = ()  # and all that hold something
+    encoding: str = ""  # text files only
+    delimiter: str = ""  # CSV only
+    licence: str = ""  # as declared in the file
+    worksheet: str = ""  # the one that was read
+    worksheets: tuple[str, ...] = ()  # all non-empty ones

@@ -1,4 +1,4 @@
-"""Workbooks of Excel and LibreOffice: the sheet that is a list, its cells as text."""
+"""Choose a worksheet of an Excel or LibreOffice workbook and read its cells as text."""
 
 import datetime
 import re
@@ -10,44 +10,45 @@ from typing import Any, BinaryIO
 
 import python_calamine as calamine
 
-from boucle.foundation.files.engine.table import Line, Unreadable
+from boucle.foundation.files.engine.table import Line, UnreadableFileError
 
-LOOKED_AT = 200  # rows by which sheets are compared
-LOCKED = "EncryptedPackage".encode("utf-16-le")  # what Excel calls a workbook with a password (MS-OFFCRYPTO, 2.3.4)
-NO_RESULT = re.compile(rb"</f>(?:<v\s*/>|<v></v>)?</c>")  # a formula that no spreadsheet has computed
-SCANNED = 1 << 20  # bytes of a sheet in which such formulas are looked for
+SAMPLE_ROWS = 200
+ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")  # MS-OFFCRYPTO, 2.3.4
+UNCOMPUTED_FORMULA = re.compile(rb"</f>(?:<v\s*/>|<v></v>)?</c>")
+FORMULA_SCAN_BYTES = 1 << 20  # per worksheet
 
 
 @dataclass(frozen=True)
-class Sheet:
-    """`others`: names of the sheets that hold something, in the workbook's order."""
+class Worksheet:
+    """`others` names the non-empty worksheets, in workbook order."""
 
     name: str
     others: tuple[str, ...]
     lines: Iterator[Line]
 
 
-def read_sheet(file: BinaryIO, wanted: str = "") -> Sheet:
-    """The sheet that was asked for, else the one that looks most like a list. Raises Unreadable."""
+def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
+    """Return the requested worksheet, else the most list-like one. Raise UnreadableFileError."""
     file.seek(0)
     try:
         with calamine.load_workbook(file) as workbook:
-            return choose_sheet(workbook, wanted)
+            return _choose_worksheet(workbook, wanted)
     except calamine.PasswordError as error:
-        raise Unreadable("password") from error
-    except Unreadable:
+        raise UnreadableFileError("password") from error
+    except UnreadableFileError:
         raise
     except (calamine.CalamineError, OSError, ValueError) as error:
-        raise Unreadable("password" if is_locked(file) else "damaged") from error
+        raise UnreadableFileError("password" if _is_encrypted(file) else "damaged") from error
 
 
-def is_locked(file: BinaryIO) -> bool:
+def _is_encrypted(file: BinaryIO) -> bool:
     file.seek(0)
-    return any(LOCKED in block for block in iter(lambda: file.read(1 << 20), b""))  # names do not cross blocks
+    # Stream names do not span blocks.
+    return any(ENCRYPTION_MARKER in block for block in iter(lambda: file.read(1 << 20), b""))
 
 
-def lacks_results(file: BinaryIO) -> bool:
-    """Whether formulas were written by a program, which leaves their results to the spreadsheet."""
+def has_uncomputed_formulas(file: BinaryIO) -> bool:
+    """Programs write formulas without results, leaving them to the spreadsheet."""
     file.seek(0)
     if not zipfile.is_zipfile(file):
         return False
@@ -55,65 +56,65 @@ def lacks_results(file: BinaryIO) -> bool:
         for name in archive.namelist():
             if name.startswith("xl/worksheets/") and name.endswith(".xml"):
                 with archive.open(name) as sheet:
-                    if NO_RESULT.search(sheet.read(SCANNED)):
+                    if UNCOMPUTED_FORMULA.search(sheet.read(FORMULA_SCAN_BYTES)):
                         return True
     return False
 
 
-def choose_sheet(workbook: calamine.CalamineWorkbook, wanted: str) -> Sheet:
+def _choose_worksheet(workbook: calamine.CalamineWorkbook, wanted: str) -> Worksheet:
     hidden = {sheet.name for sheet in workbook.sheets_metadata if sheet.visible != calamine.SheetVisibleEnum.Visible}
     names = [sheet.name for sheet in workbook.sheets_metadata if sheet.typ == calamine.SheetTypeEnum.WorkSheet]
     if wanted:
         matching = [name for name in names if name.casefold() == wanted.strip().casefold()]
         if not matching:
-            raise Unreadable("sheet", sheet=wanted, sheets=", ".join(names))
-        return Sheet(matching[0], tuple(names), read_cells(workbook.get_sheet_by_name(matching[0])))
-    sizes = {name: weigh(workbook.get_sheet_by_name(name)) for name in names}
-    filled = [name for name in names if sizes[name]]
+            raise UnreadableFileError("sheet", sheet=wanted, sheets=", ".join(names))
+        return Worksheet(matching[0], tuple(names), _iter_lines(workbook.get_sheet_by_name(matching[0])))
+    scores = {name: _score_worksheet(workbook.get_sheet_by_name(name)) for name in names}
+    filled = [name for name in names if scores[name]]
     if not filled:
-        raise Unreadable("empty")
-    best = max(filled, key=lambda name: (name not in hidden, sizes[name]))
-    return Sheet(best, tuple(filled), read_cells(workbook.get_sheet_by_name(best)))
+        raise UnreadableFileError("empty")
+    best = max(filled, key=lambda name: (name not in hidden, scores[name]))
+    return Worksheet(best, tuple(filled), _iter_lines(workbook.get_sheet_by_name(best)))
 
 
-def weigh(sheet: calamine.CalamineSheet) -> int:
-    """How much of a list a sheet is: its rows of text with as many cells as most, by their cells."""
-    counts = [sum(isinstance(cell, str) and bool(cell.strip()) for cell in row) for row in peek(sheet)]
+def _score_worksheet(sheet: calamine.CalamineSheet) -> int:
+    """Score how list-like a worksheet is: rows with the usual number of text cells, times that number."""
+    counts = [sum(isinstance(cell, str) and bool(cell.strip()) for cell in row) for row in _sample_rows(sheet)]
     usual = max(counts, key=lambda count: (count > 1, counts.count(count), count), default=0)
-    alike = sum(count >= max(1, usual - 1) for count in counts)
-    return alike * min(usual, 8) * (2 if sheet.height > LOOKED_AT else 1)
+    regular_rows = sum(count >= max(1, usual - 1) for count in counts)
+    return regular_rows * min(usual, 8) * (2 if sheet.height > SAMPLE_ROWS else 1)
 
 
-def peek(sheet: calamine.CalamineSheet) -> Sequence[list[Any]]:
-    return list(islice(sheet.iter_rows(), LOOKED_AT)) if sheet.height else []
+def _sample_rows(sheet: calamine.CalamineSheet) -> Sequence[list[Any]]:
+    return list(islice(sheet.iter_rows(), SAMPLE_ROWS)) if sheet.height else []
 
 
-def read_cells(sheet: calamine.CalamineSheet) -> Iterator[Line]:
-    """Rows with something in them; a cell merged over several rows says the same on each."""
+def _iter_lines(sheet: calamine.CalamineSheet) -> Iterator[Line]:
+    """Yield non-empty rows, repeating vertically merged cells."""
     if not sheet.height:
         return
-    begun, left = sheet.start or (0, 0)
+    top, left = sheet.start or (0, 0)
     merged = {
-        (row - begun, first[1] - left): first[0] - begun
+        (row - top, first[1] - left): first[0] - top
         for first, last in sheet.merged_cell_ranges or []
         if first[1] == last[1]
         for row in range(first[0] + 1, last[0] + 1)
     }
     above: dict[int, str] = {}
-    for place, row in enumerate(sheet.iter_rows()):
-        cells = [write_cell(cell) for cell in row]
+    for index, row in enumerate(sheet.iter_rows()):
+        cells = [_format_cell(cell) for cell in row]
         if merged:
             for column, cell in enumerate(cells):
-                if (place, column) in merged:
+                if (index, column) in merged:
                     cells[column] = above.get(column, "")
                 else:
                     above[column] = cell
         if any(cells):
-            yield Line(begun + place + 1, cells)
+            yield Line(top + index + 1, cells)
 
 
-def write_cell(value: Any) -> str:
-    """A cell as text: whole numbers without a point, days as 2026-12-31, hours as 09:30."""
+def _format_cell(value: Any) -> str:
+    """Format as text: integers without a point, dates as 2026-12-31, times as 09:30."""
     if isinstance(value, str):
         return value.strip()
     if isinstance(value, bool):

@@ -1,42 +1,43 @@
-"""The only writers of `state`: each locks the row, checks the rule, writes the new state and one transition, in one
-transaction. Callers say `from boucle.foundation.lifecycle import actions as lifecycle` and `lifecycle.publish(…)`.
+"""The only writers of `state`: each locks the row, checks the rule and records a transition, atomically.
+
+Callers import this package as `lifecycle`.
 """
 
 from boucle.foundation.lifecycle.actions.archive import archive, merge, restore, undo_archive, withdraw
+from boucle.foundation.lifecycle.actions.claim import claim, release_claim
 from boucle.foundation.lifecycle.actions.contact import (
     ContactDetails,
-    keep_contacts,
-    note_reading,
+    access_contacts,
+    log_contact_access,
     purge_contacts,
-    read_contacts,
+    renew_retention,
     save_contact,
 )
 from boucle.foundation.lifecycle.actions.decide import publish, reject, return_to_author, verify
 from boucle.foundation.lifecycle.actions.erase import erase
-from boucle.foundation.lifecycle.actions.hold import hold, release
-from boucle.foundation.lifecycle.actions.link import link
-from boucle.foundation.lifecycle.actions.propose import Proposed, propose
+from boucle.foundation.lifecycle.actions.link import create_link
+from boucle.foundation.lifecycle.actions.propose import ProposalResult, propose
 from boucle.foundation.lifecycle.actions.revise import revise
-from boucle.foundation.lifecycle.actions.route import ask, climb, route
+from boucle.foundation.lifecycle.actions.route import assign, escalate, route
 
 __all__ = [
     "ContactDetails",
-    "Proposed",
+    "ProposalResult",
+    "access_contacts",
     "archive",
-    "ask",
-    "climb",
+    "assign",
+    "claim",
+    "create_link",
     "erase",
-    "hold",
-    "keep_contacts",
-    "link",
+    "escalate",
+    "log_contact_access",
     "merge",
-    "note_reading",
     "propose",
     "publish",
     "purge_contacts",
-    "read_contacts",
     "reject",
-    "release",
+    "release_claim",
+    "renew_retention",
     "restore",
     "return_to_author",
     "revise",

@@ -1,4 +1,4 @@
-"""Personal data: written apart, read with a trace, purged on its date."""
+"""Save personal data, log access to it and purge it after its retention date."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -14,15 +14,13 @@ from boucle.foundation.lifecycle.enums import Purpose, State
 from boucle.foundation.lifecycle.models import Contact, ContactReading, Contribution
 from boucle.foundation.situations.models import Situation
 
-KEPT_AFTER_SITUATION = timedelta(days=90)
-KEPT_WITHOUT_SITUATION = timedelta(days=400)
-HELD = date.max  # the retention date of a contact whose request is still open
+RETENTION_AFTER_SITUATION = timedelta(days=90)
+RETENTION_WITHOUT_SITUATION = timedelta(days=400)
+RETAIN_INDEFINITELY = date.max  # the retention date of a contact whose request is still open
 
 
 @dataclass(frozen=True)
 class ContactDetails:
-    """What somebody gives so that they can be reached."""
-
     name: str = ""
     email: str = ""
     phone: str = ""
@@ -32,15 +30,15 @@ class ContactDetails:
         return bool(self.email or self.phone or self.name)
 
 
-def keep_until(contribution: Contribution | None) -> date:
-    """Three months after the end of the situation; while it lasts, three months after its next review."""
+def compute_retention_date(contribution: Contribution | None) -> date:
+    """Return 90 days after the situation's end or next review; without a situation, 400 days from today."""
     situation = contribution.situation if contribution else None
-    return clock.today() + KEPT_WITHOUT_SITUATION if situation is None else _get_retention_date(situation)
+    return clock.today() + RETENTION_WITHOUT_SITUATION if situation is None else _get_retention_date(situation)
 
 
 def update_retention(*, situation: Situation) -> None:
-    """After a situation closes or reopens. Contacts that are held for an open request stay held."""
-    contacts = Contact.objects.filter(contribution__situation=situation).exclude(keep_until=HELD)
+    """Recompute retention when a situation closes or reopens, except for contacts of open requests."""
+    contacts = Contact.objects.filter(contribution__situation=situation).exclude(keep_until=RETAIN_INDEFINITELY)
     contacts.update(keep_until=_get_retention_date(situation))
 
 
@@ -48,7 +46,7 @@ def _get_retention_date(situation: Situation) -> date:
     end = (
         timezone.localdate(situation.closed_at) if situation.closed_at else max(situation.end_review_on, clock.today())
     )
-    return end + KEPT_AFTER_SITUATION
+    return end + RETENTION_AFTER_SITUATION
 
 
 @transaction.atomic(savepoint=False)
@@ -59,64 +57,61 @@ def save_contact(
     details: ContactDetails,
     known: Contact | None = None,
 ) -> Contact | None:
-    """One contact per purpose and contribution; nothing is written when nothing was given. `known`: the one that these
-    details take the place of."""
+    """Update `known` or the existing author contact, else create one; do nothing if `details` is empty."""
     if not details:
         return None
     contact = known
     if contact is None and contribution is not None and purpose == Purpose.AUTHOR:
         contact = contribution.contacts.filter(purpose=purpose).first()
-    return write(contact or new_contact(contribution, purpose), details)
+    return save_details(contact or build_contact(contribution, purpose), details)
 
 
-def new_contact(contribution: Contribution | None, purpose: Purpose) -> Contact:
+def build_contact(contribution: Contribution | None, purpose: Purpose) -> Contact:
     return Contact(contribution=contribution, purpose=purpose, consent_at=clock.now())
 
 
-def write(contact: Contact, details: ContactDetails) -> Contact:
-    contact.name, contact.email, contact.phone = details.name, text.clean_address(details.email), details.phone
+def save_details(contact: Contact, details: ContactDetails) -> Contact:
+    contact.name, contact.email, contact.phone = details.name, text.clean_email(details.email), details.phone
     contact.street = details.street
-    contact.keep_until = keep_until(contact.contribution)
+    contact.keep_until = compute_retention_date(contact.contribution)
     contact.save()
     return contact
 
 
 @transaction.atomic
-def read_contacts(*, contribution: Contribution, reader: User) -> list[Contact]:
-    """The contacts of a fiche, for somebody who may see them; the reading is noted.
-
-    Raises rules.NotAllowed outside the reader's scope.
-    """
+def access_contacts(*, contribution: Contribution, reader: User) -> list[Contact]:
+    """Return a contribution's contacts and log the access; raise ForbiddenError outside the reader's scope."""
     if not rules.can_read_contact(contribution, reader):
-        raise rules.NotAllowed(rules.outside_sentence())
+        raise rules.ForbiddenError(rules.get_out_of_scope_message())
     contacts = list(contribution.contacts.all())
-    note_reading(contacts=contacts, reader=reader)
+    log_contact_access(contacts=contacts, reader=reader)
     return contacts
 
 
-def note_reading(*, contacts: Iterable[Contact], reader: User) -> None:
-    """One line for each person whose details are shown, for a page whose own rules said that its reader may see them.
-    One query, however many people."""
+def log_contact_access(*, contacts: Iterable[Contact], reader: User) -> None:
+    """Log access in one query; the caller has already checked permissions."""
     now = clock.now()
     ContactReading.objects.bulk_create(ContactReading(contact=contact, reader=reader, at=now) for contact in contacts)
 
 
 @transaction.atomic(savepoint=False)
-def keep_contacts(*, contacts: Iterable[Contact]) -> None:
-    """Somebody checked them: those of no contribution are kept as long again from today on."""
+def renew_retention(*, contacts: Iterable[Contact]) -> None:
+    """Restart the retention period of the contacts that belong to no contribution."""
     ids = [contact.pk for contact in contacts if contact.contribution_id is None]
-    Contact.objects.filter(pk__in=ids).update(keep_until=keep_until(None))
+    Contact.objects.filter(pk__in=ids).update(keep_until=compute_retention_date(None))
 
 
 @transaction.atomic
 def purge_contacts() -> int:
-    """Deletes what has passed its date, but for the author of what is still public: who was invited to a consultation
-    is not kept for as long as it can be read. Returns how many were deleted."""
-    over = Contact.objects.filter(keep_until__lt=clock.today()).exclude(
+    """Delete expired contacts and return how many.
+
+    Only authors of published contributions outside closed situations are spared, not a consultation's invitees.
+    """
+    expired = Contact.objects.filter(keep_until__lt=clock.today()).exclude(
         purpose=Purpose.AUTHOR,
         contribution__state=State.PUBLISHED,
         contribution__situation__closed_at__isnull=True,
     )
-    count = over.count()
-    over.delete()
+    count = expired.count()
+    expired.delete()
     return count

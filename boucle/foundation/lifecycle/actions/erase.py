@@ -1,4 +1,4 @@
-"""Erase: the author has everything deleted; the history keeps its lines, which hold no content."""
+"""Erase a contribution at its author's request; its history, which holds no content, remains."""
 
 from django.db import transaction
 
@@ -11,18 +11,18 @@ from boucle.foundation.lifecycle.models import Contribution
 
 
 @transaction.atomic
-def erase(*, contribution: Contribution, by: rules.By) -> None:
-    """Withdraws it if it is not yet, then deletes content, revisions, contacts and the kind's own row.
+def erase(*, contribution: Contribution, by: rules.Principal) -> None:
+    """Withdraw if needed, then delete the content, revisions, contacts and the kind's rows.
 
-    Raises rules.NotAllowed for anybody but its author. The private link stops working.
+    Only the author may. The private link stops working.
     """
     locked = record.lock(contribution)
     if not rules.is_author(locked, by):
-        raise rules.NotAllowed(rules.outside_sentence())
-    if transitions.find(Verb.WITHDRAW, State(locked.state)) and locked.merged_into_id is None:
+        raise rules.ForbiddenError(rules.get_out_of_scope_message())
+    if transitions.find_move(Verb.WITHDRAW, State(locked.state)) and locked.merged_into_id is None:
         locked = withdraw(contribution=locked, by=by)
-    registry.kind(locked.kind).forget(locked)
-    delete_own(locked)
+    registry.get_kind(locked.kind).before_erase(locked)
+    _delete_kind_rows(locked)
     locked.revisions.all().delete()
     locked.contacts.all().delete()
     locked.title, locked.text, locked.address, locked.secret_hash = "", "", "", ""
@@ -31,9 +31,9 @@ def erase(*, contribution: Contribution, by: rules.By) -> None:
     locked.save()
 
 
-def delete_own(contribution: Contribution) -> None:
-    """Deletes what the kind's package hung on it: its own row, a photo, what visitors wrote."""
-    label = registry.kind(contribution.kind).model._meta.app_label
+def _delete_kind_rows(contribution: Contribution) -> None:
+    """Delete the related rows of the kind's app: its own row, photos, visitors' messages."""
+    label = registry.get_kind(contribution.kind).model._meta.app_label
     for relation in Contribution._meta.related_objects:
         model = relation.related_model
         if isinstance(model, type) and model._meta.app_label == label:

@@ -1,4 +1,4 @@
-"""Links: typed edges between two contributions."""
+"""Create typed links between contributions."""
 
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import rules
@@ -6,9 +6,9 @@ from boucle.foundation.lifecycle.enums import LinkType
 from boucle.foundation.lifecycle.models import Contribution, Link
 
 
-def link(*, source: Contribution, target: Contribution, type: LinkType, by: rules.By) -> Link:  # noqa: A002  # the field's name
-    """Joins two contributions; the same link again changes nothing."""
-    made, _ = Link.objects.get_or_create(
+def create_link(*, source: Contribution, target: Contribution, type: LinkType, by: rules.Principal) -> Link:  # noqa: A002  # the field's name
+    """Link two contributions; idempotent."""
+    row, _ = Link.objects.get_or_create(
         source=source, target=target, type=type, defaults={"created_at": clock.now(), "created_by": by.user}
     )
-    return made
+    return row

@@ -1,10 +1,10 @@
-"""Locks a row and writes its transition: what every verb does first and last."""
+"""Steps shared by every verb: lock the row, check the move and record the transition."""
 
 from collections.abc import Sequence
 
 from django.db import connection
 
-from boucle.foundation.core import clock, waking
+from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import engine, queries, registry, rules
 from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Delivery, Transition
@@ -12,37 +12,37 @@ from boucle.foundation.lifecycle.transitions import Move
 
 
 def lock(contribution: Contribution, *, seen: int | None = None) -> Contribution:
-    """The row as it is now, held until the transaction ends (SQLite holds the whole file from BEGIN IMMEDIATE).
+    """Lock and reload the row (SQLite locks the whole file at BEGIN IMMEDIATE).
 
-    Raises rules.Stale when a transition came after the one that the form showed.
+    Raise StaleError if a transition came after `seen`.
     """
     if connection.features.has_select_for_update:
-        # First the lock, then the reading: joined rows read while waiting for a lock may be older than the row itself.
+        # Lock first, then read: rows joined while waiting for the lock may be stale.
         Contribution.objects.select_for_update().values_list("pk").get(pk=contribution.pk)
     contributions = Contribution.objects.select_related("territory", "theme", "situation", "held_by")
     locked = contributions.get(pk=contribution.pk)
     if seen is not None:
-        rules.check_fresh(locked, seen, queries.last_transition(locked))
+        rules.check_version(locked, seen, queries.get_last_transition(locked))
     return locked
 
 
-def record(
+def record_transition(
     contribution: Contribution,
     *,
     verb: Verb,
     target: State,
     role: Role,
-    by: rules.By,
+    by: rules.Principal,
     reason: str = "",
     note: str = "",
     changed: Sequence[str] = (),
     is_first: bool = False,
 ) -> Transition:
-    """Saves the row in its new state, with one more line of history and one delivery per job that wants it.
+    """Save the new state, append a transition and enqueue its jobs.
 
-    `is_first`: the row was just written in that state and has no line yet, so that nothing is read nor saved again.
+    `is_first`: the row was just inserted in that state, so it is neither read nor saved again.
     """
-    last = None if is_first else queries.last_transition(contribution)
+    last = None if is_first else queries.get_last_transition(contribution)
     transition = Transition(
         contribution=contribution,
         number=last.number + 1 if last else 1,
@@ -57,23 +57,25 @@ def record(
         changed=list(changed),
         previous_hash=last.hash if last else "",
     )
-    transition.hash = engine.seal(queries.line(transition, str(contribution.uid)), transition.previous_hash)
+    transition.hash = engine.compute_hash(
+        queries.build_chain_entry(transition, str(contribution.uid)), transition.previous_hash
+    )
     if not is_first:
         contribution.state = target
         contribution.save()
     transition.save(force_insert=True)
-    deliver(transition)
+    _enqueue_jobs(transition)
     return transition
 
 
-def deliver(transition: Transition) -> None:
-    jobs = registry.jobs_for(transition.verb, transition.contribution.kind)
+def _enqueue_jobs(transition: Transition) -> None:
+    jobs = registry.list_jobs(transition.verb, transition.contribution.kind)
     Delivery.objects.bulk_create(Delivery(transition=transition, job=job.name, next_at=transition.at) for job in jobs)
-    waking.wake()
+    wakeup.wake_workers()
 
 
-def settle(contribution: Contribution) -> None:
-    """A decision was made: nobody holds the row, nobody is asked."""
+def clear_assignment(contribution: Contribution) -> None:
+    """Clear the claim and the routing after a decision, without saving."""
     contribution.held_by = contribution.held_until = None
     contribution.asked_territory = contribution.asked_theme = None
     contribution.asked_at = contribution.due_at = None
@@ -83,15 +85,15 @@ def settle(contribution: Contribution) -> None:
 def apply_move(
     contribution: Contribution,
     verb: Verb,
-    by: rules.By,
+    by: rules.Principal,
     *,
     reason: str = "",
     note: str = "",
     changed: Sequence[str] = (),
 ) -> Transition:
-    """Checks the rule, then records the move."""
+    """Check the move, then record it."""
     move, role = check(contribution, verb, by)
-    return record(
+    return record_transition(
         contribution,
         verb=verb,
         target=move.target,
@@ -103,5 +105,5 @@ def apply_move(
     )
 
 
-def check(contribution: Contribution, verb: Verb, by: rules.By) -> tuple[Move, Role]:
+def check(contribution: Contribution, verb: Verb, by: rules.Principal) -> tuple[Move, Role]:
     return rules.check_move(contribution, verb, by)

@@ -1,11 +1,11 @@
-"""Revise: the content changes. What is published stays as it is until somebody decides."""
+"""Revise a contribution; published content is unchanged until the revision is accepted."""
 
 from typing import Any
 
 from django.db import transaction
 
 from boucle.foundation.lifecycle import queries, rules
-from boucle.foundation.lifecycle.actions import content as contents
+from boucle.foundation.lifecycle.actions import content as lifecycle_content
 from boucle.foundation.lifecycle.actions import decide, record, route
 from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -16,41 +16,44 @@ def revise(
     *,
     contribution: Contribution,
     content: dict[str, Any],
-    by: rules.By,
+    by: rules.Principal,
     note: str = "",
     seen: int | None = None,
 ) -> Contribution:
-    """Proposes a new content, or some fields of it; on a published contribution it waits, as a revision, behind the
-    public one, and begins with what waits already.
+    """Change some or all fields.
 
-    What comes back to the public content waits no longer; where nothing waited, nothing changes. Raises
-    rules.NotAllowed, NotPossible, Stale.
+    On a published contribution, they are merged into the pending revision. Reverting to the public content cancels that
+    revision, or does nothing if there is none.
     """
     locked = record.lock(contribution, seen=seen)
     move, role = record.check(locked, Verb.REVISE, by)
-    proposed = {**queries.corrected(locked), **content}
-    changed = contents.changes(locked, proposed)
+    proposed = {**queries.get_latest_content(locked), **content}
+    changed = lifecycle_content.list_changed_fields(locked, proposed)
     if locked.state == State.PUBLISHED:
         if not changed and not locked.has_waiting_revision:
             return locked
-        wait(locked, proposed, role, is_waiting=bool(changed))
+        _replace_pending_revision(locked, proposed, role, is_waiting=bool(changed))
     else:
-        contents.apply(locked, content)
-        locked.number = contents.keep_revision(locked, queries.content(locked), role, is_waiting=False).number
+        lifecycle_content.apply_content(locked, content)
+        locked.number = lifecycle_content.append_revision(
+            locked, queries.get_content(locked), role, is_waiting=False
+        ).number
         route.route(locked)
-    record.record(locked, verb=Verb.REVISE, target=move.target, role=role, by=by, note=note, changed=changed)
+    record.record_transition(locked, verb=Verb.REVISE, target=move.target, role=role, by=by, note=note, changed=changed)
     return locked
 
 
-def wait(contribution: Contribution, content: dict[str, Any], role: Role, *, is_waiting: bool) -> None:
-    """One revision waits at a time: a newer one takes the place of the one before, and the public content of it all.
+def _replace_pending_revision(
+    contribution: Contribution, content: dict[str, Any], role: Role, *, is_waiting: bool
+) -> None:
+    """Replace the single pending revision, or cancel it.
 
-    Every step of this verb keeps one version, that one too: histories count them together.
+    A Revision is stored either way, because histories pair each revise transition with one.
     """
-    decide.drop_revision(contribution)
-    contents.keep_revision(contribution, content, role, is_waiting=is_waiting)
+    decide.clear_pending_revision(contribution)
+    lifecycle_content.append_revision(contribution, content, role, is_waiting=is_waiting)
     contribution.has_waiting_revision = is_waiting
     if is_waiting:
         route.route(contribution)
     else:
-        record.settle(contribution)
+        record.clear_assignment(contribution)

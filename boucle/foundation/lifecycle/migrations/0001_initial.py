@@ -49,7 +49,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('uid', models.UUIDField(default=boucle.foundation.core.ids.uuid7, editable=False, unique=True)),
-                ('reference', models.CharField(default=boucle.foundation.core.ids.reference, editable=False, max_length=8, unique=True)),
+                ('reference', models.CharField(default=boucle.foundation.core.ids.generate_reference, editable=False, max_length=8, unique=True)),
                 ('kind', models.CharField(max_length=20)),
                 ('nature', models.CharField(choices=[('real', 'real'), ('exercise', 'exercise'), ('test', 'test'), ('planned', 'planned event')], default='real', max_length=8)),
                 ('state', models.CharField(choices=[('proposed', 'Proposed'), ('returned', 'Returned with a question'), ('published', 'Published'), ('rejected', 'Rejected'), ('withdrawn', 'Withdrawn'), ('archived', 'Archived')], default='proposed', max_length=9)),

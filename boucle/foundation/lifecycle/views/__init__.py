@@ -1,1 +1,1 @@
-"""What the views of every room have in common."""
+"""View code shared by every kind of contribution."""

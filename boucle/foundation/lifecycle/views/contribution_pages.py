@@ -1,8 +1,4 @@
-"""The one door of contributions. What somebody sends is checked and written; the receipt gives them a private link; by
-this link they follow it, correct it, take it back, bring it back or erase it.
-
-A kind says in a class of its own what differs: its noun, its form, what is shown of it.
-"""
+"""Shared views to submit a contribution and, through its private link, follow, revise, withdraw or erase it."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping
@@ -16,88 +12,92 @@ from django.utils.decorators import method_decorator
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.foundation.core import ready
-from boucle.foundation.guard import actions as guard
+from boucle.foundation.core import page_cache
+from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions, queries, rules
 from boucle.foundation.lifecycle.enums import State, Verb
-from boucle.foundation.lifecycle.forms import SeenForm
+from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.enums import PUBLIC_NATURES
-from boucle.foundation.situations.views import standing
+from boucle.foundation.situations.views import layout
 
-REFUSED, STALE = 422, 409
-takes_a_form = method_decorator(require_http_methods(["GET", "HEAD", "POST"]))
+STATUS_INVALID, STATUS_CONFLICT = 422, 409
+require_form_methods = method_decorator(require_http_methods(["GET", "HEAD", "POST"]))
 
 
 class ContributionPages(ABC):
-    """`own`, below, is the row of the kind: a note, a sheet. Its `contribution` is the row that all kinds share.
+    """Base views; each kind subclasses it with its labels, form and templates.
 
-    The pages are the templates of the folder `lifecycle`; a kind extends some of them with what is its own."""
+    `own` is the kind's row, whose `contribution` is the shared row. Default templates are in `lifecycle/`.
+    """
 
-    room = ""  # whose `base.html` and `trail.html` are taken, and whose route `follow` is the private page
-    templates: Mapping[str, str] = {}  # its own, by the name of the page that each extends; `propose` at least
+    room = ""  # app that provides `base.html`, `trail.html` and the `follow` route
+    templates: Mapping[str, str] = {}  # overrides by page name; `propose` is required
     mine: Any = ""  # lazy: "my note"
     yours: Any = ""  # lazy: "your note"
-    arrived: Any = ""  # lazy: the title of its receipt
-    what_follows: Any = ""  # lazy: what happens to it once it has arrived
-    verbs: tuple[Verb, ...] = (Verb.REVISE, Verb.VERIFY, Verb.WITHDRAW, Verb.RESTORE)  # what its author may be offered
-    is_reviewed = True  # a referent reads it before anybody else does
-    has_title = True  # False: its title only repeats its first words
-    gone = 410  # status of a link that opens nothing
+    arrived: Any = ""  # lazy: the receipt's title
+    what_follows: Any = ""  # lazy: the next steps, on the receipt
+    verbs: tuple[Verb, ...] = (Verb.REVISE, Verb.VERIFY, Verb.WITHDRAW, Verb.RESTORE)  # offered to the author
+    is_reviewed = True  # moderated before publication
+    has_title = True  # False: the title only repeats the start of the text
+    invalid_link_status = 410
 
     @abstractmethod
     def find(self, request: HttpRequest, secret: str) -> Any:
-        """The row of the kind behind a private link, or None; the page stands where it belongs."""
+        """Return the kind's row for a secret, or None, and set the page context."""
 
-    def describe(self, own: Any) -> dict[str, Any]:
-        """What the private page shows beside the shared row."""
+    def get_extra_context(self, own: Any) -> dict[str, Any]:
         return {}
 
     @abstractmethod
-    def make_form(self, request: HttpRequest, own: Any) -> SeenForm:
-        """The form that corrects it: as it was sent, or filled in with what is there."""
+    def build_form(self, request: HttpRequest, own: Any) -> VersionedForm:
+        """Return the revision form, bound or with its initial data."""
 
     @abstractmethod
-    def save_form(self, own: Any, form: Any, by: rules.By) -> object:
-        """Writes a correction that holds."""
+    def save_form(self, own: Any, form: Any, by: rules.Principal) -> object:
+        """Save a valid revision form."""
 
-    # Proposing.
+    # Submission.
 
-    def receive_proposal(
+    def handle_proposal(
         self,
         request: HttpRequest,
         form: GuardedForm,
-        write: Callable[[], actions.Proposed | HttpResponse],
+        write: Callable[[], actions.ProposalResult | HttpResponse],
         context: dict[str, Any],
     ) -> HttpResponseBase:
-        """Shows the form, or takes it: checked, written, then the receipt. `write` proposes what it holds; it may
-        answer with a page, where something is to be done first. `context`: the title of the page as `title`, where else
-        the reader may go as `back` and `back_label`, and what the kind's own template names."""
-        if not form.is_bound:
-            return self.show_form(request, form, context)
-        guard.count_sending(network=form.visitor.network)
-        if not form.is_valid():
-            return self.show_form(request, form, context, status=form.error_status)
-        try:
-            made = write()
-        except rules.NotPossible as refusal:
-            form.add_error(None, str(refusal))
-            return self.show_form(request, form, context, status=REFUSED)
-        if isinstance(made, HttpResponse):
-            return made
-        return self.give_receipt(request, made, {**context, "has_email": bool(form.cleaned_data["email"])})
+        """Show the submission form, or validate it, call `write` and show the receipt.
 
-    def show_form(
+        `write` may return a response for an intermediate step. `context` holds `title`, `back`, `back_label` and
+        whatever the kind's template needs.
+        """
+        if not form.is_bound:
+            return self.render_form(request, form, context)
+        guard_actions.record_submission(network=form.visitor.network)
+        if not form.is_valid():
+            return self.render_form(request, form, context, status=form.error_status)
+        try:
+            result = write()
+        except rules.NotAllowedError as error:
+            form.add_error(None, str(error))
+            return self.render_form(request, form, context, status=STATUS_INVALID)
+        if isinstance(result, HttpResponse):
+            return result
+        return self.render_receipt(request, result, {**context, "has_email": bool(form.cleaned_data["email"])})
+
+    def render_form(
         self, request: HttpRequest, form: GuardedForm, context: dict[str, Any], *, status: int = 200
     ) -> HttpResponse:
-        context = {"form": form, "must_prove": form.must_prove, **context}
+        context = {"form": form, "must_prove": form.requires_proof, **context}
         return self.render(request, "propose", context, status=status)
 
-    def give_receipt(self, request: HttpRequest, made: actions.Proposed, context: dict[str, Any]) -> HttpResponseBase:
-        """The secret is shown once; sent twice, the form gets the same receipt without it."""
-        path = self.find_path(made.secret) if made.secret else ""
+    def render_receipt(
+        self, request: HttpRequest, made: actions.ProposalResult, context: dict[str, Any]
+    ) -> HttpResponseBase:
+        """The secret is shown once; a replayed form gets the receipt without it."""
+        path = self.build_private_path(made.secret) if made.secret else ""
         contribution, link = made.contribution, request.build_absolute_uri(path) if path else ""
         context = {
             **context,
@@ -106,95 +106,96 @@ class ContributionPages(ABC):
             "link": link,
             "exercise": contribution.nature not in PUBLIC_NATURES,
         }
-        return ready.private(self.render(request, "receipt", context))
+        return page_cache.mark_private(self.render(request, "receipt", context))
 
-    # What the private link opens.
+    # Views behind the private link.
 
     @method_decorator(require_safe)
     def follow(self, request: HttpRequest, secret: str) -> HttpResponseBase:
-        """What became of it, in words; what may be done; what has happened."""
-        return self.open_link(request, secret, self.show)
+        """Show a contribution's status, available actions and history to its author."""
+        return self.dispatch_private(request, secret, self.show)
 
-    @takes_a_form
+    @require_form_methods
     def revise(self, request: HttpRequest, secret: str) -> HttpResponseBase:
-        """Corrects it, or answers a referent; what is public stays as it is until somebody has read it."""
-        return self.open_link(request, secret, self.correct)
+        """Revise a contribution or answer a referent; published content changes only after review."""
+        return self.dispatch_private(request, secret, self.handle_revision)
 
-    @takes_a_form
+    @require_form_methods
     def verify(self, request: HttpRequest, secret: str) -> HttpResponseBase:
-        """Says that it is still true, by one press."""
+        """Confirm that a contribution is still true."""
         done = _("Thank you: %(yours)s is marked as checked today.")
-        return self.open_link(request, secret, self.ask, what="verify", act=actions.verify, done=done)
+        return self.dispatch_private(request, secret, self.ask, what="verify", act=actions.verify, done=done)
 
-    @takes_a_form
+    @require_form_methods
     def withdraw(self, request: HttpRequest, secret: str) -> HttpResponseBase:
-        """Takes it back, by one press."""
+        """Withdraw a contribution."""
         done = _("Done: nobody sees %(yours)s any more.")
-        return self.open_link(request, secret, self.ask, what="withdraw", act=actions.withdraw, done=done)
+        return self.dispatch_private(request, secret, self.ask, what="withdraw", act=actions.withdraw, done=done)
 
-    @takes_a_form
+    @require_form_methods
     def restore(self, request: HttpRequest, secret: str) -> HttpResponseBase:
-        """Brings it back, by one press."""
+        """Restore a withdrawn or archived contribution."""
         done = _("Done: %(yours)s is back.")
-        return self.open_link(request, secret, self.ask, what="restore", act=actions.restore, done=done)
+        return self.dispatch_private(request, secret, self.ask, what="restore", act=actions.restore, done=done)
 
-    @takes_a_form
+    @require_form_methods
     def erase(self, request: HttpRequest, secret: str) -> HttpResponseBase:
-        """Deletes everything, after one more press."""
-        return self.open_link(request, secret, self.ask, what="erase", act=self.erase_all)
+        """Erase a contribution after confirmation."""
+        return self.dispatch_private(request, secret, self.ask, what="erase", act=self.erase_all)
 
-    def erase_all(self, *, contribution: Contribution, by: rules.By) -> None:
+    def erase_all(self, *, contribution: Contribution, by: rules.Principal) -> None:
         actions.erase(contribution=contribution, by=by)
 
-    # What these views are made of.
+    # Shared steps.
 
-    def open_link(
+    def dispatch_private(
         self, request: HttpRequest, secret: str, view: Callable[..., HttpResponseBase], **options: Any
     ) -> HttpResponseBase:
-        """Calls `view` with the row of a private link and who opens it; or says that it opens nothing. Neither a cache
-        nor a robot keeps the answer."""
+        """Resolve a private link and call `view`, or show the invalid link page; never cached or indexed."""
         own = self.find(request, secret)
         if own is None:
-            return self.say_stale(request)
-        return ready.private(view(request, own, self.find_author(request, secret), secret, **options))
+            return self.render_invalid_link(request)
+        return page_cache.mark_private(view(request, own, self.find_author(request, secret), secret, **options))
 
-    def find_author(self, request: HttpRequest, secret: str) -> rules.By:
-        return rules.By(secret=secret)
+    def find_author(self, request: HttpRequest, secret: str) -> rules.Principal:
+        return rules.Principal(secret=secret)
 
-    def say_stale(self, request: HttpRequest) -> HttpResponseBase:
-        return ready.private(self.render(request, "stale", {}, status=self.gone))
+    def render_invalid_link(self, request: HttpRequest) -> HttpResponseBase:
+        return page_cache.mark_private(self.render(request, "stale", {}, status=self.invalid_link_status))
 
-    def show(self, request: HttpRequest, own: Any, by: rules.By, secret: str, refusal: str = "") -> HttpResponse:
-        """The private page; `refusal`: why something could not be done."""
+    def show(self, request: HttpRequest, own: Any, by: rules.Principal, secret: str, refusal: str = "") -> HttpResponse:
+        """Render the private page, with an optional error."""
         contribution = own.contribution
         context = {
             "may": {verb.value: rules.can_move(contribution, verb, by) for verb in self.verbs},
             "history": self.list_history(contribution),
-            "public_path": queries.kind_address(contribution.kind, contribution.reference),
+            "public_path": queries.build_detail_path(contribution.kind, contribution.reference),
             "refusal": refusal,
-            **self.describe(own),
+            **self.get_extra_context(own),
         }
-        return self.render_own(request, "follow", own, secret, context, status=STALE if refusal else 200)
+        return self.render_with_row(request, "follow", own, secret, context, status=STATUS_CONFLICT if refusal else 200)
 
-    def list_history(self, contribution: Contribution) -> list[queries.HistoryLine]:
+    def list_history(self, contribution: Contribution) -> list[queries.HistoryEntry]:
         return queries.list_history(contribution)
 
-    def correct(self, request: HttpRequest, own: Any, by: rules.By, secret: str) -> HttpResponseBase:
+    def handle_revision(self, request: HttpRequest, own: Any, by: rules.Principal, secret: str) -> HttpResponseBase:
         contribution = own.contribution
         try:
             rules.check_move(contribution, Verb.REVISE, by)
-        except (rules.NotAllowed, rules.NotPossible) as refusal:
-            return self.show(request, own, by, secret, str(refusal))
-        form = self.make_form(request, own)
-        if attempts.attempt(form, lambda: self.save_form(own, form, by)):
-            messages.success(request, self.say_corrected(contribution))
-            return redirect(self.find_path(secret))
-        status = attempts.status_of(form)
-        if status == STALE:
-            form.renew_seen(queries.last_number(contribution))
-        return self.render_own(request, "revise", own, secret, {"form": form, **self.describe(own)}, status=status)
+        except (rules.ForbiddenError, rules.NotAllowedError) as error:
+            return self.show(request, own, by, secret, str(error))
+        form = self.build_form(request, own)
+        if form_actions.run_form_action(form, lambda: self.save_form(own, form, by)):
+            messages.success(request, self.get_revised_message(contribution))
+            return redirect(self.build_private_path(secret))
+        status = form_actions.get_form_status(form)
+        if status == STATUS_CONFLICT:
+            form.set_seen_version(queries.get_version(contribution))
+        return self.render_with_row(
+            request, "revise", own, secret, {"form": form, **self.get_extra_context(own)}, status=status
+        )
 
-    def say_corrected(self, contribution: Contribution) -> str:
+    def get_revised_message(self, contribution: Contribution) -> str:
         if Contribution.objects.filter(pk=contribution.pk, state=State.PUBLISHED, has_waiting_revision=False).exists():
             return _("It says what everybody reads already: no correction waits.")
         return _("Your correction has arrived: a referent reads it.")
@@ -203,43 +204,43 @@ class ContributionPages(ABC):
         self,
         request: HttpRequest,
         own: Any,
-        by: rules.By,
+        by: rules.Principal,
         secret: str,
         *,
         what: str,
         act: Callable[..., object],
         done: str = "",
     ) -> HttpResponseBase:
-        """A page that asks, with one button; the press does it. Machines open links, they press no button."""
+        """Ask for confirmation on GET and act on POST, because scanners follow emailed links."""
         if request.method != "POST":
-            return self.render_own(request, "ask", own, secret, {"what": what})
+            return self.render_with_row(request, "ask", own, secret, {"what": what})
         try:
             act(contribution=own.contribution, by=by)
-        except rules.NotPossible as refusal:
-            return self.show(request, own, by, secret, str(refusal))
+        except rules.NotAllowedError as error:
+            return self.show(request, own, by, secret, str(error))
         if what == "erase":
             return self.render(request, "erased", {})
         messages.success(request, done % {"yours": self.yours})
-        return redirect(self.find_path(secret))
+        return redirect(self.build_private_path(secret))
 
-    def find_path(self, secret: str) -> str:
+    def build_private_path(self, secret: str) -> str:
         return reverse(f"{self.room}:follow", args=[secret])
 
-    def render_own(
+    def render_with_row(
         self, request: HttpRequest, page: str, own: Any, secret: str, context: dict[str, Any], *, status: int = 200
     ) -> HttpResponse:
         contribution = own.contribution
-        known = {
+        base_context = {
             "own": own,
             "row": contribution,
             "secret": secret,
-            "path": self.find_path(secret),
-            "question": queries.question(contribution),
+            "path": self.build_private_path(secret),
+            "question": queries.get_open_question(contribution),
             "exercise": contribution.nature not in PUBLIC_NATURES,
         }
-        return self.render(request, page, {**known, **context}, status=status)
+        return self.render(request, page, {**base_context, **context}, status=status)
 
     def render(self, request: HttpRequest, page: str, context: dict[str, Any], *, status: int = 200) -> HttpResponse:
         template = self.templates.get(page, f"lifecycle/{page}.html")
         room = {"base": f"{self.room}/base.html", "trail": f"{self.room}/trail.html"}
-        return standing.render_page(request, template, {"pages": self, **room, **context}, status=status)
+        return layout.render_page(request, template, {"pages": self, **room, **context}, status=status)

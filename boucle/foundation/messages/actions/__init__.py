@@ -1,51 +1,57 @@
-"""Writes of what leaves: letters, their delivery, subscriptions."""
+"""Queue and deliver emails, and manage subscriptions."""
 
-from boucle.foundation.messages.actions.deliver import claim_next, deliver, free_left
-from boucle.foundation.messages.actions.given import task_words, tell_entrusted, tell_owner
-from boucle.foundation.messages.actions.late import remind_late
-from boucle.foundation.messages.actions.outcome import PostClosed, bring_back, try_again
-from boucle.foundation.messages.actions.send import (
+from boucle.foundation.messages.actions.deliver import claim_next_email, deliver_email, release_dead_claims
+from boucle.foundation.messages.actions.enqueue import (
+    build_contribution_context,
+    can_notify_author,
     cancel_emails,
     cancel_unsent,
-    facts,
-    forget,
-    reaches_author,
-    send,
-    send_ready,
+    delete_emails,
+    enqueue_email,
+    enqueue_prerendered,
+    notify_assignees,
+    notify_author,
+    notify_decision,
     send_receipt,
-    send_still_true,
-    tell_asked,
-    tell_author,
-    tell_of,
+    send_review_request,
 )
-from boucle.foundation.messages.actions.subscribe import bring_back_digests, confirm, leave, subscribe, tell_next
+from boucle.foundation.messages.actions.outcome import MailServerDownError, reset_skewed_emails, retry_emails
+from boucle.foundation.messages.actions.reminders import remind_overdue_tasks
+from boucle.foundation.messages.actions.subscriptions import (
+    confirm_subscription,
+    process_next_digest,
+    reset_skewed_digests,
+    subscribe,
+    unsubscribe,
+)
+from boucle.foundation.messages.actions.task_emails import build_task_context, notify_task_contact, notify_task_owner
 
 __all__ = [
-    "PostClosed",
-    "bring_back",
-    "bring_back_digests",
+    "MailServerDownError",
+    "build_contribution_context",
+    "build_task_context",
+    "can_notify_author",
     "cancel_emails",
     "cancel_unsent",
-    "claim_next",
-    "confirm",
-    "deliver",
-    "facts",
-    "forget",
-    "free_left",
-    "leave",
-    "reaches_author",
-    "remind_late",
-    "send",
-    "send_ready",
+    "claim_next_email",
+    "confirm_subscription",
+    "delete_emails",
+    "deliver_email",
+    "enqueue_email",
+    "enqueue_prerendered",
+    "notify_assignees",
+    "notify_author",
+    "notify_decision",
+    "notify_task_contact",
+    "notify_task_owner",
+    "process_next_digest",
+    "release_dead_claims",
+    "remind_overdue_tasks",
+    "reset_skewed_digests",
+    "reset_skewed_emails",
+    "retry_emails",
     "send_receipt",
-    "send_still_true",
+    "send_review_request",
     "subscribe",
-    "task_words",
-    "tell_asked",
-    "tell_author",
-    "tell_entrusted",
-    "tell_next",
-    "tell_of",
-    "tell_owner",
-    "try_again",
+    "unsubscribe",
 ]

@@ -1,8 +1,7 @@
-"""Deliver: one letter is rendered and handed to the mail server.
+"""Render a queued email and hand it to the mail server.
 
-A letter is claimed (its next try moves ahead) before it is sent and marked after, each in a short transaction: no
-lock is held while the network is slow. A crash between the server's "250 OK" and the mark sends it again later, with
-the same Message-ID, by which mail stores drop the second copy: SMTP allows no better.
+It is claimed before sending and marked after, in short transactions, so no lock is held during network calls. A crash
+between "250 OK" and the mark resends it with the same Message-ID, which mail stores deduplicate; SMTP allows no better.
 """
 
 import os
@@ -19,157 +18,167 @@ from django.template.loader import render_to_string
 from django.utils import translation
 
 from boucle.foundation.core import clock
-from boucle.foundation.core.text import clean_address
+from boucle.foundation.core.text import clean_email
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.messages import engine, queries
-from boucle.foundation.messages.actions import outcome, texting
-from boucle.foundation.messages.enums import Trouble
+from boucle.foundation.messages.actions import outcome, sms
+from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import Letter
 
-CLAIM = timedelta(minutes=30)  # longer than any one delivery: EMAIL_TIMEOUT and backends.PATIENCE end it before
-NO_ROOM = 552  # to MAIL FROM, where the size of the letter is told
+CLAIM_DURATION = timedelta(minutes=30)  # outlasts EMAIL_TIMEOUT and backends.DATA_TIMEOUT_SECONDS
+SIZE_EXCEEDED = 552  # in reply to MAIL FROM, which declares the size
 
 
-def claim_next() -> Letter | None:
-    """The next letter that is due, claimed: no other worker takes it while this one has it in hand."""
-    if not queries.due().exists():  # whoever finds nothing never takes SQLite's only write lock
+def claim_next_email() -> Letter | None:
+    """Claim the next due email by postponing it, so that no other worker takes it."""
+    if not queries.list_due_emails().exists():  # an idle worker never takes SQLite's only write lock
         return None
     with transaction.atomic():
-        letters = queries.due().select_related("contact", "user", "reply_to")
+        emails = queries.list_due_emails().select_related("contact", "user", "reply_to")
         if connection.features.has_select_for_update_skip_locked:
-            letters = letters.select_for_update(skip_locked=True, of=("self",))
-        letter = letters.first()
-        if letter is None:
+            emails = emails.select_for_update(skip_locked=True, of=("self",))
+        email = emails.first()
+        if email is None:
             return None
-        letter.attempts += 1
-        letter.next_at, letter.taken_by = clock.now() + CLAIM, f"{machine()} {os.getpid()}"
-        letter.save(update_fields=["attempts", "next_at", "taken_by"])
-    return letter
+        email.attempts += 1
+        email.next_at, email.taken_by = clock.now() + CLAIM_DURATION, f"{_get_hostname()} {os.getpid()}"
+        email.save(update_fields=["attempts", "next_at", "taken_by"])
+    return email
 
 
-def machine() -> str:
+def _get_hostname() -> str:
     return socket.gethostname()[:100]
 
 
-def free_left() -> int:
-    """Letters that a worker of this machine had in hand when it was killed are due at once; returns how many."""
-    taken = Letter.objects.filter(next_at__isnull=False, taken_by__startswith=f"{machine()} ")
-    workers = taken.values_list("taken_by", flat=True).order_by().distinct()
-    gone = [worker for worker in workers if not is_another(int(worker.split()[-1]))]
-    return taken.filter(taken_by__in=gone).update(next_at=clock.now(), taken_by="")
+def release_dead_claims() -> int:
+    """Make due the emails claimed by dead workers of this host; return how many."""
+    claimed = Letter.objects.filter(next_at__isnull=False, taken_by__startswith=f"{_get_hostname()} ")
+    workers = claimed.values_list("taken_by", flat=True).order_by().distinct()
+    dead = [worker for worker in workers if not _is_other_process_alive(int(worker.split()[-1]))]
+    return claimed.filter(taken_by__in=dead).update(next_at=clock.now(), taken_by="")
 
 
-def is_another(process: int) -> bool:
-    """Whether another process than this one lives under that number."""
+def _is_other_process_alive(pid: int) -> bool:
     try:
-        os.kill(process, 0)
+        os.kill(pid, 0)
     except ProcessLookupError:
         return False
     except PermissionError:
         return True
-    return process != os.getpid()
+    return pid != os.getpid()
 
 
-def deliver(*, letter: Letter, post: BaseEmailBackend) -> bool:
-    """Sends a claimed letter through a mail connection; returns whether it has left.
+def deliver_email(*, email: Letter, backend: BaseEmailBackend) -> bool:
+    """Send a claimed email or SMS and return whether it was sent.
 
-    Whatever is wrong with one letter is noted on it and stops no other. Raises outcome.PostClosed when the server takes
-    none at all.
+    A failure is recorded on its row and affects no other. Raise MailServerDownError if the server accepts nothing.
     """
-    address = queries.find_recipient(letter)
-    phone, country = queries.find_phone(letter)
-    if not address and not (phone and texting.has_gateway()):
-        outcome.forget(letter, "no address")
+    address = queries.get_recipient_email(email)
+    phone, country = queries.get_recipient_phone(email)
+    if not address and not (phone and sms.has_sms_gateway()):
+        outcome.abandon_email(email, "no address")
         return False
     try:
-        refusal = hand_over(letter, address, post) if address else texting.send_text(phone, country, shorten(letter))
+        failure = (
+            _submit_email(email, address, backend) if address else sms.send_sms(phone, country, _build_sms_text(email))
+        )
     except DatabaseError:
-        outcome.give_back(letter)
+        outcome.release_claim(email)
         raise
-    if refusal is None:
-        outcome.mark_sent(letter)
+    if failure is None:
+        outcome.mark_sent(email)
         return True
-    outcome.put_off(letter, refusal)
+    outcome.handle_failure(email, failure)
     return False
 
 
-def hand_over(letter: Letter, address: str, post: BaseEmailBackend) -> outcome.Refused | None:
-    """None: the server has it."""
+def _submit_email(email: Letter, address: str, backend: BaseEmailBackend) -> outcome.DeliveryFailure | None:
+    """Send through the backend; return the failure, or None on success."""
     try:
-        mail = compose(letter, address, post)
-        open_post(post)
+        mail = build_email_message(email, address, backend)
+        _open_connection(backend)
         mail.send()
     except DatabaseError:
         raise
     except smtplib.SMTPRecipientsRefused as error:
-        code, said = next(iter(error.recipients.values()))
-        return outcome.sort_refusal(error, engine.RECIPIENT, code, said)
+        code, reply = next(iter(error.recipients.values()))
+        return outcome.build_failure(error, engine.STEP_RCPT, code, reply)
     except smtplib.SMTPDataError as error:
-        return outcome.sort_refusal(error, engine.TEXT, error.smtp_code, error.smtp_error)
+        return outcome.build_failure(error, engine.STEP_DATA, error.smtp_code, error.smtp_error)
     except smtplib.SMTPSenderRefused as error:
-        step = engine.TEXT if error.smtp_code == NO_ROOM else engine.POST
-        return outcome.sort_refusal(error, step, error.smtp_code, error.smtp_error)
-    except (OSError, smtplib.SMTPException) as error:  # it stopped answering in the middle
-        return outcome.Refused(Trouble.POST, False, type(error).__name__)
-    except outcome.PostClosed as closed:
-        return closed.refused
-    except Exception as error:  # an address or a text that cannot be written as a mail
-        return outcome.Refused(Trouble.LETTER, False, type(error).__name__)
+        step = engine.STEP_DATA if error.smtp_code == SIZE_EXCEEDED else engine.STEP_CONNECT
+        return outcome.build_failure(error, step, error.smtp_code, error.smtp_error)
+    except (OSError, smtplib.SMTPException) as error:  # the server stopped responding midway
+        return outcome.DeliveryFailure(ErrorType.CONNECTION, False, type(error).__name__)
+    except outcome.MailServerDownError as closed:
+        return closed.failure
+    except Exception as error:  # invalid address or content
+        return outcome.DeliveryFailure(ErrorType.MESSAGE, False, type(error).__name__)
     return None
 
 
-def open_post(post: BaseEmailBackend) -> None:
-    """Raises PostClosed when the server does not answer, or refuses our greeting or our password."""
+def _open_connection(backend: BaseEmailBackend) -> None:
+    """Raise MailServerDownError if the connection, greeting or login fails."""
     try:
-        post.open()
+        backend.open()
     except smtplib.SMTPResponseException as error:
-        raise outcome.PostClosed(outcome.sort_refusal(error, engine.POST, error.smtp_code, error.smtp_error)) from error
+        raise outcome.MailServerDownError(
+            outcome.build_failure(error, engine.STEP_CONNECT, error.smtp_code, error.smtp_error)
+        ) from error
     except (OSError, smtplib.SMTPException) as error:
-        raise outcome.PostClosed(outcome.Refused(Trouble.POST, True, type(error).__name__)) from error
+        raise outcome.MailServerDownError(
+            outcome.DeliveryFailure(ErrorType.CONNECTION, True, type(error).__name__)
+        ) from error
 
 
-def compose(letter: Letter, address: str, post: BaseEmailBackend) -> EmailMultiAlternatives:
-    with translation.override(letter.language):
-        leave = queries.leave_path(letter)
-        text = render_to_string(f"messages/mail/{letter.template}.txt", gather_letter_context(letter, leave))
+def build_email_message(email: Letter, address: str, backend: BaseEmailBackend) -> EmailMultiAlternatives:
+    with translation.override(email.language):
+        unsubscribe_path = queries.build_unsubscribe_path(email)
+        text = render_to_string(f"messages/mail/{email.template}.txt", _build_template_context(email, unsubscribe_path))
         subject, body = engine.split_subject(text)
-        page = render_to_string("messages/mail/frame.html", {"subject": subject, "body": engine.html(body)})
-    mail = EmailMultiAlternatives(subject, body, None, [address], connection=post, headers=headers(letter, leave))
-    if letter.reply_to is not None and letter.reply_to.email:
-        mail.reply_to = [clean_address(letter.reply_to.email)]
+        page = render_to_string("messages/mail/frame.html", {"subject": subject, "body": engine.render_html(body)})
+    mail = EmailMultiAlternatives(
+        subject, body, None, [address], connection=backend, headers=_build_headers(email, unsubscribe_path)
+    )
+    if email.reply_to is not None and email.reply_to.email:
+        mail.reply_to = [clean_email(email.reply_to.email)]
     mail.attach_alternative(page, "text/html")
     return mail
 
 
-def shorten(letter: Letter) -> str:
-    """A letter as a text message: its subject, and its private link."""
-    with translation.override(letter.language):
-        context = gather_letter_context(letter, "")
-        subject, _body = engine.split_subject(render_to_string(f"messages/mail/{letter.template}.txt", context))
+def _build_sms_text(email: Letter) -> str:
+    """Return the subject and the private link."""
+    with translation.override(email.language):
+        context = _build_template_context(email, "")
+        subject, _body = engine.split_subject(render_to_string(f"messages/mail/{email.template}.txt", context))
     return f"{subject} {context.get('private_url', '')}".strip()
 
 
-def gather_letter_context(letter: Letter, leave: str) -> dict[str, object]:
-    """What a template may name: the letter's facts, with every path made an address."""
-    given = {**letter.context, **letter.once}
-    found = {name.replace("path", "url"): absolute(value) for name, value in given.items() if name.endswith("path")}
-    if given.get("reason"):
-        given["reason"] = Reason(given["reason"]).label.lower()
-    if given.get("leaves_on"):
-        given["leaves_on"] = date.fromisoformat(given["leaves_on"])
-    fiches = [{**fiche, "url": absolute(fiche["path"])} for fiche in given.get("fiches", [])]
-    about = {"has_reply": bool(letter.reply_to and letter.reply_to.email), "site_url": settings.ORIGIN}
-    return {**given, **found, **about, "fiches": fiches, "leave_url": absolute(leave)}
+def _build_template_context(email: Letter, unsubscribe_path: str) -> dict[str, object]:
+    """Merge the stored values, adding an absolute `…url` for each `…path`."""
+    values = {**email.context, **email.once}
+    urls = {
+        name.replace("path", "url"): _build_absolute_url(value)
+        for name, value in values.items()
+        if name.endswith("path")
+    }
+    if values.get("reason"):
+        values["reason"] = Reason(values["reason"]).label.lower()
+    if values.get("leaves_on"):
+        values["leaves_on"] = date.fromisoformat(values["leaves_on"])
+    fiches = [{**fiche, "url": _build_absolute_url(fiche["path"])} for fiche in values.get("fiches", [])]
+    about = {"has_reply": bool(email.reply_to and email.reply_to.email), "site_url": settings.ORIGIN}
+    return {**values, **urls, **about, "fiches": fiches, "leave_url": _build_absolute_url(unsubscribe_path)}
 
 
-def absolute(path: str) -> str:
+def _build_absolute_url(path: str) -> str:
     return settings.ORIGIN.rstrip("/") + path if path else ""
 
 
-def headers(letter: Letter, leave: str) -> dict[str, str]:
+def _build_headers(email: Letter, unsubscribe_path: str) -> dict[str, str]:
     host = urlsplit(settings.ORIGIN).hostname or "localhost"
-    fields = {"Message-ID": f"<{letter.uid}@{host}>", "Auto-Submitted": "auto-generated"}
-    if leave:  # RFC 8058: the mail program's own button leaves in one click
-        fields["List-Unsubscribe"] = f"<{absolute(leave)}>"
+    fields = {"Message-ID": f"<{email.uid}@{host}>", "Auto-Submitted": "auto-generated"}
+    if unsubscribe_path:  # RFC 8058 one-click unsubscribe
+        fields["List-Unsubscribe"] = f"<{_build_absolute_url(unsubscribe_path)}>"
         fields["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
     return fields

@@ -1,4 +1,4 @@
-"""What became of a letter: it left, it is tried again, or it stops and stays until somebody has seen to it."""
+"""Record a delivery's outcome: sent, retried, or stopped until staff act."""
 
 import time
 from collections.abc import Callable
@@ -11,125 +11,129 @@ from django.db.models import QuerySet
 
 from boucle.foundation.core import clock
 from boucle.foundation.messages import engine, queries
-from boucle.foundation.messages.enums import Trouble
+from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import Letter
 
-POST_WAIT = timedelta(seconds=30)  # a server that takes nothing is asked again that often, by one letter
-LATELY = timedelta(minutes=5)
-INSISTS = 600  # times, a second apart: a disk that is full, a database that starts again
-Given = ParamSpec("Given")
+SERVER_RETRY_DELAY = timedelta(seconds=30)  # one email probes a down server at this interval
+RECENT_SUCCESS_WINDOW = timedelta(minutes=5)
+MAX_WRITE_ATTEMPTS = 600  # a second apart: covers a full disk or a database restart
+Params = ParamSpec("Params")
 
 
-class Refused(NamedTuple):
-    trouble: Trouble
-    is_final: bool  # the same letter would meet it for ever; with Trouble.POST: every letter meets it
-    error: str  # kind and code; the server's words may repeat the address and are not kept
+class DeliveryFailure(NamedTuple):
+    error_type: ErrorType
+    is_permanent: bool  # with ErrorType.CONNECTION: every email would fail
+    error: str  # type and code only: the server's text may contain the address
 
 
-class PostClosed(Exception):
-    """The mail server takes no letter: those behind this one need not be tried now."""
+class MailServerDownError(Exception):
+    """The server accepts nothing, so the rest of the queue need not be tried now."""
 
-    def __init__(self, refused: Refused) -> None:
-        super().__init__(refused.error)
-        self.refused = refused
+    def __init__(self, failure: DeliveryFailure) -> None:
+        super().__init__(failure.error)
+        self.failure = failure
 
 
-def sort_refusal(error: Exception, step: str, code: int, answer: bytes | str) -> Refused:
-    """What a server's answer means for the letter."""
-    words = answer.decode(errors="replace") if isinstance(answer, bytes) else answer
-    trouble, is_final = engine.sort(step, code, words)
-    enhanced = engine.ENHANCED.match(words)
+def build_failure(error: Exception, step: str, code: int, reply: bytes | str) -> DeliveryFailure:
+    reply_text = reply.decode(errors="replace") if isinstance(reply, bytes) else reply
+    error_type, is_permanent = engine.classify_smtp_error(step, code, reply_text)
+    enhanced = engine.ENHANCED_STATUS.match(reply_text)
     kind = f"{type(error).__name__} {code} {enhanced[0].strip() if enhanced else ''}"
-    return Refused(trouble, is_final, kind.strip())
+    return DeliveryFailure(error_type, is_permanent, kind.strip())
 
 
-def insisting(write: Callable[Given, None]) -> Callable[Given, None]:
-    """Writes as soon as the database takes it: a letter that left and is not marked would leave again."""
+def _retry_on_database_error(write: Callable[Params, None]) -> Callable[Params, None]:
+    """Retry a write until the database accepts it: an email sent but not marked would be sent again."""
 
     @wraps(write)
-    def insist(*given: Given.args, **named: Given.kwargs) -> None:
-        for _ in range(INSISTS):
+    def wrapper(*args: Params.args, **kwargs: Params.kwargs) -> None:
+        for _ in range(MAX_WRITE_ATTEMPTS):
             try:
                 with transaction.atomic():
-                    return write(*given, **named)
+                    return write(*args, **kwargs)
             except (OperationalError, InterfaceError):
                 if connection.in_atomic_block:
                     raise
                 connection.close()
                 time.sleep(1)
-        return write(*given, **named)
+        return write(*args, **kwargs)
 
-    return insist
+    return wrapper
 
 
-@insisting
+@_retry_on_database_error
 def mark_sent(letter: Letter) -> None:
     letter.sent_at, letter.next_at, letter.once, letter.error = clock.now(), None, {}, ""
-    save_trouble(letter, "")
+    _save_outcome(letter, "")
 
 
-def put_off(letter: Letter, refused: Refused) -> None:
-    """Tries again later; what would be refused for ever, or was for two days, stops and keeps its words. Raises
-    PostClosed when the server takes nothing.
+def handle_failure(email: Letter, failure: DeliveryFailure) -> None:
+    """Schedule a retry or, if permanent or after two days, stop with the content intact.
 
-    A server that falls silent in the middle of one letter, and takes others, has something against that letter.
+    Raise MailServerDownError if the server accepts nothing. A mid-transfer timeout from a server that recently accepted
+    others is attributed to this email.
     """
-    if refused.trouble == Trouble.POST and not refused.is_final and queries.has_left_since(clock.now() - LATELY):
-        refused = refused._replace(trouble=Trouble.SERVER)
-    if refused.trouble == Trouble.POST:
-        close_post(letter, refused.error)
-        raise PostClosed(refused)
-    wait = None if refused.is_final else engine.wait(letter.attempts)
-    note_refusal(letter, refused, wait)
+    if (
+        failure.error_type == ErrorType.CONNECTION
+        and not failure.is_permanent
+        and queries.has_sent_since(clock.now() - RECENT_SUCCESS_WINDOW)
+    ):
+        failure = failure._replace(error_type=ErrorType.SERVER)
+    if failure.error_type == ErrorType.CONNECTION:
+        _postpone_queue(email, failure.error)
+        raise MailServerDownError(failure)
+    wait = None if failure.is_permanent else engine.compute_retry_delay(email.attempts)
+    _record_failure(email, failure, wait)
 
 
-@insisting
-def note_refusal(letter: Letter, refused: Refused, wait: timedelta | None) -> None:
-    letter.next_at, letter.error = clock.now() + wait if wait else None, refused.error
-    save_trouble(letter, refused.trouble)
+@_retry_on_database_error
+def _record_failure(letter: Letter, failure: DeliveryFailure, wait: timedelta | None) -> None:
+    letter.next_at, letter.error = clock.now() + wait if wait else None, failure.error
+    _save_outcome(letter, failure.error_type)
 
 
-@insisting
-def close_post(letter: Letter, error: str) -> None:
-    """All that is due waits together, this letter behind the others, and nothing counts as a try: no letter is given up
-    because a server was down."""
-    again = clock.now() + POST_WAIT
-    letter.attempts, letter.next_at, letter.error = letter.attempts - 1, again + timedelta(seconds=1), error
-    save_trouble(letter, Trouble.POST)
-    Letter.objects.filter(pk__in=queries.due().values("pk")).update(next_at=again, trouble=Trouble.POST, error=error)
+@_retry_on_database_error
+def _postpone_queue(letter: Letter, error: str) -> None:
+    """Postpone every due email, this one last, without counting an attempt: an outage never exhausts retries."""
+    retry_at = clock.now() + SERVER_RETRY_DELAY
+    letter.attempts, letter.next_at, letter.error = letter.attempts - 1, retry_at + timedelta(seconds=1), error
+    _save_outcome(letter, ErrorType.CONNECTION)
+    Letter.objects.filter(pk__in=queries.list_due_emails().values("pk")).update(
+        next_at=retry_at, trouble=ErrorType.CONNECTION, error=error
+    )
 
 
-@insisting
-def give_back(letter: Letter) -> None:
-    """Nothing was tried: another round takes it."""
+@_retry_on_database_error
+def release_claim(letter: Letter) -> None:
+    """Make the email due again without counting an attempt."""
     letter.attempts, letter.next_at = letter.attempts - 1, clock.now()
-    save_trouble(letter, letter.trouble)
+    _save_outcome(letter, letter.trouble)
 
 
-def bring_back() -> int:
-    """Letters that a wrong clock put off for years are due; returns how many."""
-    return queries.astray().update(next_at=clock.now()) if queries.astray().exists() else 0
-
-
-@transaction.atomic
-def try_again(letters: QuerySet[Letter]) -> int:
-    """Somebody mended what was wrong: these letters are due at once, with all their tries before them."""
-    return letters.filter(sent_at__isnull=True).update(next_at=clock.now(), attempts=0, trouble="", taken_by="")
+def reset_skewed_emails() -> int:
+    """Make due the emails that a wrong clock scheduled too far ahead; return how many."""
+    return queries.list_skewed_emails().update(next_at=clock.now()) if queries.list_skewed_emails().exists() else 0
 
 
 @transaction.atomic
-def drop_letters(letters: QuerySet[Letter]) -> int:
-    """Somebody knows that these letters will not arrive: what they were to say is erased."""
-    return letters.filter(sent_at__isnull=True).update(next_at=None, once={}, trouble="", taken_by="")
+def retry_emails(emails: QuerySet[Letter]) -> int:
+    """Make unsent emails due now and reset their attempts."""
+    return emails.filter(sent_at__isnull=True).update(next_at=clock.now(), attempts=0, trouble="", taken_by="")
 
 
-@insisting
-def forget(letter: Letter, error: str) -> None:
-    """There is nobody to write to any more: what was to be said to them goes too."""
+@transaction.atomic
+def discard_emails(emails: QuerySet[Letter]) -> int:
+    """Give up on unsent emails and erase their private content."""
+    return emails.filter(sent_at__isnull=True).update(next_at=None, once={}, trouble="", taken_by="")
+
+
+@_retry_on_database_error
+def abandon_email(letter: Letter, error: str) -> None:
+    """Stop an email whose recipient is gone, and erase its private content."""
     letter.next_at, letter.once, letter.error = None, {}, error
-    save_trouble(letter, "")
+    _save_outcome(letter, "")
 
 
-def save_trouble(letter: Letter, trouble: str) -> None:
-    letter.trouble, letter.taken_by = trouble, ""
-    letter.save(update_fields=["attempts", "sent_at", "next_at", "once", "error", "trouble", "taken_by"])
+def _save_outcome(email: Letter, error_type: str) -> None:
+    email.trouble, email.taken_by = error_type, ""
+    email.save(update_fields=["attempts", "sent_at", "next_at", "once", "error", "trouble", "taken_by"])

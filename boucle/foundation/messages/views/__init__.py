@@ -1,1 +1,1 @@
-"""Pages of what leaves: subscriptions, and the demonstration's mailbox."""
+"""Subscription views and the demo mailbox."""

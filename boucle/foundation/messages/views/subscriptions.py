@@ -1,4 +1,4 @@
-"""Subscribe, confirm, leave: no account, one address, three short pages."""
+"""Subscribe, confirm and unsubscribe, without an account."""
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -7,77 +7,80 @@ from django.utils.translation import gettext as _
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
-from boucle.foundation.core import ready
+from boucle.foundation.core import page_cache
 from boucle.foundation.messages import actions, queries, rules
-from boucle.foundation.messages.enums import Rhythm
+from boucle.foundation.messages.enums import Frequency
 from boucle.foundation.messages.forms import SubscriptionForm
 from boucle.foundation.messages.models import Subscription
-from boucle.foundation.situations import queries as situations
-from boucle.foundation.situations.views import standing
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.views import layout
 
 METHODS = ["GET", "HEAD", "POST"]
 
 
 @require_http_methods(METHODS)
 def subscribe(request: HttpRequest, slug: str) -> HttpResponse:
-    """Asks for an address; the answer is the same page whether the address is known or not."""
-    territory = standing.open_territory(slug)
-    standing.stand(request, territory, situations.current(territory))
+    """Subscribe by email; the response does not reveal whether the address is already known."""
+    territory = layout.get_open_territory_or_404(slug)
+    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
     data = request.POST if request.method == "POST" else None
     form = SubscriptionForm(data, territory=territory, initial={"theme": request.GET.get("theme", "")[:40]})
     if data is not None and form.is_valid():
-        if not rules.may_ask(request):
+        if not rules.consume_rate_limit(request):
             form.add_error(None, _("Too many requests came from your network this hour. Try again later."))
         else:
             if not form.cleaned_data["website"]:
-                write_to_subscriber(form)
+                _submit_subscription(form)
             return redirect("messages:asked", slug=slug)
-    return ready.private(render(request, "messages/subscribe.html", {"form": form}, status=422 if form.errors else 200))
+    return page_cache.mark_private(
+        render(request, "messages/subscribe.html", {"form": form}, status=422 if form.errors else 200)
+    )
 
 
-def write_to_subscriber(form: SubscriptionForm) -> None:
+def _submit_subscription(form: SubscriptionForm) -> None:
     data = form.cleaned_data
     actions.subscribe(
         email=data["email"],
         territory=data["commune"],
         theme=data["theme"],
-        rhythm=Rhythm(data["rhythm"]),
+        rhythm=Frequency(data["rhythm"]),
         language=(translation.get_language() or "fr")[:2],
     )
 
 
-def asked(request: HttpRequest, slug: str) -> HttpResponse:
-    territory = standing.open_territory(slug)
-    standing.stand(request, territory, None)
+def subscription_pending(request: HttpRequest, slug: str) -> HttpResponse:
+    """Ask the visitor to check their mailbox for the confirmation link."""
+    territory = layout.get_open_territory_or_404(slug)
+    layout.set_page_context(request, territory, None)
     return render(request, "messages/asked.html")
 
 
 @require_http_methods(METHODS)
-def confirm(request: HttpRequest, token: str) -> HttpResponse:
-    """The link of the mail; a button confirms, since mail scanners open links by themselves."""
-    subscription = queries.to_confirm(token)
+def confirm_subscription(request: HttpRequest, token: str) -> HttpResponse:
+    """Confirm a subscription. It takes a POST, because mail scanners follow links."""
+    subscription = queries.find_by_confirm_token(token)
     if subscription is None:
-        return ready.private(render(request, "messages/expired.html", status=404))
+        return page_cache.mark_private(render(request, "messages/expired.html", status=404))
     if request.method == "POST":
-        subscription = actions.confirm(subscription=subscription)
-        return ready.private(render(request, "messages/confirmed.html", describe_subscription(subscription)))
-    return ready.private(render(request, "messages/confirm.html", describe_subscription(subscription)))
+        subscription = actions.confirm_subscription(subscription=subscription)
+        return page_cache.mark_private(render(request, "messages/confirmed.html", _build_context(subscription)))
+    return page_cache.mark_private(render(request, "messages/confirm.html", _build_context(subscription)))
 
 
-@csrf_exempt  # RFC 8058: the mail program posts here itself, with no cookie; the signed address is the proof
+@csrf_exempt  # RFC 8058: mail clients post without cookies; the signed URL authenticates
 @require_http_methods(METHODS)
-def leave_page(request: HttpRequest, token: str) -> HttpResponse:
-    """A button leaves; so does the mail program's own, in one click. Leaving twice is the same as once."""
-    if not queries.is_leave_token(token):
+def unsubscribe(request: HttpRequest, token: str) -> HttpResponse:
+    """Unsubscribe, by button or the mail client's one-click request; idempotent."""
+    if not queries.is_unsubscribe_token(token):
         raise Http404
-    subscription = queries.subscription(token)
+    subscription = queries.find_by_unsubscribe_token(token)
     if subscription is None:
-        return ready.private(render(request, "messages/left.html"))
+        return page_cache.mark_private(render(request, "messages/left.html"))
     if request.method == "POST":
-        actions.leave(subscription=subscription)
-        return ready.private(render(request, "messages/left.html"))
-    return ready.private(render(request, "messages/leave.html", describe_subscription(subscription)))
+        actions.unsubscribe(subscription=subscription)
+        return page_cache.mark_private(render(request, "messages/left.html"))
+    return page_cache.mark_private(render(request, "messages/leave.html", _build_context(subscription)))
 
 
-def describe_subscription(subscription: Subscription) -> dict[str, object]:
-    return {"subscription": subscription, "what": queries.what(subscription)}
+def _build_context(subscription: Subscription) -> dict[str, object]:
+    return {"subscription": subscription, "what": queries.format_subscription(subscription)}

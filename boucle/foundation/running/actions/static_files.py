@@ -1,5 +1,4 @@
-"""Static files are collected again only when one of them changed: hashing and compressing them all takes half a second
-of each start."""
+"""Run `collectstatic` only when a source changed: hashing and compressing add half a second to each start."""
 
 import hashlib
 from pathlib import Path
@@ -8,24 +7,24 @@ from django.conf import settings
 from django.contrib.staticfiles.finders import get_finders
 from django.core.management import call_command
 
-STAMP = "collected.txt"  # beside them, so that it leaves with them
+FINGERPRINT_FILE = "collected.txt"  # in STATIC_ROOT, so that it is deleted with them
 
 
-def collect() -> None:
-    stamp = Path(settings.STATIC_ROOT) / STAMP
-    sources = fingerprint()
+def collect_if_changed() -> None:
+    stamp = Path(settings.STATIC_ROOT) / FINGERPRINT_FILE
+    sources = _compute_fingerprint()
     if stamp.exists() and stamp.read_text(encoding="ascii") == sources:
         return
-    stamp.unlink(missing_ok=True)  # what is stopped half-way is begun again
+    stamp.unlink(missing_ok=True)  # an interrupted run starts over
     call_command("collectstatic", interactive=False, verbosity=0)
     stamp.write_text(sources, encoding="ascii")
 
 
-def fingerprint() -> str:
-    """Changes with the name, the size or the date of any source."""
+def _compute_fingerprint() -> str:
+    """Hash every source's name, size and mtime."""
     digest = hashlib.sha256()
     for finder in get_finders():
         for name, storage in finder.list([]):
-            found = Path(storage.path(name)).stat()
-            digest.update(f"{name}\0{found.st_size}\0{found.st_mtime_ns}\n".encode())
+            stat = Path(storage.path(name)).stat()
+            digest.update(f"{name}\0{stat.st_size}\0{stat.st_mtime_ns}\n".encode())
     return digest.hexdigest()

@@ -1,14 +1,14 @@
-"""What SQLite knows of its tables: without figures it reads a whole table where an index leads to a few rows."""
+"""Refresh SQLite's planner statistics, without which it may scan a table instead of using an index."""
 
 from django.db import connection
 
-READ = 1000  # entries of each index, which SQLite's manual takes for enough; a few milliseconds at any size
+ANALYSIS_LIMIT = 1000  # rows per index, enough according to SQLite's manual; milliseconds at any size
 
 
 def refresh_statistics() -> None:
-    """PostgreSQL does it by itself."""
+    """Run ANALYZE on SQLite; PostgreSQL does so automatically."""
     if connection.vendor != "sqlite":
         return
     with connection.cursor() as cursor:
-        cursor.execute(f"PRAGMA analysis_limit = {READ}")
+        cursor.execute(f"PRAGMA analysis_limit = {ANALYSIS_LIMIT}")
         cursor.execute("ANALYZE")

@@ -1,6 +1,6 @@
-"""The worker: one thread for the outbox and the rounds, others for what waits for a network, all woken by a commit.
+"""The worker: one thread for the outbox and periodic tasks, others for network I/O, all woken by commits.
 
-Nothing ends a thread but the end of the worker: a database that is full, gone or busy is waited for.
+Threads end only with the worker: they wait out a full, busy or unreachable database.
 """
 
 import logging
@@ -11,19 +11,19 @@ from collections.abc import Callable
 
 from django.db import DatabaseError, connection
 
-from boucle.foundation.core import waking
+from boucle.foundation.core import wakeup
 from boucle.foundation.lifecycle import registry
-from boucle.foundation.messages import actions as messages
-from boucle.foundation.running.actions import work
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.running.actions import scheduler
 
 logger = logging.getLogger("boucle.work")
-LOOK_AT_PARENT = 1.0  # seconds
-LONGEST_WAIT = 15.0  # seconds, for a database that does not answer
-GRACE = 8.0  # seconds that a stopping worker gives to what it has in hand: container engines kill after ten
+PARENT_CHECK_SECONDS = 1.0
+MAX_BACKOFF_SECONDS = 15.0  # while the database is unavailable
+GRACE_SECONDS = 8.0  # container engines kill after ten
 
 
-class Line:
-    """One thread that does one kind of work each time it is woken."""
+class WorkerThread:
+    """A thread that runs one function each time it is woken."""
 
     def __init__(self, name: str, do: Callable[[], object], pause: Callable[[], float], is_stopping: threading.Event):
         self.do, self.pause, self.is_stopping = do, pause, is_stopping
@@ -33,84 +33,84 @@ class Line:
     def run(self) -> None:
         failures = 0
         while not self.is_stopping.is_set():
-            self.is_woken.clear()  # before the work: what is written meanwhile wakes it again
+            self.is_woken.clear()  # before the work, so that a concurrent commit is not missed
             try:
-                version = waking.look_at_version()
+                version = wakeup.get_data_version()
                 if not self.do():
-                    self.rest(self.pause(), version)
+                    self.sleep_until_change(self.pause(), version)
                 failures = 0
             except Exception as error:
                 failures += 1
                 logger.warning("worker waits", extra={"line": self.thread.name, "error": type(error).__name__})
                 connection.close()
-                self.is_stopping.wait(min(LONGEST_WAIT, 2.0 ** min(failures, 8) / 2))
+                self.is_stopping.wait(min(MAX_BACKOFF_SECONDS, 2.0 ** min(failures, 8) / 2))
         connection.close()
 
-    def rest(self, seconds: float, version: tuple[int, int]) -> None:
-        """Until somebody else has written: what a turn notes for itself would call for the next one, without an end."""
-        end = time.monotonic() + seconds
-        while self.is_woken.wait(max(0.0, end - time.monotonic())) and not self.is_stopping.is_set():
-            self.is_woken.clear()  # before the look: what is written after it wakes this thread again
-            if waking.look_at_version() != version:
+    def sleep_until_change(self, seconds: float, version: tuple[int, int]) -> None:
+        """Sleep until another connection commits; waking on its own writes would loop forever."""
+        deadline = time.monotonic() + seconds
+        while self.is_woken.wait(max(0.0, deadline - time.monotonic())) and not self.is_stopping.is_set():
+            self.is_woken.clear()  # before the check, for the same reason
+            if wakeup.get_data_version() != version:
                 return
 
 
 class Worker:
-    """Runs until `is_stopping` is set, or until the process that started it is gone."""
+    """Runs until `is_stopping` is set or its parent process exits."""
 
     def __init__(self, parent: int | None = None) -> None:
         self.parent = parent
         self.is_stopping = threading.Event()
-        self.lines = [Line("turns", work.turn_beside_letters, work.pause, self.is_stopping)]
-        for periodic in registry.PERIODIC.values():
+        self.lines = [WorkerThread("turns", scheduler.run_main_cycle, scheduler.compute_sleep, self.is_stopping)]
+        for periodic in registry.PERIODIC_TASKS.values():
             for number in range(periodic.threads):
-                self.lines.append(self.apart(periodic, f"{periodic.name} {number + 1}"))
+                self.lines.append(self.build_task_thread(periodic, f"{periodic.name} {number + 1}"))
 
-    def apart(self, periodic: registry.Periodic, name: str) -> Line:
+    def build_task_thread(self, periodic: registry.PeriodicTask, name: str) -> WorkerThread:
         def pause() -> float:
-            return max(work.LEAST_PAUSE, min(work.LOOK_AGAIN, periodic.next_in()))
+            return max(scheduler.MIN_SLEEP_SECONDS, min(scheduler.MAX_SLEEP_SECONDS, periodic.next_in()))
 
-        return Line(name, lambda: work.run_apart(periodic), pause, self.is_stopping)
+        return WorkerThread(name, lambda: scheduler.run_threaded_task(periodic), pause, self.is_stopping)
 
     def run(self) -> bool:
-        """Whether everything in hand was ended before it returns."""
-        bell = self.begin()
-        for line in self.lines:
-            line.thread.start()
+        """Return whether all threads finished within the grace period."""
+        listener = self.recover_and_listen()
+        for worker_thread in self.lines:
+            worker_thread.thread.start()
         while not self.is_stopping.is_set() and (self.parent is None or os.getppid() == self.parent):
-            bell = self.listen(bell)
-        if bell is not None:
-            bell.close()
+            listener = self.wait_for_commit(listener)
+        if listener is not None:
+            listener.close()
         self.is_stopping.set()
         self.wake()
-        end = time.monotonic() + GRACE
-        for line in self.lines:
-            line.thread.join(max(0.0, end - time.monotonic()))
-        return not any(line.thread.is_alive() for line in self.lines)
+        deadline = time.monotonic() + GRACE_SECONDS
+        for worker_thread in self.lines:
+            worker_thread.thread.join(max(0.0, deadline - time.monotonic()))
+        return not any(worker_thread.thread.is_alive() for worker_thread in self.lines)
 
-    def begin(self) -> waking.Bell | None:
-        """What a worker that was killed had in hand is taken up again."""
+    def recover_and_listen(self) -> wakeup.CommitListener | None:
+        """Release a killed worker's claims and return a commit listener; None if the database is down."""
         try:
-            messages.free_left()
-            return waking.Bell()
+            messages_actions.release_dead_claims()
+            return wakeup.CommitListener()
         except DatabaseError:
             return None
         finally:
             connection.close()
 
-    def listen(self, bell: waking.Bell | None) -> waking.Bell | None:
-        """Wakes the threads when something was committed; a database that went is listened to again when it is back."""
+    def wait_for_commit(self, listener: wakeup.CommitListener | None) -> wakeup.CommitListener | None:
+        """Wake the threads on a commit; reconnect after a database outage."""
         try:
-            bell = bell or waking.Bell()
-            if bell.wait(LOOK_AT_PARENT):
+            listener = listener or wakeup.CommitListener()
+            if listener.wait(PARENT_CHECK_SECONDS):
                 self.wake()
-            return bell
+            return listener
         except DatabaseError:
-            if bell is not None:
-                bell.close()
-            self.is_stopping.wait(LOOK_AT_PARENT)
+            if listener is not None:
+                listener.close()
+            self.is_stopping.wait(PARENT_CHECK_SECONDS)
             return None
 
     def wake(self) -> None:
-        for line in self.lines:
-            line.is_woken.set()
+        for worker_thread in self.lines:
+            worker_thread.is_woken.set()

@@ -1,1 +1,1 @@
-"""Reads about the installation itself."""
+"""Health checks and diagnostics of the installation."""

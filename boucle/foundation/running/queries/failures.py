@@ -1,17 +1,17 @@
-"""Pages that broke lately."""
+"""Recent server errors."""
 
 from datetime import timedelta
 
 from boucle.foundation.core import clock
 from boucle.foundation.running.models import Failure
 
-LATELY = timedelta(days=7)
-TOLD = 5
+RECENT_PERIOD = timedelta(days=7)
+MAX_LISTED = 5
 
 
-def list_broken_pages() -> list[str]:
-    """Where and how often, the latest day first; at most five places."""
-    failures = Failure.objects.filter(day__gt=clock.today() - LATELY)[:TOLD]
+def list_recent_failures() -> list[str]:
+    """Return up to five formatted errors with their counts, latest day first."""
+    failures = Failure.objects.filter(day__gt=clock.today() - RECENT_PERIOD)[:MAX_LISTED]
     return [
         f"{failure.day} {failure.route}: {failure.error} at {failure.place} (× {failure.count})" for failure in failures
     ]

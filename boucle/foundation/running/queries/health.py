@@ -1,4 +1,4 @@
-"""What a monitor asks: is the outbox moving, how many requests, how long."""
+"""Health status and Prometheus metrics."""
 
 import os
 from datetime import datetime, timedelta
@@ -8,14 +8,14 @@ from prometheus_client import REGISTRY, CollectorRegistry, Counter, Gauge, Histo
 
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution, Delivery
-from boucle.foundation.messages import queries as messages
+from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.running.models import Heartbeat
 
-WORKER_SILENT = timedelta(seconds=150)  # it gives a sign each minute
-CLOCK = "clock"  # the heartbeat that keeps the last time that was trusted
-LEAP = timedelta(hours=20)
-REQUESTS = Counter("boucle_requests", "Requests answered", ["route", "method", "status"])
-SECONDS = Histogram(
+WORKER_TIMEOUT = timedelta(seconds=150)  # it beats every minute
+CLOCK_HEARTBEAT = "clock"  # stores the last trusted time
+MAX_CLOCK_JUMP = timedelta(hours=20)
+REQUEST_COUNT = Counter("boucle_requests", "Requests answered", ["route", "method", "status"])
+REQUEST_DURATION = Histogram(
     "boucle_request_seconds",
     "Time to answer",
     ["route"],
@@ -23,55 +23,55 @@ SECONDS = Histogram(
 )
 
 
-def state() -> dict[str, object]:
-    """Whether a worker is there, and what waits for it."""
-    return {"status": "ok" if is_worker_alive() else "no worker", **outbox(), **letters()}
+def get_health() -> dict[str, object]:
+    """Return the worker's status and the queue sizes."""
+    return {"status": "ok" if is_worker_alive() else "no worker", **_get_outbox_stats(), **_get_email_stats()}
 
 
 def is_worker_alive() -> bool:
-    """By its last sign of life; one that lies ahead was given by a clock that was wrong, and counts for as long."""
+    """A heartbeat in the future (wrong clock) counts within the same tolerance."""
     beat = Heartbeat.objects.filter(name="worker").values_list("at", flat=True).first()
-    return beat is not None and abs(clock.now() - beat) <= WORKER_SILENT
+    return beat is not None and abs(clock.now() - beat) <= WORKER_TIMEOUT
 
 
-def doubted_since() -> datetime | None:
-    """The last time that was trusted, when the clock is far from it now."""
-    last = Heartbeat.objects.filter(name=CLOCK).values_list("at", flat=True).first()
-    return last if last is not None and abs(clock.now() - last) > LEAP else None
+def find_clock_jump() -> datetime | None:
+    """Return the last trusted time if the clock has jumped from it, else None."""
+    last = Heartbeat.objects.filter(name=CLOCK_HEARTBEAT).values_list("at", flat=True).first()
+    return last if last is not None and abs(clock.now() - last) > MAX_CLOCK_JUMP else None
 
 
-def letters() -> dict[str, int]:
-    """How many letters are due, for how many seconds the oldest, and how many cannot leave."""
-    counts = messages.due().aggregate(waiting=Count("id"), oldest=Min("created_at"))
+def _get_email_stats() -> dict[str, int]:
+    """Return the number of due emails, the age of the oldest in seconds, and the number failing."""
+    counts = messages_queries.list_due_emails().aggregate(waiting=Count("id"), oldest=Min("created_at"))
     late = (clock.now() - counts["oldest"]).total_seconds() if counts["oldest"] else 0
     return {
         "letters_waiting": counts["waiting"],
         "letters_late_seconds": max(0, int(late)),
-        "letters_in_trouble": sum(count for count, _ in messages.troubled().values()),
+        "letters_in_trouble": sum(count for count, _ in messages_queries.count_failures_by_type().values()),
     }
 
 
-def outbox() -> dict[str, int]:
-    """How many deliveries wait, and for how many seconds the oldest has been due."""
+def _get_outbox_stats() -> dict[str, int]:
+    """Return the number of deliveries and how many seconds the oldest is overdue."""
     counts = Delivery.objects.aggregate(waiting=Count("id"), oldest=Min("next_at"))
     late = (clock.now() - counts["oldest"]).total_seconds() if counts["oldest"] else 0
     return {"outbox_waiting": counts["waiting"], "outbox_late_seconds": max(0, int(late))}
 
 
-def exposition() -> bytes:
-    """Counters of every web process, and gauges read from the database at this moment."""
+def render_metrics() -> bytes:
+    """Render all web processes' counters, and gauges read from the database."""
     gauges = CollectorRegistry()
-    for name, value in (outbox() | letters()).items():
+    for name, value in (_get_outbox_stats() | _get_email_stats()).items():
         Gauge(f"boucle_{name}", name.replace("_", " "), registry=gauges).set(value)
     states = Gauge("boucle_contributions", "Contributions by state", ["kind", "state"], registry=gauges)
     for row in Contribution.objects.values("kind", "state").annotate(count=Count("id")).order_by():
         states.labels(row["kind"], row["state"]).set(row["count"])
-    return generate_latest(gauges) + generate_latest(requests_registry())
+    return generate_latest(gauges) + generate_latest(_get_request_registry())
 
 
-def requests_registry() -> CollectorRegistry:
+def _get_request_registry() -> CollectorRegistry:
     if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:
         return REGISTRY
     registry = CollectorRegistry()
-    multiprocess.MultiProcessCollector(registry)  # type: ignore[no-untyped-call]  # the library has no types here
+    multiprocess.MultiProcessCollector(registry)  # type: ignore[no-untyped-call]  # untyped in the library
     return registry

@@ -1,4 +1,4 @@
-"""What the mail server says, step by step, to whoever sets mail up."""
+"""Probe the SMTP server step by step, with a remedy for each failure."""
 
 import smtplib
 import ssl
@@ -11,53 +11,54 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from boucle.foundation.messages import engine
-from boucle.foundation.messages.enums import Trouble
-from boucle.foundation.running.queries import system_words
+from boucle.foundation.messages.enums import ErrorType
+from boucle.foundation.running.queries import os_errors
 
-PORTS = "465, 587"
+SUBMISSION_PORTS = "465, 587"
 
 
-class Refused(Exception):
-    """What did not work, with the server's own words, and what to do."""
+class MailServerError(Exception):
+    """What failed, with the server's reply, and the remedy."""
 
-    def __init__(self, what: str, mend: str) -> None:
+    def __init__(self, what: str, remedy: str) -> None:
         super().__init__(what)
-        self.what, self.mend = what, mend
+        self.what, self.mend = what, remedy
 
 
 @contextmanager
-def opened(*, timeout: float = 20) -> Iterator[smtplib.SMTP]:
-    """A conversation with the server, encrypted and signed in as for every letter. Raises Refused."""
+def smtp_session(*, timeout: float = 20) -> Iterator[smtplib.SMTP]:
+    """Yield a session encrypted and authenticated like the worker's; raise MailServerError."""
     try:
-        server = connect(timeout)
+        server = _connect(timeout)
     except (OSError, smtplib.SMTPException) as error:
-        raise silence(error) from error
+        raise _build_unreachable_error(error) from error
     try:
-        sign_in(server)
+        _authenticate(server)
         yield server
     except smtplib.SMTPServerDisconnected as error:
         if isinstance(error.__context__, TimeoutError):
-            raise silence(error.__context__) from error
-        raise Refused(
-            _("The mail server %(where)s hung up") % where(), _("Try again; if it lasts, ask your mail provider.")
+            raise _build_unreachable_error(error.__context__) from error
+        raise MailServerError(
+            _("The mail server %(where)s hung up") % _get_server_params(),
+            _("Try again; if it lasts, ask your mail provider."),
         ) from error
     finally:
         server.close()
 
 
-def where() -> dict[str, str]:
+def _get_server_params() -> dict[str, str]:
     return {"where": f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"}
 
 
-def silence(error: Exception) -> Refused:
-    return Refused(
-        _("The mail server %(where)s does not answer") % where() + f" ({system_words.why(error)})",
+def _build_unreachable_error(error: Exception) -> MailServerError:
+    return MailServerError(
+        _("The mail server %(where)s does not answer") % _get_server_params() + f" ({os_errors.describe_error(error)})",
         _("Check BOUCLE_SMTP_HOST and BOUCLE_SMTP_PORT; where port 25 is closed, take one of: %(ports)s.")
-        % {"ports": PORTS},
+        % {"ports": SUBMISSION_PORTS},
     )
 
 
-def connect(timeout: float) -> smtplib.SMTP:
+def _connect(timeout: float) -> smtplib.SMTP:
     context = ssl.create_default_context()
     if settings.EMAIL_USE_SSL:
         return smtplib.SMTP_SSL(settings.EMAIL_HOST, settings.EMAIL_PORT, timeout=timeout, context=context)
@@ -67,68 +68,69 @@ def connect(timeout: float) -> smtplib.SMTP:
     return server
 
 
-def sign_in(server: smtplib.SMTP) -> None:
+def _authenticate(server: smtplib.SMTP) -> None:
     server.ehlo_or_helo_if_needed()
     if not settings.EMAIL_HOST_USER:
         return
     try:
         server.login(settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD)
     except smtplib.SMTPResponseException as error:
-        raise Refused(
+        raise MailServerError(
             _("The mail server refuses the account: %(said)s")
-            % {"said": write_answer(error.smtp_code, error.smtp_error)},
+            % {"said": _format_reply(error.smtp_code, error.smtp_error)},
             _("Check BOUCLE_SMTP_USER and BOUCLE_SMTP_PASSWORD; some providers want a password made for programs."),
         ) from error
     except smtplib.SMTPNotSupportedError as error:
-        raise Refused(
+        raise MailServerError(
             _("The mail server takes no account on this port"),
-            _("Set BOUCLE_SMTP_PORT to one of %(ports)s, or leave BOUCLE_SMTP_USER out.") % {"ports": PORTS},
+            _("Set BOUCLE_SMTP_PORT to one of %(ports)s, or leave BOUCLE_SMTP_USER out.") % {"ports": SUBMISSION_PORTS},
         ) from error
 
 
-def begin_letter(server: smtplib.SMTP) -> None:
+def _send_mail_from(server: smtplib.SMTP) -> None:
     sender = parseaddr(settings.DEFAULT_FROM_EMAIL)[1]
-    check_answer(
+    _check_reply(
         server.mail(sender),
         _("The mail server refuses the sender %(sender)s") % {"sender": sender},
         _("Set BOUCLE_MAIL_FROM to an address of your account."),
     )
 
 
-def offer(server: smtplib.SMTP) -> None:
-    """Whether it would take a letter of this site; none is sent. Raises Refused."""
-    begin_letter(server)
+def check_sender(server: smtplib.SMTP) -> None:
+    """Check that the server accepts our sender address, without sending anything."""
+    _send_mail_from(server)
     server.rset()
 
 
-def hand_over(server: smtplib.SMTP, letter: EmailMessage, to: str) -> str:
-    """Gives one letter to the server; returns what it answered. Raises Refused."""
-    begin_letter(server)
-    taken = server.rcpt(to)
+def send_message(server: smtplib.SMTP, email: EmailMessage, to: str) -> str:
+    """Send one email and return the server's reply; raise MailServerError."""
+    _send_mail_from(server)
+    rcpt_reply = server.rcpt(to)
     is_about_mailbox = (
-        engine.sort(engine.RECIPIENT, taken[0], taken[1].decode(errors="replace")).trouble == Trouble.MAILBOX
+        engine.classify_smtp_error(engine.STEP_RCPT, rcpt_reply[0], rcpt_reply[1].decode(errors="replace")).error_type
+        == ErrorType.MAILBOX
     )
-    check_answer(
-        taken,
+    _check_reply(
+        rcpt_reply,
         _("The mail server refuses the address %(to)s") % {"to": to},
         _("Check the address, or try another one.")
         if is_about_mailbox
         else _("It may want an account (set BOUCLE_SMTP_USER), or take only so many letters a day."),
     )
-    answer = server.data(letter.as_bytes())
-    check_answer(
-        answer,
+    reply = server.data(email.as_bytes())
+    _check_reply(
+        reply,
         _("The mail server refuses the letter"),
         _("Its words say why. The domain of BOUCLE_MAIL_FROM needs SPF and DKIM."),
     )
-    return write_answer(*answer)
+    return _format_reply(*reply)
 
 
-def check_answer(answer: tuple[int, bytes], what: str, mend: str) -> None:
-    if answer[0] >= 400:
-        raise Refused(_("%(what)s: %(said)s") % {"what": what, "said": write_answer(*answer)}, mend)
+def _check_reply(reply: tuple[int, bytes], what: str, remedy: str) -> None:
+    if reply[0] >= 400:
+        raise MailServerError(_("%(what)s: %(said)s") % {"what": what, "said": _format_reply(*reply)}, remedy)
 
 
-def write_answer(code: int, answer: bytes | str) -> str:
-    text = answer.decode("utf-8", "replace") if isinstance(answer, bytes) else answer
+def _format_reply(code: int, reply: bytes | str) -> str:
+    text = reply.decode("utf-8", "replace") if isinstance(reply, bytes) else reply
     return f"{code} {' '.join(text.split())}"

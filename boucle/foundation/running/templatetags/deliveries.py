@@ -1,4 +1,4 @@
-"""Delivery states for pages, including those of `accounts` and `tasks`, which lie below `messages`."""
+"""Email delivery status tags, also for `accounts` and `tasks`, which cannot import `messages`."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -7,13 +7,13 @@ from django import template
 from django.conf import settings
 from django.db.models import Q
 
-from boucle.foundation.accounts import queries as accounts
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
-from boucle.foundation.messages.enums import DeliveryState, Template, Trouble
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.messages.enums import DeliveryState, ErrorType, Template
 from boucle.foundation.messages.models import MAX_PENDING, Letter
-from boucle.foundation.tasks.enums import Standing
+from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 register = template.Library()
@@ -23,7 +23,7 @@ QUEUE_BACKEND = "boucle.foundation.messages.backends.Waiting"
 @register.inclusion_tag("running/mail_outage.html")
 def mail_outage() -> dict[str, bool]:
     """A warning for a page that promises an email, while the mail server is down or the worker is behind."""
-    stuck = Q(trouble=Trouble.POST, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
+    stuck = Q(trouble=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
     return {"is_down": Letter.objects.filter(stuck).exists()}
 
 
@@ -32,13 +32,17 @@ def invitation_deliveries(invitations: Iterable[Invitation], user: User) -> list
     """Each invitation, its email, and after a failure the link that its sender may pass on."""
     addresses = [invitation.email for invitation in invitations]
     queued = list(
-        Letter.objects.filter(template=Template.READY, contact__email__in=addresses).select_related("contact")
+        Letter.objects.filter(template=Template.PRERENDERED, contact__email__in=addresses).select_related("contact")
     )
     rows = []
     for invitation in invitations:
         email = _find_invitation_email(invitation, queued)
         has_failed = email is None or email.delivery_state == DeliveryState.FAILED
-        link = accounts.build_fallback_link(invitation) if has_failed and invitation.invited_by_id == user.pk else ""
+        link = (
+            accounts_queries.build_fallback_link(invitation)
+            if has_failed and invitation.invited_by_id == user.pk
+            else ""
+        )
         rows.append((invitation, email, link))
     return rows
 
@@ -61,5 +65,5 @@ def task_deliveries(task: Task, reader: User) -> dict[str, Any]:
     holders = Q(contact__in=task.entrusted.values("contact")) | Q(user__in=[task.owner_id])
     emails = Letter.objects.filter(about, holders).select_related("user", "contact")
     latest = {(email.user_id, email.contact_id): email for email in emails}.values()
-    lifecycle.note_reading(contacts=[email.contact for email in latest if email.contact], reader=reader)
-    return {"emails": list(latest), "is_waiting": task.owner_id is None and task.standing == Standing.TO_DO}
+    lifecycle_actions.log_contact_access(contacts=[email.contact for email in latest if email.contact], reader=reader)
+    return {"emails": list(latest), "is_waiting": task.owner_id is None and task.standing == TaskStatus.TO_DO}

@@ -1,4 +1,4 @@
-"""What a page says to whoever runs the site, and to nobody else."""
+"""Template tags for hints shown only to administrators and coordinators."""
 
 from typing import Any
 
@@ -6,15 +6,15 @@ from django import template
 
 from boucle.foundation.accounts import rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.territories.addresses import finding
+from boucle.foundation.territories.addresses import geocoder
 
 register = template.Library()
 
 
 @register.simple_tag(takes_context=True)
 def lacks_addresses(context: dict[str, Any]) -> bool:
-    """Whether this reader can do something about addresses that get no point."""
+    """Return whether the territory has no address database and this user can fix that."""
     user, territory = getattr(context.get("request"), "user", None), context.get("territory")
-    if territory is None or not isinstance(user, User) or finding.has_addresses(territory):
+    if territory is None or not isinstance(user, User) or geocoder.has_addresses(territory):
         return False
     return user.is_superuser or rules.can_coordinate(user, territory.pk)

@@ -1,6 +1,6 @@
-"""What changes themes, templates and situations."""
+"""Writes of themes, templates and situations."""
 
-from boucle.foundation.situations.actions.load import Loaded, load_templates, load_themes
+from boucle.foundation.situations.actions.defaults import LoadResult, load_templates, load_themes
 from boucle.foundation.situations.actions.situation import (
     activate,
     change_phase,
@@ -11,7 +11,7 @@ from boucle.foundation.situations.actions.situation import (
 )
 
 __all__ = [
-    "Loaded",
+    "LoadResult",
     "activate",
     "change_phase",
     "close",

@@ -1,6 +1,6 @@
-"""A situation starts, changes, ends. Who may is asked above (`commons.moderation.actions`): people stand on this floor.
+"""Activate, update, close and reopen situations; permissions are checked in `commons.moderation.actions`.
 
-Each write moves the revision of the territory and of every territory inside it, whose pages show the situation.
+Visible changes invalidate the cached pages of the territory and its descendants.
 """
 
 from datetime import date, timedelta
@@ -15,16 +15,16 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.situations import queries, rules
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation, Template
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
 SLUG_LENGTH = 60
 REVIEW_AFTER_REOPENING = timedelta(days=7)
-RESERVED = "new"  # the address where a situation is made
-LONG_TEXTS = ("introduction",)
-LINES = ("name", "banner")
-LISTS = ("instructions", "common_searches", "asked_fields")
-UNCHECKED = {"activated_by", *LISTS}  # an empty list is a list
+RESERVED_SLUG = "new"  # the creation page's URL
+MULTILINE_FIELDS = ("introduction",)
+SINGLE_LINE_FIELDS = ("name", "banner")
+LIST_FIELDS = ("instructions", "common_searches", "asked_fields")
+UNVALIDATED_FIELDS = {"activated_by", *LIST_FIELDS}  # an empty list is valid
 
 
 def activate(
@@ -33,26 +33,23 @@ def activate(
     by: AbstractBaseUser | None,
     template: Template | None = None,
     form_key: UUID | None = None,
-    **fields: Unpack[queries.Fields],
+    **fields: Unpack[queries.SituationFields],
 ) -> Situation:
-    """Opens a situation: what `fields` leaves out comes from the template. The same form key again gives the same one.
-
-    Raises ValidationError with a sentence per field.
-    """
+    """Create a situation, with defaults from the template; idempotent on `form_key`. Raise ValidationError."""
     replay = Situation.objects.filter(form_key=form_key).first() if form_key else None
     if replay is not None:
         return replay
-    chosen: dict[str, Any] = {**queries.fields_of(template, territory), **fields}
-    themes = chosen.pop("themes", [])
+    values: dict[str, Any] = {**queries.build_template_fields(template, territory), **fields}
+    themes = values.pop("themes", [])
     situation = Situation(
         territory=territory, activated_by_id=by.pk if by else None, form_key=form_key, activated_at=clock.now()
     )
     situation.revised_at = situation.activated_at
-    write_fields(situation, chosen)
+    _set_fields(situation, values)
     try:
-        return start(situation, themes)
+        return _insert_situation(situation, themes)
     except IntegrityError:
-        # Two sendings of the same form raced: the other one made the row.
+        # A concurrent submission of the same form created the row.
         replay = Situation.objects.filter(form_key=form_key).first() if form_key else None
         if replay is None:
             raise
@@ -60,73 +57,69 @@ def activate(
 
 
 @transaction.atomic
-def start(situation: Situation, themes: list[Any]) -> Situation:
-    situation.slug = free_slug(situation)
-    situation.full_clean(exclude=UNCHECKED)
+def _insert_situation(situation: Situation, themes: list[Any]) -> Situation:
+    situation.slug = _build_unique_slug(situation)
+    situation.full_clean(exclude=UNVALIDATED_FIELDS)
     situation.save(force_insert=True)
     situation.themes.set(themes)
-    show(situation)
+    invalidate_pages(situation)
     return situation
 
 
-def free_slug(situation: Situation) -> str:
+def _build_unique_slug(situation: Situation) -> str:
     """From the name: `coupures-d-electricite`, then `coupures-d-electricite-2`."""
     base = slugify(situation.name.replace("’", " ").replace("'", " "))[: SLUG_LENGTH - 5].strip("-") or "situation"
-    taken = {RESERVED, *Situation.objects.filter(territory=situation.territory_id).values_list("slug", flat=True)}
+    taken = {RESERVED_SLUG, *Situation.objects.filter(territory=situation.territory_id).values_list("slug", flat=True)}
     numbered = (f"{base}-{number}" for number in range(2, len(taken) + 3))
     return next(slug for slug in (base, *numbered) if slug not in taken)
 
 
-def write_fields(situation: Situation, fields: dict[str, Any]) -> None:
+def _set_fields(situation: Situation, fields: dict[str, Any]) -> None:
     for name, value in fields.items():
-        setattr(situation, name, cleaned(name, value))
+        setattr(situation, name, _clean_value(name, value))
 
 
-def cleaned(name: str, value: Any) -> Any:
-    if name in LONG_TEXTS:
+def _clean_value(name: str, value: Any) -> Any:
+    if name in MULTILINE_FIELDS:
         return text.clean(value)
-    if name in LINES:
+    if name in SINGLE_LINE_FIELDS:
         return text.clean_line(value)
-    if name in LISTS:
+    if name in LIST_FIELDS:
         return [line for line in map(text.clean_line, value) if line]
     return value
 
 
 @transaction.atomic
-def update_texts(*, situation: Situation, seen: str = "", **fields: Unpack[queries.Fields]) -> Situation:
-    """Writes the texts, themes and delays again; nature and territory never change. `seen` refuses a stale form.
-
-    Raises rules.NotPossible when it is closed or the form is stale, ValidationError with a sentence per field.
-    """
+def update_texts(*, situation: Situation, seen: str = "", **fields: Unpack[queries.SituationFields]) -> Situation:
+    """Update texts, themes and delays, never the nature; fail if closed, invalid or `seen` is stale."""
     locked = lock_situation(situation)
     rules.check_situation_open(locked)
-    rules.check_fresh(locked, seen)
-    chosen: dict[str, Any] = {name: value for name, value in fields.items() if name not in {"nature", "themes"}}
-    write_fields(locked, chosen)
+    rules.check_version(locked, seen)
+    values: dict[str, Any] = {name: value for name, value in fields.items() if name not in {"nature", "themes"}}
+    _set_fields(locked, values)
     locked.revised_at = clock.now()
-    locked.full_clean(exclude=UNCHECKED)
+    locked.full_clean(exclude=UNVALIDATED_FIELDS)
     locked.save()
     if "themes" in fields:
         locked.themes.set(fields["themes"])
-    show(locked)
+    invalidate_pages(locked)
     return locked
 
 
 @transaction.atomic
 def change_phase(*, situation: Situation, phase: Phase) -> Situation:
-    """Before, during, after; the same phase again changes nothing. Raises rules.NotPossible when it is closed."""
     locked = lock_situation(situation)
     rules.check_situation_open(locked)
     if locked.phase != phase:
         locked.phase = phase
         locked.save(update_fields=["phase"])
-        show(locked)
+        invalidate_pages(locked)
     return locked
 
 
 @transaction.atomic
 def postpone_end_review(*, situation: Situation, day: date) -> Situation:
-    """Another day to decide whether it ends. Raises rules.NotPossible for a past day, or when it is closed."""
+    """Reschedule the end review; fail for a past day or a closed situation."""
     locked = lock_situation(situation)
     rules.check_situation_open(locked)
     rules.check_end_review(day)
@@ -137,7 +130,7 @@ def postpone_end_review(*, situation: Situation, day: date) -> Situation:
 
 @transaction.atomic
 def mark_reminded(*, situation: Situation) -> bool:
-    """Notes that the coordinators were written about this end review; False when it was already so."""
+    """Record that this end review's reminder was sent; return False if it already was, or if closed."""
     locked = lock_situation(situation)
     if locked.is_closed or locked.reminded_for == locked.end_review_on:
         return False
@@ -148,29 +141,29 @@ def mark_reminded(*, situation: Situation) -> bool:
 
 @transaction.atomic
 def close(*, situation: Situation, by: AbstractBaseUser, report: dict[str, Any]) -> Situation:
-    """Closes it, with the figures of that day. Already closed: nothing changes.
+    """Close with the given report; idempotent.
 
-    What its fiches become is decided above, see `commons.moderation.actions.close_situation`.
+    Contributions are handled by `commons.moderation.actions.close_situation`.
     """
     locked = lock_situation(situation)
     if locked.is_closed:
         return locked
     locked.closed_at, locked.closed_by_id, locked.report, locked.phase = clock.now(), by.pk, report, Phase.AFTER
     locked.save(update_fields=["closed_at", "closed_by", "report", "phase"])
-    show(locked)
+    invalidate_pages(locked)
     return locked
 
 
 @transaction.atomic
 def reopen(*, situation: Situation, phase: Phase, report: dict[str, Any]) -> Situation:
-    """Undo `close`. Its fiches are restored above, see `commons.moderation.actions.reopen`."""
+    """Undo `close`; contributions are restored by `commons.moderation.actions.reopen`."""
     locked = lock_situation(situation)
     locked.closed_at = locked.closed_by = locked.settled_at = None
     locked.phase, locked.report = phase, report
     locked.end_review_on = max(locked.end_review_on, clock.today() + REVIEW_AFTER_REOPENING)
     locked.save(update_fields=["closed_at", "closed_by", "settled_at", "phase", "report", "end_review_on"])
     locked.archive_rows.all().delete()
-    show(locked)
+    invalidate_pages(locked)
     return locked
 
 
@@ -180,8 +173,8 @@ def save_report(*, situation: Situation, report: dict[str, Any]) -> None:
 
 
 @transaction.atomic
-def settle_situation(*, situation: Situation) -> Situation:
-    """Notes that nothing of a closed situation is left to archive or to hand over."""
+def mark_settled(*, situation: Situation) -> Situation:
+    """Record that a closed situation has nothing left to archive or hand over."""
     locked = lock_situation(situation)
     if locked.is_closed and locked.settled_at is None:
         locked.settled_at = clock.now()
@@ -193,8 +186,8 @@ def lock_situation(situation: Situation) -> Situation:
     return Situation.objects.select_related("territory").select_for_update(of=("self",)).get(pk=situation.pk)
 
 
-def show(situation: Situation) -> None:
-    """Pages of the territory and of all those inside are made again."""
+def invalidate_pages(situation: Situation) -> None:
+    """Bump the revision of the territory and its open descendants."""
     inside = Territory.objects.filter(outward__outside=situation.territory_id, is_open=True)
     ids = {situation.territory_id, *inside.values_list("pk", flat=True)}
-    territories.bump_revisions(territory_ids=sorted(ids))
+    territories_actions.bump_revisions(territory_ids=sorted(ids))

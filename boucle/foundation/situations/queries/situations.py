@@ -1,18 +1,18 @@
-"""What is going on, where: situations of a territory and of those around it."""
+"""Queries on the situations of a territory and its ancestors."""
 
 from collections.abc import Iterable
 from datetime import date
 
 from django.db.models import F, OuterRef, Q, QuerySet, Subquery
 
-from boucle.foundation.core import clock, rows
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.models import Situation, Theme
-from boucle.foundation.situations.queries.themes import Branch, theme_tree
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.situations.queries.themes import Branch, get_theme_tree
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory, Within
 
-CURRENT = (
+CURRENT_SITUATION_SQL = (
     "WHERE territory_id IN (SELECT outside_id FROM territories_within WHERE inside_id = %s) AND closed_at IS NULL"
     f" AND nature IN ({', '.join(['%s'] * len(PUBLIC_NATURES))})"
     f" ORDER BY nature <> '{Nature.REAL.value}',"
@@ -21,38 +21,43 @@ CURRENT = (
 )
 
 
-def list_around(territory: Territory) -> QuerySet[Situation]:
-    """Situations of a territory and of those around it, closed ones too, newest first; `territory` comes along."""
+def list_applicable_situations(territory: Territory) -> QuerySet[Situation]:
+    """Return the situations of a territory and its ancestors, closed ones included, newest first."""
     around = Within.objects.filter(inside=territory).values("outside")
     return Situation.objects.filter(territory__in=around).select_related("territory").order_by("-activated_at", "-id")
 
 
-def active(territory: Territory) -> list[Situation]:
-    """What goes on here now: real crises, then planned events, then exercises and tests, newest first; one query."""
-    situations = list_around(territory).filter(closed_at__isnull=True)
+def list_active_situations(territory: Territory) -> list[Situation]:
+    """Return open situations: real, then planned, then exercises and tests, newest first; one query."""
+    situations = list_applicable_situations(territory).filter(closed_at__isnull=True)
     return sorted(situations, key=lambda each: (each.nature not in PUBLIC_NATURES, each.nature != Nature.REAL))
 
 
 def list_overlapping(territory: Territory) -> list[Situation]:
     """Open public situations in or around a territory: real ones first, then the newest; one query."""
-    overlaps = territories.lies_around(territory.pk) | territories.lies_in([territory.pk])
+    overlaps = territories_queries.match_containing(territory.pk) | territories_queries.match_within([territory.pk])
     found = Situation.objects.filter(overlaps, closed_at=None, nature__in=PUBLIC_NATURES).select_related("territory")
     return sorted(found.order_by("-activated_at", "-id"), key=lambda each: each.nature != Nature.REAL)
 
 
-def current(territory: Territory) -> Situation | None:
-    """The one that the home shows and that new reports, requests and fiches join. One query.
+def get_current_situation(territory: Territory) -> Situation | None:
+    """Return the situation that the home page shows and new contributions join; one query.
 
-    Real crises before planned events, then the closest: a commune keeps its own when its basin opens another."""
-    situation = next(iter(rows.select(Situation, CURRENT, territory.pk, *PUBLIC_NATURES, territory.pk)), None)
+    Real crises come before planned events, then the closest: a commune keeps its own when its basin opens another.
+    """
+    situation = next(
+        iter(fast_select.select(Situation, CURRENT_SITUATION_SQL, territory.pk, *PUBLIC_NATURES, territory.pk)), None
+    )
     if situation is not None and situation.territory_id == territory.pk:
         situation.territory = territory
     return situation
 
 
-def by_slug(territory: Territory, slug: str) -> Situation | None:
-    """A situation by its address, closed or not: its own, else that of the closest territory around, else of one
-    inside (the exercise of a commune is read from the home of its basin); one query."""
+def find_by_slug(territory: Territory, slug: str) -> Situation | None:
+    """Find a situation, closed or not, in the territory, else its closest ancestor, else a descendant.
+
+    Descendants count because a commune's exercise is read from its basin's site.
+    """
     around = Within.objects.filter(inside=territory, outside=OuterRef("territory")).values("distance")
     inside = Within.objects.filter(outside=territory, inside=OuterRef("territory")).values("distance")
     situations = Situation.objects.filter(slug=slug).select_related("territory")
@@ -62,41 +67,41 @@ def by_slug(territory: Territory, slug: str) -> Situation | None:
     return found.order_by(*nearest, "-activated_at", "-id").first()
 
 
-def own(territory: Territory) -> QuerySet[Situation]:
-    """The situations that its coordinators manage: those still open first, newest first; people come along."""
+def list_own_situations(territory: Territory) -> QuerySet[Situation]:
+    """Return the territory's own situations, open ones first, then newest first."""
     situations = Situation.objects.filter(territory=territory).select_related("activated_by", "closed_by", "territory")
     return situations.order_by(F("closed_at").asc(nulls_first=True), "-activated_at", "-id")
 
 
-def due_for_review(on: date | None = None) -> QuerySet[Situation]:
-    """Open situations whose end review has come."""
+def list_due_for_review(on: date | None = None) -> QuerySet[Situation]:
+    """Return open situations whose end review is due."""
     day = on or clock.today()
     return Situation.objects.filter(closed_at__isnull=True, end_review_on__lte=day).select_related("territory")
 
 
-def due_for_reminder(on: date | None = None) -> QuerySet[Situation]:
-    """Those among them whose coordinators were not written about this date yet."""
+def list_due_for_reminder(on: date | None = None) -> QuerySet[Situation]:
+    """Return those due for review whose reminder has not been sent."""
     condition = Q(reminded_for__isnull=False) & Q(reminded_for=F("end_review_on"))
-    return due_for_review(on).exclude(condition).order_by("id")
+    return list_due_for_review(on).exclude(condition).order_by("id")
 
 
-def offered_themes(situation: Situation | None = None) -> list[Branch]:
-    """The themes that a form offers: those of the situation with everything below them, else the whole tree."""
-    tree = theme_tree()
+def list_offered_themes(situation: Situation | None = None) -> list[Branch]:
+    """Return the situation's theme tree for forms, or the whole tree if it has no themes."""
+    tree = get_theme_tree()
     if situation is None:
         return tree
     chosen = set(situation.themes.values_list("id", flat=True))
-    return [kept for root in tree if (kept := prune(root, chosen)) is not None] if chosen else tree
+    return [pruned for root in tree if (pruned := _prune_branch(root, chosen)) is not None] if chosen else tree
 
 
-def prune(root: Branch, chosen: set[int]) -> Branch | None:
-    """A root chosen keeps all its children; a root not chosen keeps only those that are."""
+def _prune_branch(root: Branch, chosen: set[int]) -> Branch | None:
+    """A chosen root retains all its children; any other, only the chosen ones."""
     if root.theme.pk in chosen:
         return root
     children = tuple(child for child in root.children if child.theme.pk in chosen)
     return Branch(root.theme, children) if children else None
 
 
-def themes_by_slug(slugs: Iterable[str]) -> list[Theme]:
-    """The themes of these slugs, in the order of the tree; an unknown slug is left out."""
+def list_themes_by_slug(slugs: Iterable[str]) -> list[Theme]:
+    """Unknown slugs are ignored."""
     return list(Theme.objects.filter(slug__in=list(slugs)))

@@ -1,4 +1,4 @@
-"""Templates: what a situation starts from."""
+"""Situation templates and their default values."""
 
 from datetime import timedelta
 from typing import Any, TypedDict, cast
@@ -9,8 +9,8 @@ from boucle.foundation.situations.queries import situations
 from boucle.foundation.territories.models import Territory
 
 
-class Fields(TypedDict, total=False):
-    """What somebody chooses when a situation starts; all of it can be left to the template."""
+class SituationFields(TypedDict, total=False):
+    """A situation's editable fields; each defaults to the template's."""
 
     name: str
     nature: str
@@ -26,10 +26,10 @@ class Fields(TypedDict, total=False):
     end_review_on: Any  # date
 
 
-STANDING: Fields = {"nature": "real", "decision_hours": 48, "review_days": 30}
-STANDING_END_REVIEW_DAYS = 30
-# Templates name the numbers of France; the longer words come first.
-NUMBERS = {
+DEFAULT_FIELDS: SituationFields = {"nature": "real", "decision_hours": 48, "review_days": 30}
+DEFAULT_END_REVIEW_DAYS = 30
+# Templates use French numbers. Longer phrases come first.
+EMERGENCY_NUMBER_REPLACEMENTS = {
     "BE": {
         "le **15** ou le **112**": "le **112**",
         "le **18** ou le **112**": "le **112**",
@@ -38,32 +38,34 @@ NUMBERS = {
         "Le **3919** répond jour et nuit ; par SMS, le **114**": "Le **0800 30 030** répond jour et nuit",
     }
 }
-KEPT = ("nature", "phase", "introduction", "banner", "instructions", "common_searches", "asked_fields")
+COPIED_FIELDS = ("nature", "phase", "introduction", "banner", "instructions", "common_searches", "asked_fields")
 
 
-def templates() -> list[Template]:
+def list_templates() -> list[Template]:
     return list(Template.objects.order_by("slug"))
 
 
-def template(slug: str) -> Template | None:
+def find_template(slug: str) -> Template | None:
     return Template.objects.filter(slug=slug).first()
 
 
-def fields_of(chosen: Template | None, territory: Territory) -> Fields:
-    """What a template proposes there, ready for a form or for `actions.activate`."""
+def build_template_fields(chosen: Template | None, territory: Territory) -> SituationFields:
+    """Return a template's values for a territory, for a form or for `actions.activate`."""
     content = chosen.content if chosen else {}
-    fields: dict[str, Any] = {**STANDING, **{name: content[name] for name in KEPT if name in content}}
+    fields: dict[str, Any] = {**DEFAULT_FIELDS, **{name: content[name] for name in COPIED_FIELDS if name in content}}
     fields |= {name: content[name] for name in ("decision_hours", "review_days") if name in content}
-    fields["end_review_on"] = clock.today() + timedelta(days=content.get("end_review_days", STANDING_END_REVIEW_DAYS))
-    fields["instructions"] = [instruction(each, territory.country) for each in content.get("instructions", ())]
-    fields["themes"] = situations.themes_by_slug(content.get("themes", ()))
+    fields["end_review_on"] = clock.today() + timedelta(days=content.get("end_review_days", DEFAULT_END_REVIEW_DAYS))
+    fields["instructions"] = [
+        _localize_instruction(each, territory.country) for each in content.get("instructions", ())
+    ]
+    fields["themes"] = situations.list_themes_by_slug(content.get("themes", ()))
     if chosen:
         fields["name"] = str(chosen)
-    return cast(Fields, fields)
+    return cast(SituationFields, fields)
 
 
-def instruction(text: str, country: str) -> str:
-    """With the numbers that answer in that country."""
-    for french, theirs in NUMBERS.get(country, {}).items():
-        text = text.replace(french, theirs)
+def _localize_instruction(text: str, country: str) -> str:
+    """Replace French emergency numbers with the country's."""
+    for french, local in EMERGENCY_NUMBER_REPLACEMENTS.get(country, {}).items():
+        text = text.replace(french, local)
     return text

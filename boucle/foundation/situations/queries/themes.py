@@ -1,55 +1,53 @@
-"""The tree of themes: a few dozen rows, read whole in one query."""
+"""The theme tree: a few dozen rows, loaded whole in one query."""
 
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from boucle.foundation.core import rows
+from boucle.foundation.core import fast_select
 from boucle.foundation.situations.models import Theme
 
 
 @dataclass(frozen=True)
 class Branch:
-    """A theme and the branches below it, in the order of the tree."""
+    """A theme and its ordered subtrees."""
 
     theme: Theme
     children: tuple["Branch", ...] = ()
 
 
-def theme_tree() -> list[Branch]:
-    """Every theme, roots first, each with its children; one query."""
+def get_theme_tree() -> list[Branch]:
     below: dict[int | None, list[Theme]] = defaultdict(list)
-    for theme in rows.select(Theme, "ORDER BY rank, slug"):
+    for theme in fast_select.select(Theme, "ORDER BY rank, slug"):
         below[theme.parent_id].append(theme)
-    return [branch(theme, below) for theme in below[None]]
+    return [_build_branch(theme, below) for theme in below[None]]
 
 
-def branch(theme: Theme, below: dict[int | None, list[Theme]]) -> Branch:
-    return Branch(theme, tuple(branch(child, below) for child in below.get(theme.pk, ())))
+def _build_branch(theme: Theme, below: dict[int | None, list[Theme]]) -> Branch:
+    return Branch(theme, tuple(_build_branch(child, below) for child in below.get(theme.pk, ())))
 
 
-def widest_themes() -> list[Theme]:
-    """Those that stand below none, in the order of the tree; one query."""
+def list_root_themes() -> list[Theme]:
     return list(Theme.objects.filter(parent__isnull=True).order_by("rank", "slug"))
 
 
-def indented(branches: Iterable[Branch], depth: int = 0) -> list[tuple[str, str]]:
-    """Slugs and names for a select, those of a branch set in; the whole tree below each."""
+def build_theme_choices(branches: Iterable[Branch], depth: int = 0) -> list[tuple[str, str]]:
+    """Return `(slug, name)` choices, indented by depth."""
     choices: list[tuple[str, str]] = []
     for each in branches:
-        choices.append((each.theme.slug, "\u2003" * depth + each.theme.name))  # an indent that browsers show there
-        choices += indented(each.children, depth + 1)
+        choices.append((each.theme.slug, "\u2003" * depth + each.theme.name))  # em space: browsers collapse plain ones
+        choices += build_theme_choices(each.children, depth + 1)
     return choices
 
 
-def theme_and_descendants_ids(theme: Theme | int) -> list[int]:
-    """A theme's identifier and those of every theme below it, sorted; one query. Empty for an unknown theme."""
+def list_theme_subtree_ids(theme: Theme | int) -> list[int]:
+    """Return the sorted ids of a theme and its descendants; [] for an unknown theme."""
     top = theme.pk if isinstance(theme, Theme) else theme
     parents = dict(Theme.objects.values_list("id", "parent"))
-    return sorted(parent for parent in parents if is_below(parent, top, parents))
+    return sorted(parent for parent in parents if _is_in_subtree(parent, top, parents))
 
 
-def is_below(theme_id: int | None, top: int, parents: dict[int, int | None]) -> bool:
+def _is_in_subtree(theme_id: int | None, top: int, parents: dict[int, int | None]) -> bool:
     seen: set[int] = set()
     while theme_id is not None and theme_id not in seen:
         if theme_id == top:

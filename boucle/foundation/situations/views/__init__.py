@@ -1,1 +1,1 @@
-"""What pages of every room share: where their reader stands."""
+"""Page context shared by every package's views."""

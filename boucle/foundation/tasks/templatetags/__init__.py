@@ -1,1 +1,1 @@
-"""Template words of tasks."""
+"""Template tags of tasks."""

@@ -1,4 +1,4 @@
-"""How a task stands, and what was done to it, in words and in a shape."""
+"""Status badges and history labels of tasks."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -11,68 +11,72 @@ from django.utils.translation import pgettext
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks import engine
-from boucle.foundation.tasks.enums import Standing
+from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Step, Task
 
 register = template.Library()
 
-CSS = {Standing.TO_DO: "closed", Standing.UNDER_WAY: "held", Standing.DONE: "published", Standing.DROPPED: "archived"}
+STATUS_CLASSES = {
+    TaskStatus.TO_DO: "closed",
+    TaskStatus.UNDER_WAY: "held",
+    TaskStatus.DONE: "published",
+    TaskStatus.DROPPED: "archived",
+}
 
 
 @dataclass(frozen=True)
-class Mark:
-    css: str  # a class of the style sheets: it gives the shape
+class Badge:
+    css: str  # also sets the shape
     words: str
-    delay: timedelta | None = None  # said after the words
+    delay: timedelta | None = None  # shown after the label
 
 
 @register.simple_tag
-def standing(task: Task, now: datetime | None = None) -> Mark:
-    """Late stands before everything else that is open."""
-    moment = now or clock.now()
-    if engine.is_late(task, moment) and task.due_at is not None:
-        return Mark("stale", _("late by"), moment - task.due_at)
-    words = {
-        Standing.TO_DO: pgettext("task", "to do"),
-        Standing.UNDER_WAY: pgettext("task", "under way"),
-        Standing.DONE: done_words(task),
-        Standing.DROPPED: pgettext("task", "dropped"),
+def standing(task: Task, now: datetime | None = None) -> Badge:
+    """Return the status badge; overdue takes precedence over other open statuses."""
+    as_of = now or clock.now()
+    if engine.is_late(task, as_of) and task.due_at is not None:
+        return Badge("stale", _("late by"), as_of - task.due_at)
+    labels = {
+        TaskStatus.TO_DO: pgettext("task", "to do"),
+        TaskStatus.UNDER_WAY: pgettext("task", "under way"),
+        TaskStatus.DONE: _get_done_label(task),
+        TaskStatus.DROPPED: pgettext("task", "dropped"),
     }
-    return Mark(CSS[Standing(task.standing)], words[Standing(task.standing)])
+    return Badge(STATUS_CLASSES[TaskStatus(task.standing)], labels[TaskStatus(task.standing)])
 
 
-def done_words(task: Task) -> str:
-    return pgettext("task", "done late") if engine.is_after(task, task.ended_at) else pgettext("task", "done")
+def _get_done_label(task: Task) -> str:
+    return pgettext("task", "done late") if engine.is_past_deadline(task, task.ended_at) else pgettext("task", "done")
 
 
 @register.simple_tag
 def step_words(step: Step) -> str:
-    """`commencée`, `faite`; `confiée à Logistique`."""
+    """Return a history step's label."""
     if step.number == 1 or step.source == step.target:
-        if step.number > 1 and step.target == Standing.DONE:
+        if step.number > 1 and step.target == TaskStatus.DONE:
             return _("Evidence added")
-        who = " · ".join(filter(None, (step.role, str(step.owner or ""))))
-        return _("Given: %(who)s") % {"who": who}
+        assignee = " · ".join(filter(None, (step.role, str(step.owner or ""))))
+        return _("Given: %(who)s") % {"who": assignee}
     return {
-        Standing.TO_DO: _("Open again"),
-        Standing.UNDER_WAY: _("Begun"),
-        Standing.DONE: _("Ticked as done"),
-        Standing.DROPPED: _("Dropped"),
-    }[Standing(step.target)]
+        TaskStatus.TO_DO: _("Open again"),
+        TaskStatus.UNDER_WAY: _("Begun"),
+        TaskStatus.DONE: _("Ticked as done"),
+        TaskStatus.DROPPED: _("Dropped"),
+    }[TaskStatus(step.target)]
 
 
 @register.filter
 def is_at_once(task: Task) -> bool:
-    return engine.is_at_once(task)
+    return engine.is_immediate(task)
 
 
 @register.filter
 def is_today(value: datetime | None) -> bool:
-    """Then the hour is enough."""
     return value is not None and timezone.localdate(value) == clock.today()
 
 
 @register.filter
 def is_trial(task: Task) -> bool:
-    """Of an exercise or a test: said on every line, since lists mix them with the real ones."""
+    """Flag exercise and test tasks, since lists mix them with real ones."""
     return task.situation is not None and task.situation.nature not in PUBLIC_NATURES

@@ -1,24 +1,24 @@
-"""Writes of territories."""
+"""Writes of territories, borders and revisions."""
 
-from boucle.foundation.territories.actions.drawing import OutlineReport, set_outlines
-from boucle.foundation.territories.actions.governing import (
-    WrongBasin,
+from boucle.foundation.territories.actions.administration import (
+    InvalidBasinError,
     bump_revision,
     bump_revisions,
-    make_basin,
     open_territory,
+    save_basin,
 )
-from boucle.foundation.territories.actions.loading import LoadReport, UnknownPlace, load
+from boucle.foundation.territories.actions.borders import OutlineReport, import_outlines
+from boucle.foundation.territories.actions.loader import LoadReport, UnknownPlaceError, load_territories
 
 __all__ = [
+    "InvalidBasinError",
     "LoadReport",
     "OutlineReport",
-    "UnknownPlace",
-    "WrongBasin",
+    "UnknownPlaceError",
     "bump_revision",
     "bump_revisions",
-    "load",
-    "make_basin",
+    "import_outlines",
+    "load_territories",
     "open_territory",
-    "set_outlines",
+    "save_basin",
 ]

@@ -1,7 +1,7 @@
-"""Reads the national files of addresses as they are published: CSV, alone, compressed or in a ZIP.
+"""Read national address files: CSV, plain, gzipped or zipped.
 
-France: Base Adresse Nationale, by département, with `;`; its named places (`lieux-dits`) in a file of their own; a
-commune's own list (Base Adresse Locale). Belgium: BeSt, by region, with `,`, a row for each box of a house.
+France: Base Adresse Nationale by département, its separate `lieux-dits` file, or a commune's Base Adresse Locale.
+Belgium: BeSt by region, with a row per letterbox.
 """
 
 import codecs
@@ -16,13 +16,14 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import IO
 
-DAMAGED = (OSError, EOFError, zlib.error, zipfile.BadZipFile, RuntimeError, csv.Error)  # RuntimeError: a password
-LONGEST_HEADER = 10_000  # signs: a file without lines is not read whole
-NO_NUMBER = "99999"  # of a named place, in a commune's own list
+# RuntimeError: encrypted ZIP.
+DAMAGED_FILE_ERRORS = (OSError, EOFError, zlib.error, zipfile.BadZipFile, RuntimeError, csv.Error)
+MAX_HEADER_LENGTH = 10_000  # avoids reading a file without line breaks whole
+NO_NUMBER = "99999"  # marks a lieu-dit in a Base Adresse Locale
 
 
-class NotAddresses(ValueError):
-    """`reason`: columns (another kind of file), several (in a ZIP), damaged, missing or empty."""
+class AddressFileError(ValueError):
+    """`reason` is columns (unknown format), several (CSV files in a ZIP), damaged, missing or empty."""
 
     def __init__(self, path: Path, reason: str) -> None:
         super().__init__(path, reason)
@@ -31,7 +32,7 @@ class NotAddresses(ValueError):
 
 @dataclass(frozen=True)
 class Format:
-    """Under which names the columns stand; several where a house has a name in each language."""
+    """A source's column names; several where it has one per language."""
 
     country: str
     number: str
@@ -45,7 +46,7 @@ class Format:
     localities: Sequence[str] = ()
     status: str = ""
 
-    def needs(self) -> set[str]:
+    def required_columns(self) -> set[str]:
         return {self.number, self.streets[0], self.commune, self.lat, self.lon} - {""}
 
 
@@ -53,106 +54,106 @@ BAN = Format("FR", "numero", "rep", ["nom_voie"], "code_insee", ["nom_commune"],
              ["nom_ancienne_commune"])  # fmt: skip
 HAMLETS = Format("FR", "", "", ["nom_lieu_dit"], "code_insee", ["nom_commune"], "lat", "lon", "code_postal",
                  ["nom_ancienne_commune"])  # fmt: skip
-OWN_LIST = Format("FR", "numero", "suffixe", ["voie_nom"], "commune_insee", ["commune_nom"], "lat", "long", "",
+BAL = Format("FR", "numero", "suffixe", ["voie_nom"], "commune_insee", ["commune_nom"], "lat", "long", "",
                   ["commune_deleguee_nom"])  # fmt: skip
 BEST = Format("BE", "house_number", "", ["streetname_fr", "streetname_nl", "streetname_de"], "municipality_id",
               ["municipality_name_fr", "municipality_name_nl", "municipality_name_de"], "EPSG:4326_lat",
               "EPSG:4326_lon", "postcode", ["postname_fr", "postname_nl"], "status")  # fmt: skip
-FORMATS = (BAN, HAMLETS, OWN_LIST, BEST)
+FORMATS = (BAN, HAMLETS, BAL, BEST)
 
-# Commune, its name, postal code, locality, names of the street, number with its suffix, latitude, longitude.
+# Commune code and name, postal code, locality, street names, number with suffix, latitude, longitude.
 Row = tuple[str, str, str, str, tuple[str, ...], str, str, str]
 
 
 def read_addresses(path: Path) -> tuple[Format, Iterator[Row]]:
-    """The format of a file and its rows, as texts. Raises NotAddresses, at once or while the rows are read."""
-    rows = read_lines(path)
+    """Return a file's format and rows; AddressFileError may also be raised during iteration."""
+    rows = _read_lines(path)
     header = next(rows, None)
     if not header:
-        raise NotAddresses(path, "empty")
+        raise AddressFileError(path, "empty")
     names = [name.strip().strip('"') for name in header]
-    for kind in FORMATS:
-        if kind.needs() <= set(names):
-            return kind, choose_columns(kind, names, rows)
-    raise NotAddresses(path, "columns")
+    for file_format in FORMATS:
+        if file_format.required_columns() <= set(names):
+            return file_format, _iter_current_rows(file_format, names, rows)
+    raise AddressFileError(path, "columns")
 
 
-def read_lines(path: Path) -> Iterator[list[str]]:
+def _read_lines(path: Path) -> Iterator[list[str]]:
     try:
-        with open_text(path) as file:
-            first = file.readline(LONGEST_HEADER)
+        with _open_text(path) as file:
+            first = file.readline(MAX_HEADER_LENGTH)
             separator = max(";,\t", key=first.count)
             yield from csv.reader([first], delimiter=separator)
             yield from csv.reader(file, delimiter=separator)
     except (FileNotFoundError, IsADirectoryError):
-        raise NotAddresses(path, "missing") from None
-    except DAMAGED:
-        raise NotAddresses(path, "damaged") from None
+        raise AddressFileError(path, "missing") from None
+    except DAMAGED_FILE_ERRORS:
+        raise AddressFileError(path, "damaged") from None
 
 
 @contextmanager
-def open_text(path: Path) -> Iterator[IO[str]]:
-    """By what the file is, not by what it is called."""
+def _open_text(path: Path) -> Iterator[IO[str]]:
+    """Open a file as text, detecting compression from its content."""
     with path.open("rb") as file:
-        beginning = file.read(2)
+        magic = file.read(2)
         file.seek(0)
-        if beginning == b"\x1f\x8b":
-            with gzip.open(file) as unpacked, decoded(unpacked) as lines:  # type: ignore[arg-type]  # GzipFile is one
+        if magic == b"\x1f\x8b":
+            with gzip.open(file) as unpacked, _wrap_text(unpacked) as lines:  # type: ignore[arg-type]  # GzipFile is a binary file
                 yield lines
-        elif beginning == b"PK":
+        elif magic == b"PK":
             with zipfile.ZipFile(file) as archive:
                 members = [name for name in archive.namelist() if name.lower().endswith(".csv")]
                 if len(members) != 1:
-                    raise NotAddresses(path, "several" if members else "columns")
-                with archive.open(members[0]) as unpacked_member, decoded(unpacked_member) as lines:
+                    raise AddressFileError(path, "several" if members else "columns")
+                with archive.open(members[0]) as unpacked_member, _wrap_text(unpacked_member) as lines:
                     yield lines
         else:
-            with decoded(file) as lines:
+            with _wrap_text(file) as lines:
                 yield lines
 
 
-def read_windows_letter(error: UnicodeError) -> tuple[str, int]:
-    """A list that a commune saved in Excel is in Windows-1252."""
+def _decode_as_cp1252(error: UnicodeError) -> tuple[str, int]:
+    """Codec error handler for lists saved from Excel."""
     assert isinstance(error, UnicodeDecodeError)
     return error.object[error.start : error.end].decode("cp1252", "replace"), error.end
 
 
-codecs.register_error("windows-1252", read_windows_letter)
+codecs.register_error("windows-1252", _decode_as_cp1252)
 
 
 @contextmanager
-def decoded(file: IO[bytes]) -> Iterator[IO[str]]:
+def _wrap_text(file: IO[bytes]) -> Iterator[IO[str]]:
     with io.TextIOWrapper(file, encoding="utf-8-sig", errors="windows-1252", newline="") as lines:
         yield lines
 
 
-def choose_columns(kind: Format, names: list[str], rows: Iterator[list[str]]) -> Iterator[Row]:
-    """Rows of the present: BeSt keeps those of houses that are planned or gone."""
-    at = {name: position for position, name in enumerate(names)}
+def _iter_current_rows(file_format: Format, names: list[str], rows: Iterator[list[str]]) -> Iterator[Row]:
+    """Yield normalized rows, skipping the planned and retired addresses that BeSt includes."""
+    positions = {name: position for position, name in enumerate(names)}
     width = len(names)
 
     def position(name: str) -> int:
-        return at.get(name, width)  # of the empty cell added to each row
+        return positions.get(name, width)  # index of the empty cell appended to each row
 
-    commune, postal_code = position(kind.commune), position(kind.postal_code)
-    number, suffix = position(kind.number), position(kind.suffix)
-    lat, lon, status = position(kind.lat), position(kind.lon), position(kind.status)
-    streets = [position(name) for name in kind.streets]
-    commune_names = [position(name) for name in kind.commune_names]
-    localities = [position(name) for name in kind.localities]
+    commune, postal_code = position(file_format.commune), position(file_format.postal_code)
+    number, suffix = position(file_format.number), position(file_format.suffix)
+    lat, lon, status = position(file_format.lat), position(file_format.lon), position(file_format.status)
+    streets = [position(name) for name in file_format.streets]
+    commune_names = [position(name) for name in file_format.commune_names]
+    localities = [position(name) for name in file_format.localities]
     for row in rows:
         if len(row) != width:
             continue
         row.append("")
         if row[status] not in ("", "current"):
             continue
-        named = tuple([row[place] for place in streets if row[place]])
+        street_names = tuple([row[place] for place in streets if row[place]])
         yield (
             row[commune],
             next((row[place] for place in commune_names if row[place]), ""),
             row[postal_code],
             next((row[place] for place in localities if row[place]), ""),
-            named,
+            street_names,
             "" if row[number] == NO_NUMBER else row[number] + row[suffix],
             row[lat],
             row[lon],

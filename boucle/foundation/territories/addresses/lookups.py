@@ -1,4 +1,4 @@
-"""The statements that find an address, by hand: the ORM takes longer to write them than the database to answer."""
+"""Raw SQL for geocoding: the ORM takes longer to build these queries than the database to run them."""
 
 import heapq
 from collections.abc import Collection, Sequence
@@ -7,18 +7,18 @@ from typing import Any, NamedTuple
 
 from django.db import connection
 
-from boucle.foundation.territories.addresses import likeness, words
+from boucle.foundation.territories.addresses import similarity, tokens
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
-LOOKED_AT = 40  # streets that are compared word by word
-MOST_STREETS = 400  # of which only the communes are compared
-MOST_ALIKE = 8  # words for each that was typed
-SHORTEST_MIDDLE = 5
-LAST = "\U0010ffff"
+MAX_SCORED_STREETS = 40  # compared word by word
+MAX_CANDIDATE_STREETS = 400  # ranked by commune only
+MAX_SIMILAR_WORDS = 8  # per input word
+SHORT_WORD_LENGTH = 5
+MAX_CHARACTER = "\U0010ffff"
 
 
-class KnownStreet(NamedTuple):
+class StreetRow(NamedTuple):
     territory_id: int
     commune: str
     population: int | None
@@ -31,18 +31,18 @@ class KnownStreet(NamedTuple):
     numbers: str
 
 
-def ask(statement: str, values: Sequence[Any]) -> list[Any]:
+def _fetch_all(statement: str, values: Sequence[Any]) -> list[Any]:
     with connection.cursor() as cursor:
         cursor.execute(statement, values)
         return list(cursor.fetchall())
 
 
-def places(values: Collection[Any]) -> str:
+def _build_placeholders(values: Collection[Any]) -> str:
     return ", ".join(["%s"] * len(values)) or "NULL"
 
 
-def lies_inside(column: str, inside: Territory | None) -> tuple[str, list[Any]]:
-    """A condition with its values. Looked at for each row: an index on the communes of a region would lead nowhere."""
+def _build_within_condition(column: str, inside: Territory | None) -> tuple[str, list[Any]]:
+    """Return SQL and parameters, tested per row: an index on a region's communes would not be selective."""
     if inside is None:
         return "", []
     if inside.level == Level.COMMUNE:
@@ -54,91 +54,95 @@ def lies_inside(column: str, inside: Territory | None) -> tuple[str, list[Any]]:
 def list_communes(
     folded: Collection[str], postal_codes: Collection[str], inside: Territory | None
 ) -> list[tuple[int, str, str]]:
-    """Id, folded name and postal code of the communes that have one of these names or codes."""
+    """Return id, folded name and postal code of the communes with one of these names or codes."""
     if not folded and not postal_codes:
         return []
-    condition, values = lies_inside("p.territory_id", inside)
-    return ask(
+    condition, values = _build_within_condition("p.territory_id", inside)
+    return _fetch_all(
         "SELECT p.territory_id, p.folded, p.postal_code FROM territories_postalname p"
         " JOIN territories_territory t ON t.id = p.territory_id"
-        f" WHERE (p.folded IN ({places(folded)}) OR p.postal_code IN ({places(postal_codes)}))"
+        f" WHERE (p.folded IN ({_build_placeholders(folded)}) OR p.postal_code IN ({_build_placeholders(postal_codes)}))"
         f" AND t.level = 'commune'{condition}",
         [*folded, *postal_codes, *values],
     )
 
 
 def list_streets(
-    spoken: Collection[str], *, inside: Territory | None = None, communes: Collection[int] = ()
-) -> list[KnownStreet]:
-    """Streets that have the most of these words, in some communes or in a territory. Where that is many communes, those
-    whose own names have the others come first."""
-    condition, values = lies_inside("u.territory_id", inside)
+    keywords: Collection[str], *, inside: Territory | None = None, communes: Collection[int] = ()
+) -> list[StreetRow]:
+    """Return the streets that share the most words, in some communes or a territory.
+
+    Among many, prefer those whose commune's name matches the remaining words.
+    """
+    condition, values = _build_within_condition("u.territory_id", inside)
     if communes:
-        condition, values = f" AND u.territory_id IN ({places(communes)})", list(communes)
-    rows = ask(
+        condition, values = f" AND u.territory_id IN ({_build_placeholders(communes)})", list(communes)
+    rows = _fetch_all(
         "SELECT best.street_id, best.shared, t.name, t.population FROM"
         " (SELECT u.street_id, u.territory_id, count(*) AS shared FROM territories_streetworduse u WHERE u.word_id IN"
-        f" (SELECT id FROM territories_streetword WHERE word IN ({places(spoken)})){condition}"
-        f" GROUP BY u.street_id, u.territory_id ORDER BY shared DESC, u.street_id LIMIT {MOST_STREETS}) best"
+        f" (SELECT id FROM territories_streetword WHERE word IN ({_build_placeholders(keywords)})){condition}"
+        f" GROUP BY u.street_id, u.territory_id ORDER BY shared DESC, u.street_id LIMIT {MAX_CANDIDATE_STREETS}) best"
         " JOIN territories_territory t ON t.id = best.territory_id",
-        [*spoken, *values],
+        [*keywords, *values],
     )
-    if len(rows) > LOOKED_AT:
-        rows = choose_likely(rows, [word for word in spoken if not word.isdigit()])
-    return fetch_streets([row[0] for row in rows])
+    if len(rows) > MAX_SCORED_STREETS:
+        rows = _shortlist_streets(rows, [word for word in keywords if not word.isdigit()])
+    return _fetch_streets([row[0] for row in rows])
 
 
-def choose_likely(rows: list[Any], said: list[str]) -> list[Any]:
-    """Of many streets, those whose communes have the words that the street does not have, then the largest communes."""
-    is_all_said = rows[0][1] >= len(said)
-    answered: dict[str, float] = {}
+def _shortlist_streets(rows: list[Any], entered: list[str]) -> list[Any]:
+    """Rank by words matched in the street's and commune's names, then by population."""
+    all_matched = rows[0][1] >= len(entered)
+    commune_scores: dict[str, float] = {}
 
     def rank(row: Any) -> tuple[float, int]:
         _, shared, commune, population = row
-        if not is_all_said and commune not in answered:
-            around = read_around(commune)
-            answered[commune] = sum(max([likeness.compare_words(word, known) for known in around]) for word in said)
-        return shared + answered.get(commune, 0.0), population or 0
+        if not all_matched and commune not in commune_scores:
+            around = tokenize_commune(commune)
+            commune_scores[commune] = sum(
+                max([similarity.compute_word_similarity(word, known) for known in around]) for word in entered
+            )
+        return shared + commune_scores.get(commune, 0.0), population or 0
 
-    return heapq.nlargest(LOOKED_AT, rows, key=rank)
+    return heapq.nlargest(MAX_SCORED_STREETS, rows, key=rank)
 
 
 @lru_cache(maxsize=8192)
-def read_around(commune: str) -> tuple[str, ...]:
-    return tuple(words.read_words(commune))
+def tokenize_commune(commune: str) -> tuple[str, ...]:
+    return tuple(tokens.tokenize_street(commune))
 
 
-def fetch_streets(ids: Collection[int]) -> list[KnownStreet]:
-    rows = ask(
+def _fetch_streets(ids: Collection[int]) -> list[StreetRow]:
+    rows = _fetch_all(
         "SELECT s.territory_id, t.name, t.population, s.postal_code, s.locality, s.names, s.words, s.lat, s.lon,"
         " s.numbers FROM territories_street s JOIN territories_territory t ON t.id = s.territory_id"
-        f" WHERE s.id IN ({places(ids)})",
+        f" WHERE s.id IN ({_build_placeholders(ids)})",
         list(ids),
     )
-    return [KnownStreet(*row) for row in rows]
+    return [StreetRow(*row) for row in rows]
 
 
-def list_alike(said: Collection[str]) -> set[str]:
-    """Words of streets that somebody may have meant: a slip leaves the beginning or the end of a word whole."""
-    beginnings = []
-    for word in said:
+def list_similar_words(entered: Collection[str]) -> set[str]:
+    """Return indexed words within a typo or two, found by their intact prefix or suffix."""
+    prefixes = []
+    for word in entered:
         half = len(word) // 2
-        if len(word) < likeness.SHORTEST_SLIP:
-            beginnings.append(("word", word))
-        else:  # two letters that change places in the middle are in neither half of a long word
-            end = word[half + (len(word) > SHORTEST_MIDDLE) :]
-            beginnings += [("word", word[:half]), ("backwards", end[::-1])]
-    if not beginnings:
+        if len(word) < similarity.MIN_LENGTH_ONE_TYPO:
+            prefixes.append(("word", word))
+        else:  # skip the middle letter of a long word, in case of a transposition there
+            end = word[half + (len(word) > SHORT_WORD_LENGTH) :]
+            prefixes += [("word", word[:half]), ("backwards", end[::-1])]
+    if not prefixes:
         return set()
     if connection.vendor == "sqlite":  # see queries/prefixes.py
-        condition = " OR ".join(f"({column} >= %s AND {column} < %s)" for column, _ in beginnings)
-        values = [value for _, start in beginnings for value in (start, start + LAST)]
+        condition = " OR ".join(f"({column} >= %s AND {column} < %s)" for column, _ in prefixes)
+        values = [value for _, start in prefixes for value in (start, start + MAX_CHARACTER)]
     else:
-        condition = " OR ".join(f"{column} LIKE %s" for column, _ in beginnings)
-        values = [f"{start}%" for _, start in beginnings]  # letters and digits only
-    rows = ask(f"SELECT word FROM territories_streetword WHERE {condition}", values)
-    alike: set[str] = set()
-    for word in said:
-        liked = [(likeness.compare_words(word, known), known) for (known,) in rows]
-        alike |= {known for _, known in heapq.nlargest(MOST_ALIKE, [pair for pair in liked if pair[0]])}
-    return alike
+        condition = " OR ".join(f"{column} LIKE %s" for column, _ in prefixes)
+        values = [f"{start}%" for _, start in prefixes]  # letters and digits only
+    rows = _fetch_all(f"SELECT word FROM territories_streetword WHERE {condition}", values)
+    similar: set[str] = set()
+    for word in entered:
+        scored = [(similarity.compute_word_similarity(word, known), known) for (known,) in rows]
+        similar |= {known for _, known in heapq.nlargest(MAX_SIMILAR_WORDS, [pair for pair in scored if pair[0]])}
+    return similar

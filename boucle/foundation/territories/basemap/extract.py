@@ -1,4 +1,4 @@
-"""Reads an OpenStreetMap extract: .osm.pbf, .osm, or either of them packed."""
+"""Read an OpenStreetMap extract: .osm.pbf or .osm, compressed or not."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -10,67 +10,69 @@ from django.conf import settings
 
 from boucle.foundation.core import tiles
 from boucle.foundation.territories.basemap import kinds
-from boucle.foundation.territories.basemap.traces import Gatherer, Traces
+from boucle.foundation.territories.basemap.traces import TraceCollector, Traces
 
-BATCH = 20_000
-LARGE = 200_000_000  # bytes of a file whose nodes are kept on the disk instead of in memory
-LONGEST_NAME = 80
+BATCH_SIZE = 20_000
+ON_DISK_THRESHOLD_BYTES = 200_000_000  # above this, nodes are indexed on disk
+MAX_NAME_LENGTH = 80
 
-Say = Callable[[int], object]
-
-
-class WrongExtract(ValueError):
-    """The file is no extract of OpenStreetMap."""
+ProgressCallback = Callable[[int], object]
 
 
-def read_extract(path: Path, area: tiles.Box | None, say: Say) -> Traces:
-    """What is drawn of an extract, within an area. `say` is told how many objects were read."""
-    gatherer = Gatherer(area)
-    lines, surfaces = Batch(gatherer.add_lines), Batch(gatherer.add_surfaces)
-    write = osmium.geom.WKBFactory()
+class InvalidExtractError(ValueError):
+    pass
+
+
+def read_extract(path: Path, area: tiles.Box | None, on_progress: ProgressCallback) -> Traces:
+    """Return the traces within an area; `on_progress` receives the number of objects read."""
+    collector = TraceCollector(area)
+    lines, surfaces = ShapeBuffer(collector.add_lines), ShapeBuffer(collector.add_surfaces)
+    wkb_factory = osmium.geom.WKBFactory()
     wanted = osmium.filter.KeyFilter(*kinds.LINE_KEYS, *kinds.LAND_KEYS, "building", "place")
-    storage = "sparse_file_array" if path.stat().st_size > LARGE else "flex_mem"
-    ground = osmium.filter.KeyFilter(*kinds.LAND_KEYS, "building")
+    storage = "sparse_file_array" if path.stat().st_size > ON_DISK_THRESHOLD_BYTES else "flex_mem"
+    area_filter = osmium.filter.KeyFilter(*kinds.LAND_KEYS, "building")
     try:
-        processor = osmium.FileProcessor(str(path)).with_locations(storage).with_areas(ground)
-        objects: Any = processor.with_filter(wanted)  # nodes, ways and areas, each known by asking it
-        for number, each in enumerate(objects):
-            if number % BATCH == 0:
-                say(number)
-            if each.is_node():
-                add_place(gatherer, each)
-            elif each.is_way():
-                kind = kinds.line_kind(each.tags)
-                if kind is not None and len(each.nodes) > 1:
-                    lines.add(write.create_linestring, each, kind, gatherer.name(name_of(each.tags)))
-            elif each.is_area():
-                kind = kinds.surface_kind(each.tags)
+        processor = osmium.FileProcessor(str(path)).with_locations(storage).with_areas(area_filter)
+        objects: Any = processor.with_filter(wanted)  # nodes, ways and areas, told apart at run time
+        for number, osm_object in enumerate(objects):
+            if number % BATCH_SIZE == 0:
+                on_progress(number)
+            if osm_object.is_node():
+                _add_place(collector, osm_object)
+            elif osm_object.is_way():
+                kind = kinds.classify_line(osm_object.tags)
+                if kind is not None and len(osm_object.nodes) > 1:
+                    lines.add(
+                        wkb_factory.create_linestring, osm_object, kind, collector.name(_get_name(osm_object.tags))
+                    )
+            elif osm_object.is_area():
+                kind = kinds.classify_surface(osm_object.tags)
                 if kind is not None:
-                    surfaces.add(write.create_multipolygon, each, kind, -1)
+                    surfaces.add(wkb_factory.create_multipolygon, osm_object, kind, -1)
     except RuntimeError as error:
-        raise WrongExtract(str(error)) from error
+        raise InvalidExtractError(str(error)) from error
     lines.flush()
     surfaces.flush()
-    return gatherer.traces()
+    return collector.build()
 
 
-class Batch:
-    """Shapes on their way to the arrays."""
+class ShapeBuffer:
+    """Collect WKB shapes and convert them in batches."""
 
-    def __init__(self, take: Callable[[Any, list[int], list[int]], None]) -> None:
-        self.take = take
+    def __init__(self, on_flush: Callable[[Any, list[int], list[int]], None]) -> None:
+        self.take = on_flush
         self.shapes: list[str] = []
         self.kinds: list[int] = []
         self.names: list[int] = []
 
-    def add(self, draw: Callable[[Any], str], each: Any, kind: int, name: int) -> None:
+    def add(self, draw: Callable[[Any], str], osm_object: Any, kind: int, name: int) -> None:
         try:
-            self.shapes.append(draw(each))
+            self.shapes.append(draw(osm_object))
         except (RuntimeError, osmium.InvalidLocationError):
-            return  # its nodes lie outside the extract, or in one point
+            return  # its nodes are outside the extract, or all in one point
         self.kinds.append(kind)
         self.names.append(name)
-        if len(self.shapes) == BATCH:
+        if len(self.shapes) == BATCH_SIZE:
             self.flush()
 
     def flush(self) -> None:
@@ -79,13 +81,13 @@ class Batch:
             self.shapes, self.kinds, self.names = [], [], []
 
 
-def add_place(gatherer: Gatherer, node: Any) -> None:
+def _add_place(collector: TraceCollector, node: Any) -> None:
     rank = node.tags.get("place", "")
     if rank in kinds.PLACES and node.location.valid():
-        gatherer.add_place(name_of(node.tags), rank, node.location.lat, node.location.lon)
+        collector.add_place(_get_name(node.tags), rank, node.location.lat, node.location.lon)
 
 
-def name_of(tags: kinds.Tags) -> str:
-    """In the site's language where the extract has it: streets of Brussels have two names."""
+def _get_name(tags: kinds.Tags) -> str:
+    """Prefer the site's language: Brussels streets have two names."""
     language = str(settings.LANGUAGE_CODE).partition("-")[0]
-    return " ".join((tags.get(f"name:{language}", "") or tags.get("name", "")).split())[:LONGEST_NAME]
+    return " ".join((tags.get(f"name:{language}", "") or tags.get("name", "")).split())[:MAX_NAME_LENGTH]

@@ -1,16 +1,16 @@
-"""What is drawn of an extract: which tags make which kind, from which zoom on, and how wide it is."""
+"""Feature kinds: their OpenStreetMap tags, first zoom and width."""
 
 from collections.abc import Mapping
 from enum import IntEnum
 from typing import Protocol
 
-ZOOMS = (8, 10, 12, 14, 16)  # of the stored tiles: each is shown at its own zoom and at the next
-LAST = 19
-SIDE = 2048  # units of a drawing: a fifth of a metre at the last stored zoom
+ZOOMS = (8, 10, 12, 14, 16)  # stored zooms; each is also shown at the next
+MAX_ZOOM = 19
+TILE_SIZE = 2048  # tile units; one is 0.2 m at the deepest stored zoom
 
 
 class Kind(IntEnum):
-    """In the order in which they are painted."""
+    """In painting order."""
 
     WOOD = 0
     GREEN = 1
@@ -46,7 +46,7 @@ FIRST_ZOOM = {
 }
 SURFACES = frozenset({Kind.WOOD, Kind.GREEN, Kind.WATER, Kind.BUILDING})
 ROADS = frozenset({Kind.STREET, Kind.TERTIARY, Kind.SECONDARY, Kind.PRIMARY, Kind.MOTORWAY, Kind.SERVICE})
-# Units of a drawing at each stored zoom. At the last one they are the widths on the ground.
+# Tile units at each stored zoom; at the deepest they are true to scale.
 WIDTHS: dict[Kind, tuple[int, ...]] = {
     Kind.STREAM: (0, 0, 0, 8, 14),
     Kind.RIVER: (6, 8, 10, 16, 36),
@@ -107,7 +107,7 @@ LAND = {
 }
 LAND_KEYS = ("natural", "landuse", "leisure", "waterway")
 LINE_KEYS = ("highway", "railway", "waterway")
-PLACES: Mapping[str, tuple[int, int]] = {  # the first and the last zoom at which the name of a place is shown
+PLACES: Mapping[str, tuple[int, int]] = {  # first and last zoom of a place's label
     "city": (8, 15),
     "town": (10, 15),
     "village": (11, 15),
@@ -123,7 +123,7 @@ class Tags(Protocol):
     def get(self, key: str, default: str, /) -> str: ...
 
 
-def surface_kind(tags: Tags) -> Kind | None:
+def classify_surface(tags: Tags) -> Kind | None:
     if tags.get("building", "no") != "no":
         return Kind.BUILDING
     for key in LAND_KEYS:
@@ -133,7 +133,7 @@ def surface_kind(tags: Tags) -> Kind | None:
     return None
 
 
-def line_kind(tags: Tags) -> Kind | None:
+def classify_line(tags: Tags) -> Kind | None:
     highway = tags.get("highway", "")
     if highway:
         is_walkway = highway == "footway" and tags.get("footway", "") in ("sidewalk", "crossing")

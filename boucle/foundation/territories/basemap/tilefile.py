@@ -1,4 +1,4 @@
-"""The file of tiles beside the database: written whole or not at all, read by many threads."""
+"""The SQLite file of tiles: replaced atomically, read by many threads."""
 
 import hashlib
 import os
@@ -13,12 +13,12 @@ from typing import NamedTuple
 
 from django.conf import settings
 
-from boucle.foundation.territories.basemap.building import Drawn
+from boucle.foundation.territories.basemap.builder import RenderedTile
 
-NAME = "basemap.sqlite3"
-FORMAT = "1"
-LOOK_EVERY = 1.0  # seconds between two looks at whether the file was replaced
-TABLES = """
+FILE_NAME = "basemap.sqlite3"
+FORMAT_VERSION = "1"
+RECHECK_SECONDS = 1.0
+SCHEMA = """
 CREATE TABLE fact (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;
 CREATE TABLE drawing (number INTEGER PRIMARY KEY, mark TEXT NOT NULL, packed BLOB NOT NULL);
 CREATE TABLE tile (zoom INTEGER, column INTEGER, row INTEGER, drawing INTEGER NOT NULL,
@@ -26,22 +26,22 @@ CREATE TABLE tile (zoom INTEGER, column INTEGER, row INTEGER, drawing INTEGER NO
 """
 
 
-def path() -> Path:
-    return Path(settings.DATA) / NAME
+def get_path() -> Path:
+    return Path(settings.DATA) / FILE_NAME
 
 
-def write_tiles(tiles: Iterable[Drawn], facts: Mapping[str, str]) -> int:
-    """Puts a new file in the place of the present one; returns the number of tiles. With none, nothing changes."""
-    target = path()
-    new = target.with_name(f".{NAME}.{os.getpid()}")
+def write_tiles(tiles: Iterable[RenderedTile], metadata: Mapping[str, str]) -> int:
+    """Replace the file atomically and return the number of tiles; with none, nothing changes."""
+    target = get_path()
+    new = target.with_name(f".{FILE_NAME}.{os.getpid()}")
     new.unlink(missing_ok=True)
     try:
         with closing(sqlite3.connect(new)) as file:
             new.chmod(0o600)
-            file.execute("PRAGMA journal_mode=OFF")  # until it has its name, nobody reads it
-            file.executescript(TABLES)
-            count, version = insert_tiles(file, tiles)
-            rows = {**facts, "format": FORMAT, "version": version}
+            file.execute("PRAGMA journal_mode=OFF")  # nobody reads it before the rename
+            file.executescript(SCHEMA)
+            count, version = _insert_tiles(file, tiles)
+            rows = {**metadata, "format": FORMAT_VERSION, "version": version}
             file.executemany("INSERT INTO fact VALUES (?, ?)", rows.items())
             file.commit()
         if count:
@@ -51,31 +51,31 @@ def write_tiles(tiles: Iterable[Drawn], facts: Mapping[str, str]) -> int:
         new.unlink(missing_ok=True)
 
 
-def insert_tiles(file: sqlite3.Connection, tiles: Iterable[Drawn]) -> tuple[int, str]:
-    """Drawings that are the same, such as those of bare fields, are kept once."""
+def _insert_tiles(file: sqlite3.Connection, tiles: Iterable[RenderedTile]) -> tuple[int, str]:
+    """Store identical tiles, such as empty fields, only once."""
     numbers: dict[str, int] = {}
-    every, count = hashlib.blake2b(digest_size=6), 0
-    for tile, packed in tiles:
-        mark = hashlib.blake2b(packed, digest_size=9).hexdigest()
-        if mark not in numbers:
-            numbers[mark] = len(numbers) + 1
-            file.execute("INSERT INTO drawing VALUES (?, ?, ?)", (numbers[mark], mark, packed))
-        file.execute("INSERT INTO tile VALUES (?, ?, ?, ?)", (*tile, numbers[mark]))
-        every.update(f"{tile}{mark}".encode())
+    version_hash, count = hashlib.blake2b(digest_size=6), 0
+    for tile, gzipped in tiles:
+        etag = hashlib.blake2b(gzipped, digest_size=9).hexdigest()
+        if etag not in numbers:
+            numbers[etag] = len(numbers) + 1
+            file.execute("INSERT INTO drawing VALUES (?, ?, ?)", (numbers[etag], etag, gzipped))
+        file.execute("INSERT INTO tile VALUES (?, ?, ?, ?)", (*tile, numbers[etag]))
+        version_hash.update(f"{tile}{etag}".encode())
         count += 1
-    return count, every.hexdigest()
+    return count, version_hash.hexdigest()
 
 
-class Drawing(NamedTuple):
-    mark: str
-    packed: bytes  # by gzip
+class StoredTile(NamedTuple):
+    etag: str
+    gzipped: bytes
 
 
 class Basemap:
-    """The file as it was when it was opened."""
+    """A read-only view of the file as it was when opened."""
 
     def __init__(self, file: Path) -> None:
-        self.link = f"{file.absolute().as_uri()}?mode=ro&immutable=1"  # it is replaced, and never written to
+        self.link = f"{file.absolute().as_uri()}?mode=ro&immutable=1"  # it is only ever replaced
         self.threads = threading.local()
 
     def cursor(self) -> sqlite3.Cursor:
@@ -85,57 +85,56 @@ class Basemap:
         return cursor
 
     @cached_property
-    def facts(self) -> dict[str, str]:
+    def metadata(self) -> dict[str, str]:
         """source, attribution, made_at, version, format."""
         return dict(self.cursor().execute("SELECT name, value FROM fact"))
 
-    def drawing(self, zoom: int, column: int, row: int) -> Drawing | None:
+    def get_tile(self, zoom: int, column: int, row: int) -> StoredTile | None:
         found = self.cursor().execute(
             "SELECT mark, packed FROM tile JOIN drawing ON number = drawing WHERE zoom = ? AND column = ? AND row = ?",
             (zoom, column, row),
         )
-        drawn = found.fetchone()
-        return None if drawn is None else Drawing(*drawn)
+        record = found.fetchone()
+        return None if record is None else StoredTile(*record)
 
 
-class Opened(NamedTuple):
-    looked_at: float
+class CacheEntry(NamedTuple):
+    checked_at: float
     file: Path
     state: tuple[int, int, int] | None
     basemap: Basemap | None
 
 
-opened = Opened(-LOOK_EVERY, Path(), None, None)
+cached = CacheEntry(-RECHECK_SECONDS, Path(), None, None)
 
 
-def current() -> Basemap | None:
-    """The basemap of this installation, or None. The disk is asked once a second at most."""
-    global opened
-    now, file = time.monotonic(), path()
-    if now - opened.looked_at < LOOK_EVERY and opened.file == file:
-        return opened.basemap
+def get_basemap() -> Basemap | None:
+    """Return the basemap or None, checking the file at most once a second."""
+    global cached
+    now, file = time.monotonic(), get_path()
+    if now - cached.checked_at < RECHECK_SECONDS and cached.file == file:
+        return cached.basemap
     try:
-        seen = file.stat()
-        state = (seen.st_ino, seen.st_mtime_ns, seen.st_size)
+        stat = file.stat()
+        state = (stat.st_ino, stat.st_mtime_ns, stat.st_size)
     except OSError:
         state = None
-    if state == opened.state and file == opened.file:
-        opened = opened._replace(looked_at=now)
+    if state == cached.state and file == cached.file:
+        cached = cached._replace(checked_at=now)
     else:
-        opened = Opened(now, file, state, readable(file) if state else None)
-    return opened.basemap
+        cached = CacheEntry(now, file, state, _open_basemap(file) if state else None)
+    return cached.basemap
 
 
-def readable(file: Path) -> Basemap | None:
-    """None when the file is damaged, or of another format: the map then has no streets, and the pages stay."""
+def _open_basemap(file: Path) -> Basemap | None:
+    """Return None if the file is corrupt or of another format, so that pages still work without streets."""
     basemap = Basemap(file)
     try:
-        return basemap if basemap.facts.get("format") == FORMAT else None
+        return basemap if basemap.metadata.get("format") == FORMAT_VERSION else None
     except sqlite3.DatabaseError:
         return None
 
 
-def forget_basemap() -> None:
-    """What was opened is looked at again at once."""
-    global opened
-    opened = Opened(-LOOK_EVERY, Path(), None, None)
+def clear_basemap_cache() -> None:
+    global cached
+    cached = CacheEntry(-RECHECK_SECONDS, Path(), None, None)

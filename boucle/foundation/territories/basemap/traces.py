@@ -1,4 +1,4 @@
-"""Lines and rings of an extract, as flat arrays: a département has millions of points."""
+"""An extract's lines and rings as flat arrays: a département has millions of points."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -8,43 +8,43 @@ import numpy as np
 import shapely
 
 from boucle.foundation.core import tiles
-from boucle.foundation.territories.basemap.kinds import SIDE, ZOOMS
+from boucle.foundation.territories.basemap.kinds import TILE_SIZE, ZOOMS
 
-WORLD = SIDE << ZOOMS[-1]  # units of the world: those of a drawing at the last stored zoom
-NAMELESS = -1
+WORLD_SIZE = TILE_SIZE << ZOOMS[-1]  # world units are tile units at the deepest stored zoom
+NO_NAME = -1
 
 Array = np.ndarray[Any, Any]
 
 
 @dataclass(frozen=True)
 class Place:
-    """A city, a village, a neighbourhood."""
+    """A city, village or neighbourhood to label."""
 
     text: str
-    rank: str  # as OpenStreetMap says it
+    rank: str  # OpenStreetMap's `place` tag
     x: int
     y: int
 
 
 @dataclass(frozen=True)
 class Traces:
-    points: Array  # x, y in units of the world, y downward
-    starts: Array  # where each trace begins among the points, and the end of the last
+    points: Array  # x, y in world units, y downward
+    starts: Array  # each trace's offset in `points`, then the total
     kinds: Array
     is_hole: Array
-    names: Array  # indexes of `texts`, or NAMELESS
+    names: Array  # indexes into `texts`, or NO_NAME
     texts: list[str]
     places: list[Place]
 
     def boxes(self) -> Array:
-        """Left, top, right, bottom of each."""
+        """Return each trace's left, top, right and bottom."""
         if not len(self.kinds):
             return np.empty((0, 4), dtype=np.int32)
         first = self.starts[:-1]
         return np.hstack([np.minimum.reduceat(self.points, first), np.maximum.reduceat(self.points, first)])
 
     def shapes(self, chosen: Array) -> Array:
-        """Shapely's lines of some of them."""
+        """Return the chosen traces as Shapely lines."""
         lengths = np.diff(self.starts)[chosen]
         owners = np.repeat(np.arange(len(chosen)), lengths)
         within = np.arange(lengths.sum()) - np.repeat(np.cumsum(lengths) - lengths, lengths)
@@ -54,8 +54,8 @@ class Traces:
 
 
 @dataclass
-class Gatherer:
-    """Takes shapes in degrees, some thousands at a time, and keeps what lies in an area."""
+class TraceCollector:
+    """Accumulate batches of shapes in degrees, discarding those outside the area."""
 
     area: tiles.Box | None
     points: list[Array] = field(default_factory=list)
@@ -67,10 +67,10 @@ class Gatherer:
     places: list[Place] = field(default_factory=list)
 
     def name(self, text: str) -> int:
-        return self.texts.setdefault(text, len(self.texts)) if text else NAMELESS
+        return self.texts.setdefault(text, len(self.texts)) if text else NO_NAME
 
     def add_place(self, text: str, rank: str, lat: float, lon: float) -> None:
-        if text and (self.area is None or is_inside(self.area, lat, lon)):
+        if text and (self.area is None or _is_inside(self.area, lat, lon)):
             x, y = to_world(np.array([[lon, lat]]))[0].tolist()
             self.places.append(Place(text, rank, x, y))
 
@@ -81,7 +81,7 @@ class Gatherer:
         polygons, of_shape = shapely.get_parts(shapes, return_index=True)
         rings, of_polygon = shapely.get_rings(polygons, return_index=True)
         is_hole = np.zeros(len(rings), bool)
-        is_hole[1:] = of_polygon[1:] == of_polygon[:-1]  # the first ring of a polygon is its outside
+        is_hole[1:] = of_polygon[1:] == of_polygon[:-1]  # a polygon's first ring is its shell
         owners = of_shape[of_polygon]
         self.add(rings, np.array(kinds, np.uint8)[owners], is_hole, np.array(names, np.int32)[owners])
 
@@ -97,33 +97,33 @@ class Gatherer:
         self.holes.append(is_hole)
         self.names.append(names)
 
-    def traces(self) -> Traces:
-        lengths = joined(self.lengths, np.int64)
+    def build(self) -> Traces:
+        lengths = _concatenate(self.lengths, np.int64)
         points = np.concatenate(self.points) if self.points else np.empty((0, 2), np.int32)
-        self.points.clear()  # twice the points of a département would be much
+        self.points.clear()  # avoid holding the points twice
         return Traces(
             points,
             np.concatenate([[0], np.cumsum(lengths)]),
-            joined(self.kinds, np.uint8),
-            joined(self.holes, np.bool_),
-            joined(self.names, np.int32),
+            _concatenate(self.kinds, np.uint8),
+            _concatenate(self.holes, np.bool_),
+            _concatenate(self.names, np.int32),
             list(self.texts),
             self.places,
         )
 
 
-def joined(pieces: list[Array], kind: type) -> Array:
+def _concatenate(pieces: list[Array], kind: type) -> Array:
     return np.concatenate(pieces) if pieces else np.empty(0, kind)
 
 
-def is_inside(area: tiles.Box, lat: float, lon: float) -> bool:
+def _is_inside(area: tiles.Box, lat: float, lon: float) -> bool:
     return area.south <= lat <= area.north and area.west <= lon <= area.east
 
 
 def to_world(points: Array) -> Array:
-    """Longitudes and latitudes in degrees to whole units of the world, spherical Mercator."""
+    """Project longitudes and latitudes to integer world units (spherical Mercator)."""
     lat = np.radians(np.clip(points[:, 1], -tiles.LAT_LIMIT, tiles.LAT_LIMIT))
     x = (points[:, 0] + 180) / 360
     y = (1 - np.arcsinh(np.tan(lat)) / np.pi) / 2
-    world: Array = np.rint(np.column_stack([x, y]) * WORLD).astype(np.int32)
+    world: Array = np.rint(np.column_stack([x, y]) * WORLD_SIZE).astype(np.int32)
     return world

@@ -1,4 +1,4 @@
-"""The shipped lists: France (INSEE) and Belgium (Statbel) as facts. ATTRIBUTION.md says whence, build.py how."""
+"""Bundled territory lists of France (INSEE) and Belgium (Statbel); see ATTRIBUTION.md and build.py."""
 
 import csv
 import gzip
@@ -18,101 +18,103 @@ LEVELS = {"departments": "department", "regions": "region", "epci": "epci"}
 Row = dict[str, str]
 
 
-class NotInLists(ValueError):
-    """A country or département that the lists do not hold; the argument is its code."""
+class UnknownCodeError(ValueError):
+    """The lists lack this country or département; the argument is its code."""
 
 
-def places(*, countries: Collection[str] = ("FR", "BE"), departments: Collection[str] = ()) -> list[Place]:
-    """The lists from the widest to the communes; `departments` keeps only some of France, with what holds them.
+def list_places(*, countries: Collection[str] = ("FR", "BE"), departments: Collection[str] = ()) -> list[Place]:
+    """Return places from widest to communes; `departments` restricts them to those and their ancestors.
 
-    Raises `NotInLists`.
+    Raise UnknownCodeError.
     """
     unknown = sorted(set(countries) - set(COUNTRIES)) or sorted(
-        set(departments) - {row["code"] for row in read_shipped_list("departments")}
+        set(departments) - {row["code"] for row in _read_list("departments")}
     )
     if unknown:
-        raise NotInLists(unknown[0])
+        raise UnknownCodeError(unknown[0])
     listed: list[Place] = []
     if "FR" in countries:
-        listed += narrowed(france(), departments) if departments else france()
+        listed += _filter_by_departments(_list_french_places(), departments) if departments else _list_french_places()
     if "BE" in countries and not departments:
-        listed += belgium()
+        listed += _list_belgian_places()
     return listed
 
 
-def narrowed(listed: Collection[Place], departments: Collection[str]) -> list[Place]:
-    """The communes of some départements and whatever they lie in."""
+def _filter_by_departments(listed: Collection[Place], departments: Collection[str]) -> list[Place]:
+    """Return the communes of some départements, and their ancestors."""
     wanted = {f"FR-{code}" for code in departments}
     communes = [place for place in listed if place.level == "commune" and wanted & set(place.within)]
-    holders = {code for place in communes for code in place.within}
-    holders |= {code for place in listed if place.code in holders for code in place.within}
-    return [place for place in listed if place.code in holders] + communes
+    ancestors = {code for place in communes for code in place.within}
+    ancestors |= {code for place in listed if place.code in ancestors for code in place.within}
+    return [place for place in listed if place.code in ancestors] + communes
 
 
-def france() -> list[Place]:
-    regions = {row["code"]: ("FR",) for row in read_shipped_list("regions")}
-    departments = {row["code"]: (f"FR-R{row['outside']}", "FR") for row in read_shipped_list("departments")}
-    groups = {row["code"]: lies_in(row["outside"], departments) for row in read_shipped_list("epci")}
+def _list_french_places() -> list[Place]:
+    regions = {row["code"]: ("FR",) for row in _read_list("regions")}
+    departments = {row["code"]: (f"FR-R{row['outside']}", "FR") for row in _read_list("departments")}
+    groups = {row["code"]: _list_ancestor_codes(row["outside"], departments) for row in _read_list("epci")}
     wide = [
         Place(code="FR", name="France", level="country", slug="france"),
-        *(wider("regions", row, f"FR-R{row['code']}", regions[row["code"]]) for row in read_shipped_list("regions")),
         *(
-            wider("departments", row, f"FR-{row['code']}", departments[row["code"]])
-            for row in read_shipped_list("departments")
+            _build_wider_place("regions", row, f"FR-R{row['code']}", regions[row["code"]])
+            for row in _read_list("regions")
         ),
-        *(wider("epci", row, row["code"], groups[row["code"]]) for row in read_shipped_list("epci")),
+        *(
+            _build_wider_place("departments", row, f"FR-{row['code']}", departments[row["code"]])
+            for row in _read_list("departments")
+        ),
+        *(_build_wider_place("epci", row, row["code"], groups[row["code"]]) for row in _read_list("epci")),
     ]
-    return wide + list(communes(departments))
+    return wide + list(_iter_french_communes(departments))
 
 
-def lies_in(department: str, departments: dict[str, tuple[str, str]]) -> tuple[str, ...]:
+def _list_ancestor_codes(department: str, departments: dict[str, tuple[str, str]]) -> tuple[str, ...]:
     return (f"FR-{department}", *departments[department])
 
 
-def communes(departments: dict[str, tuple[str, str]]) -> Iterator[Place]:
-    """A commune lies in its EPCI, then in its own département and region, even when its EPCI leans on another."""
-    others = old_names()
-    for row in read_shipped_list("communes"):
+def _iter_french_communes(departments: dict[str, tuple[str, str]]) -> Iterator[Place]:
+    """A commune lies in its EPCI, then in its own département and region, even if the EPCI's differ."""
+    others = _load_former_names()
+    for row in _read_list("communes"):
         group = (row["epci"],) if row["epci"] else ()
         yield Place(
             code=row["code"],
             name=row["name"],
             level="commune",
-            slug=commune_slug(row),
-            within=(*group, *lies_in(row["department"], departments)),
-            population=whole(row["population"]),
-            lat=decimal(row["lat"]),
-            lon=decimal(row["lon"]),
-            radius=decimal(row["radius"]),
+            slug=_build_commune_slug(row),
+            within=(*group, *_list_ancestor_codes(row["department"], departments)),
+            population=_parse_int(row["population"]),
+            lat=_parse_float(row["lat"]),
+            lon=_parse_float(row["lon"]),
+            radius=_parse_float(row["radius"]),
             postal_codes=tuple(row["postal_codes"].split()),
             other_names=tuple(others.get(row["code"], ())),
         )
 
 
-def commune_slug(row: Row) -> str:
-    """`villeurbanne`; `saint-denis-93` where several communes share the name; the INSEE code where even that is
-    shared."""
+def _build_commune_slug(row: Row) -> str:
+    """Return `villeurbanne`; `saint-denis-93` for a shared name; else append the INSEE code."""
     plain = slugify(names.fold(row["name"]))
-    if namesakes()[plain] == 1:
+    if _count_commune_slugs()[plain] == 1:
         return plain
     with_department = f"{plain}-{row['department'].lower()}"
-    return with_department if namesakes()[with_department] == 1 else f"{plain}-{row['code'].lower()}"
+    return with_department if _count_commune_slugs()[with_department] == 1 else f"{plain}-{row['code'].lower()}"
 
 
 @cache
-def namesakes() -> Counter[str]:
-    """How many French communes share a slug, without and with their département."""
-    rows = read_shipped_list("communes")
+def _count_commune_slugs() -> Counter[str]:
+    """Count French communes by slug, with and without their département."""
+    rows = _read_list("communes")
     plain = [slugify(names.fold(row["name"])) for row in rows]
     return Counter(plain) + Counter(
         f"{slug}-{row['department'].lower()}" for slug, row in zip(plain, rows, strict=True)
     )
 
 
-def wider(listed: str, row: Row, code: str, within: tuple[str, ...]) -> Place:
-    """A département or region is told from the commune of the same name: `paris-departement`, `la-reunion-region`."""
+def _build_wider_place(listed: str, row: Row, code: str, within: tuple[str, ...]) -> Place:
+    """Suffix a département's or region's slug if it is shared: `paris-departement`, `la-reunion-region`."""
     slug = slugify(names.fold(row["name"]))
-    if listed != "epci" and (namesakes()[slug] or slug in shared_wider()):
+    if listed != "epci" and (_count_commune_slugs()[slug] or slug in _list_shared_slugs()):
         slug += "-departement" if listed == "departments" else "-region"
     return Place(
         code=code,
@@ -120,69 +122,72 @@ def wider(listed: str, row: Row, code: str, within: tuple[str, ...]) -> Place:
         level=LEVELS[listed],
         slug=slug,
         within=within,
-        population=whole(row["population"]),
-        lat=decimal(row["lat"]),
-        lon=decimal(row["lon"]),
-        radius=decimal(row["radius"]),
+        population=_parse_int(row["population"]),
+        lat=_parse_float(row["lat"]),
+        lon=_parse_float(row["lon"]),
+        radius=_parse_float(row["radius"]),
     )
 
 
 @cache
-def shared_wider() -> frozenset[str]:
-    """Names that a département shares with a region."""
-    departments, regions = ({row["name"] for row in read_shipped_list(listed)} for listed in ("departments", "regions"))
+def _list_shared_slugs() -> frozenset[str]:
+    """Return the slugs that a département shares with a region."""
+    departments, regions = ({row["name"] for row in _read_list(listed)} for listed in ("departments", "regions"))
     return frozenset(slugify(names.fold(name)) for name in departments & regions)
 
 
-def belgium() -> list[Place]:
+def _list_belgian_places() -> list[Place]:
     """Communes lie in their province (Brussels has none), then in their region."""
-    rows = read_shipped_list("belgium")
+    rows = _read_list("belgium")
     regions = {row["code"]: row["outside"] for row in rows if row["level"] == "department"}
     country = Place(code="BE", name=COUNTRIES["BE"], level="country", country="BE", slug="belgique")
     order = ("region", "department", "commune")
-    return [country, *(belgian(row, regions) for row in sorted(rows, key=lambda row: order.index(row["level"])))]
+    return [
+        country,
+        *(_build_belgian_place(row, regions) for row in sorted(rows, key=lambda row: order.index(row["level"]))),
+    ]
 
 
-def belgian(row: Row, regions: dict[str, str]) -> Place:
+def _build_belgian_place(row: Row, regions: dict[str, str]) -> Place:
     outward = [code for code in (row["outside"], regions.get(row["outside"], "")) if code]
     return Place(
         code=f"BE-{row['code']}",
         name=row["name"],
         level=row["level"],
         country="BE",
-        slug=belgian_slug(row),
+        slug=_build_belgian_slug(row),
         within=(*(f"BE-{code}" for code in outward), "BE"),
-        population=whole(row["population"]),
-        lat=decimal(row["lat"]),
-        lon=decimal(row["lon"]),
+        population=_parse_int(row["population"]),
+        lat=_parse_float(row["lat"]),
+        lon=_parse_float(row["lon"]),
         postal_codes=tuple(row["postal_codes"].split()),
         other_names=tuple(filter(None, row["other_names"].split("|"))),
     )
 
 
-def belgian_slug(row: Row) -> str:
+def _build_belgian_slug(row: Row) -> str:
     slug = slugify(names.fold(row["name"]))
     if row["level"] == "department":
         return f"province-{slug}"
-    return f"{slug}-be" if namesakes()[slug] else slug
+    return f"{slug}-be" if _count_commune_slugs()[slug] else slug
 
 
-def old_names() -> dict[str, list[str]]:
+def _load_former_names() -> dict[str, list[str]]:
     found: dict[str, list[str]] = {}
-    for row in read_shipped_list("old_names"):
+    for row in _read_list("old_names"):
         found.setdefault(row["code"], []).append(row["name"])
     return found
 
 
 @cache
-def read_shipped_list(name: str) -> list[Row]:
+def _read_list(name: str) -> list[Row]:
     with gzip.open(FOLDER / f"{name}.csv.gz", "rt", encoding="utf-8", newline="") as lines:
         return list(csv.DictReader(lines))
 
 
-def whole(written: str) -> int | None:
-    return int(written) if written else None
+def _parse_int(value: str) -> int | None:
+    return int(value) if value else None
 
 
-def decimal(written: str) -> float | None:
-    return float(written) if written else None
+def _parse_float(value: str) -> float | None:
+    return float(value) if value else None

@@ -1,4 +1,4 @@
-"""Official codes that files still hold: of municipal districts, and of Belgian communes before the mergers of 2025."""
+"""Map municipal districts, and Belgian communes merged in 2025, to their current commune."""
 
 # Belgian communes of 2025 and those of 2019 that they were made of (NIS codes, Statbel).
 MERGERS = {
@@ -16,12 +16,11 @@ MERGERS = {
     "73111": ["73083", "73009"],
     "82039": ["82003", "82005"],
 }
-MERGED = {f"BE-{part}": f"BE-{whole}" for whole, parts in MERGERS.items() for part in parts}
+MERGED_INTO = {f"BE-{part}": f"BE-{whole}" for whole, parts in MERGERS.items() for part in parts}
 DISTRICTS = {"75056": range(75101, 75121), "69123": range(69381, 69390), "13055": range(13201, 13217)}  # INSEE
-COMMUNES = {str(district): commune for commune, districts in DISTRICTS.items() for district in districts}
+DISTRICT_COMMUNES = {str(district): commune for commune, districts in DISTRICTS.items() for district in districts}
 
 
-def find_present_code(code: str) -> str:
-    """The code of the commune that a former commune, or a district of Paris, Lyon or Marseille, is part of; any other
-    code as it is."""
-    return MERGED.get(code) or COMMUNES.get(code) or code
+def resolve_current_code(code: str) -> str:
+    """Return the commune that contains a former commune or a district; any other code is unchanged."""
+    return MERGED_INTO.get(code) or DISTRICT_COMMUNES.get(code) or code

@@ -1,4 +1,4 @@
-"""Names of places as people type them."""
+"""Normalize and parse place search input."""
 
 import re
 from dataclasses import dataclass
@@ -6,22 +6,22 @@ from dataclasses import dataclass
 from boucle.foundation.core import text
 from boucle.foundation.territories.engine import codes
 
-LONGEST = 200  # signs that are read; nobody types a longer place
-SHORT_FORMS = {"st": "saint", "ste": "sainte", "sts": "saints", "stes": "saintes", "cedex": ""}
+MAX_INPUT_LENGTH = 200
+ABBREVIATIONS = {"st": "saint", "ste": "sainte", "sts": "saints", "stes": "saintes", "cedex": ""}
 ARTICLES = ("le", "la", "les", "l")
-# The dots of "S.t" and the slash of "s/" are gone before this is read.
+# `s/` abbreviates "sur"; expand it before punctuation is stripped.
 SLASH_FORMS = re.compile(r"\bs/s?\s?|\bs/", re.IGNORECASE)
 POSTAL_CODE = re.compile(r"(?<!\d)(?:(?:F|B|FR|BE)[-\s])?(\d{2}\s?\d{3}|\d{4})(?!\d)", re.IGNORECASE)
 DEPARTMENT = re.compile(r"(?<!\w)\(?(\d{2,3}|2[ab])\)?$", re.IGNORECASE)
 HINT = re.compile(r"^(?:.*,)?([^,(]+)[,(]([^,)]+)\)?$")
 OFFICIAL_CODE = re.compile(r"^(?:BE-\d{5}|\d{5}|2[AB]\d{3}|\d{9})$", re.IGNORECASE)
-MOST_READINGS = 6
+MAX_INTERPRETATIONS = 6
 ORDINAL = re.compile(r"^(\d+)(?:er|e|eme|ere|nd|nde)$")
 
 
 @dataclass(frozen=True)
-class Asked:
-    """What typed text asks for; an empty string where it says nothing."""
+class PlaceQuery:
+    """One interpretation of the input; unspecified parts are empty."""
 
     name: str = ""  # folded
     postal_code: str = ""
@@ -30,56 +30,55 @@ class Asked:
 
 
 def fold(name: str) -> str:
-    """`Saint-Étienne`, `ST ETIENNE` and `st.-etienne` all become `saint etienne`; at most 120 signs."""
-    opened = SLASH_FORMS.sub("sur ", name[:LONGEST])
-    words = [SHORT_FORMS.get(word, word) for word in text.words(opened)]
+    """Fold `Saint-Étienne`, `ST ETIENNE` and `st.-etienne` to `saint etienne`; at most 120 characters."""
+    expanded = SLASH_FORMS.sub("sur ", name[:MAX_INPUT_LENGTH])
+    words = [ABBREVIATIONS.get(word, word) for word in text.tokenize(expanded)]
     return " ".join(ORDINAL.sub(r"\1", word) for word in words if word)[:120].rstrip()
 
 
-def without_article(folded: str) -> str:
-    """`le havre` is also looked for as `havre`; empty when there is no article."""
+def strip_article(folded: str) -> str:
+    """Return `havre` for `le havre`; "" if there is no article."""
     first, _, rest = folded.partition(" ")
     return rest if first in ARTICLES and len(rest) > 2 else ""
 
 
-def readings(typed: str) -> list[Asked]:
-    """The ways to read what was typed, the likeliest first; the first that finds something is right."""
-    line = text.clean_line(typed[:LONGEST])
-    plain, hinted = [Asked(name=fold(line))], hinted_readings(line)
-    typed_names = [*postal_readings(line), *(hinted + plain if line.endswith(")") else plain + hinted)]
+def parse_place_queries(value: str) -> list[PlaceQuery]:
+    """Return the input's interpretations, likeliest first; the first with results wins."""
+    line = text.clean_line(value[:MAX_INPUT_LENGTH])
+    plain, hinted = [PlaceQuery(name=fold(line))], _parse_department_queries(line)
+    candidates = [*_parse_postal_queries(line), *(hinted + plain if line.endswith(")") else plain + hinted)]
     if "," in line:
-        typed_names += [Asked(name=fold(part)) for part in reversed(line.split(","))][:2]
+        candidates += [PlaceQuery(name=fold(part)) for part in reversed(line.split(","))][:2]
     if OFFICIAL_CODE.match(line):
-        typed_names.append(Asked(code=codes.find_present_code(line.upper())))
-    told = [
-        typed_name
-        for typed_name in typed_names
-        if typed_name != Asked() and (typed_name.name or not typed_name.department)
+        candidates.append(PlaceQuery(code=codes.resolve_current_code(line.upper())))
+    valid = [
+        candidate
+        for candidate in candidates
+        if candidate != PlaceQuery() and (candidate.name or not candidate.department)
     ]
-    return list(dict.fromkeys(told))[:MOST_READINGS]
+    return list(dict.fromkeys(valid))[:MAX_INTERPRETATIONS]
 
 
-def postal_readings(line: str) -> list[Asked]:
+def _parse_postal_queries(line: str) -> list[PlaceQuery]:
     """`69100`, `69100 Villeurbanne`, `Villeurbanne (69100)`, `12 rue des Lilas, 69100 Villeurbanne Cedex`."""
     matches = list(POSTAL_CODE.finditer(line))
     if not matches:
-        return [Asked(postal_code=line)] if line.isascii() and line.isdigit() and 2 <= len(line) <= 5 else []
+        return [PlaceQuery(postal_code=line)] if line.isascii() and line.isdigit() and 2 <= len(line) <= 5 else []
     last = matches[-1]
     code = re.sub(r"\s", "", last[1])
     name = fold(line[last.end() :]) or fold(re.split(r",", line[: last.start()])[-1])
-    both = [Asked(name=name, postal_code=code)] if name else []
-    return [*both, Asked(postal_code=code), *([Asked(name=name)] if name else [])]
+    both = [PlaceQuery(name=name, postal_code=code)] if name else []
+    return [*both, PlaceQuery(postal_code=code), *([PlaceQuery(name=name)] if name else [])]
 
 
-def hinted_readings(line: str) -> list[Asked]:
+def _parse_department_queries(line: str) -> list[PlaceQuery]:
     """`Saint-Denis (93)`, `Saint-Denis 93`, `Tulle, Corrèze`, `Saint-Denis (Réunion)`."""
     numbered, match = DEPARTMENT.search(line), HINT.match(line)
-    typed_names = [Asked(name=fold(line[: numbered.start()]), department=numbered[1].upper())] if numbered else []
-    return [*typed_names, Asked(name=fold(match[1]), department=fold(match[2]))] if match else typed_names
+    candidates = [PlaceQuery(name=fold(line[: numbered.start()]), department=numbered[1].upper())] if numbered else []
+    return [*candidates, PlaceQuery(name=fold(match[1]), department=fold(match[2]))] if match else candidates
 
 
-def pieces(folded: str) -> tuple[str, str]:
-    """A beginning and an end of a name, one of which survives any single slip: a letter lost, added, changed, or two
-    neighbours swapped."""
+def split_for_fuzzy_search(folded: str) -> tuple[str, str]:
+    """Return a prefix and a suffix, one of which survives any single insertion, deletion, change or swap."""
     half = len(folded) // 2
     return folded[:half], folded[half + 1 :]

@@ -1,4 +1,4 @@
-"""One line of a list of territories, as the loader takes it."""
+"""A row of a territory list, as passed to the loader."""
 
 from dataclasses import dataclass
 
@@ -9,11 +9,11 @@ class Place:
     name: str
     level: str  # a value of enums.Level
     country: str = "FR"
-    slug: str = ""  # wanted; made from the name when empty
-    within: tuple[str, ...] = ()  # codes of what it lies in, outward; the first is its parent
+    slug: str = ""  # preferred; derived from the name if empty
+    within: tuple[str, ...] = ()  # ancestors' codes, parent first
     population: int | None = None
-    lat: float | None = None  # degrees, WGS 84: where its people live (the town hall)
+    lat: float | None = None  # WGS 84, of the population centre (town hall)
     lon: float | None = None
-    radius: float | None = None  # metres: of the circle of the same area
+    radius: float | None = None  # metres, of the circle of equal area
     postal_codes: tuple[str, ...] = ()
     other_names: tuple[str, ...] = ()  # merged communes, municipal districts, the other language

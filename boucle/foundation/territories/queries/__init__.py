@@ -1,46 +1,51 @@
-"""Reads of territories: `queries.find`, `queries.commune_at`, `queries.ancestors` and the others below."""
+"""Queries on territories: search, hierarchy, borders and reverse geocoding."""
 
-from boucle.foundation.territories.queries.drawings import has_outline, members_box, outline_box, outline_paths
-from boucle.foundation.territories.queries.finding import Candidate, Found, find
-from boucle.foundation.territories.queries.keeping import forget, keep_by_revision
-from boucle.foundation.territories.queries.nesting import (
-    ancestors,
-    by_code,
-    by_slug,
-    children,
-    descendants_ids,
-    is_within,
-    lies_around,
-    lies_in,
-    members,
-    open_around,
-    open_territories,
-    postal_codes,
+from boucle.foundation.territories.queries.borders import (
+    build_outline_paths,
+    get_communes_box,
+    get_outlines_box,
+    has_outline,
 )
-from boucle.foundation.territories.queries.pointing import commune_at, contains
+from boucle.foundation.territories.queries.hierarchy import (
+    find_by_code,
+    find_by_slug,
+    find_nearest_open,
+    get_postal_codes,
+    is_within,
+    list_ancestor_ids,
+    list_children,
+    list_communes,
+    list_descendant_ids,
+    list_open_territories,
+    match_containing,
+    match_within,
+)
+from boucle.foundation.territories.queries.reverse_geocoder import contains_point, find_commune_at
+from boucle.foundation.territories.queries.revision_cache import cache_by_revision, clear_revision_caches
+from boucle.foundation.territories.queries.search import Candidate, PlaceSearchResult, search_places
 
 __all__ = [
     "Candidate",
-    "Found",
-    "ancestors",
-    "by_code",
-    "by_slug",
-    "children",
-    "commune_at",
-    "contains",
-    "descendants_ids",
-    "find",
-    "forget",
+    "PlaceSearchResult",
+    "build_outline_paths",
+    "cache_by_revision",
+    "clear_revision_caches",
+    "contains_point",
+    "find_by_code",
+    "find_by_slug",
+    "find_commune_at",
+    "find_nearest_open",
+    "get_communes_box",
+    "get_outlines_box",
+    "get_postal_codes",
     "has_outline",
     "is_within",
-    "keep_by_revision",
-    "lies_around",
-    "lies_in",
-    "members",
-    "members_box",
-    "open_around",
-    "open_territories",
-    "outline_box",
-    "outline_paths",
-    "postal_codes",
+    "list_ancestor_ids",
+    "list_children",
+    "list_communes",
+    "list_descendant_ids",
+    "list_open_territories",
+    "match_containing",
+    "match_within",
+    "search_places",
 ]

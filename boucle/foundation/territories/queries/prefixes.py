@@ -1,15 +1,15 @@
-"""How each engine looks for a beginning through its index: the one thing that differs between them here."""
+"""Indexed prefix search on both databases."""
 
 from django.db import connection
 from django.db.models import Q
 
 
-def starting(field: str, beginning: str) -> Q:
-    """Rows whose `field` (folded letters, digits and spaces, or a code) starts with `beginning`.
+def match_prefix(field: str, prefix: str) -> Q:
+    """Match rows whose `field` (folded text or a code) starts with `prefix`.
 
-    SQLite's LIKE ignores its index, so a range says the same; PostgreSQL's order depends on the language of the
-    server, so a range would lie, and its LIKE has an index of its own.
+    SQLite's LIKE ignores the index, so it gets a range. PostgreSQL's ordering depends on the locale, so a range would
+    be wrong, and its LIKE has its own index.
     """
     if connection.vendor == "sqlite":
-        return Q(**{f"{field}__gte": beginning, f"{field}__lt": beginning + "\U0010ffff"})
-    return Q(**{f"{field}__startswith": beginning})
+        return Q(**{f"{field}__gte": prefix, f"{field}__lt": prefix + "\U0010ffff"})
+    return Q(**{f"{field}__startswith": prefix})

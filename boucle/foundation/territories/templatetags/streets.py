@@ -1,8 +1,8 @@
-"""What lies under the maps, for templates."""
+"""Template tag for the maps' tile configuration."""
 
 from django import template
 
-from boucle.foundation.territories.basemap import ground
+from boucle.foundation.territories.basemap import tile_source
 
 register = template.Library()
-register.simple_tag(ground.find_ground, name="find_ground")
+register.simple_tag(tile_source.get_tile_config, name="find_ground")

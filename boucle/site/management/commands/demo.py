@@ -1,4 +1,4 @@
-"""`boucle demo`: makes the demo on first use, then serves it."""
+"""`boucle demo`: seed the demo on first use, then serve it."""
 
 from argparse import ArgumentParser
 from typing import Any
@@ -10,10 +10,10 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.foundation.lifecycle import jobs
-from boucle.foundation.running.actions import first_start
-from boucle.foundation.running.actions.new_database import create_tables
-from boucle.foundation.territories.basemap import loading, tilefile
-from boucle.site.actions import demo, evening, winter
+from boucle.foundation.running.actions import bootstrap
+from boucle.foundation.running.actions.schema import create_tables
+from boucle.foundation.territories.basemap import loader, tilefile
+from boucle.site.actions import demo, demo_exercise, demo_plan
 
 
 class Command(BaseCommand):
@@ -27,40 +27,40 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         if not settings.BOUCLE["DEMO"]:
             raise CommandError(_("The demo has a database of its own. Run: make demo, or set BOUCLE_DEMO=1."))
-        if first_start.has_tables():
+        if bootstrap.has_tables():
             call_command("migrate", verbosity=0, interactive=False)
         else:
             create_tables()
-        if not demo.is_told():
-            self.make()
-        if tilefile.current() is None:
-            loading.load_basemap(demo.DATA / "streets.geojson.gz", lambda step, done, whole: None)
-        demo.tell_together(say=self.stdout.write)
-        winter.tell_winter(say=self.stdout.write)
-        while jobs.work():
+        if not demo.is_seeded():
+            self.seed()
+        if tilefile.get_basemap() is None:
+            loader.load_basemap(demo.DATA_DIR / "streets.geojson.gz", lambda step, done, whole: None)
+        demo.seed_together(progress=self.stdout.write)
+        demo_plan.seed_plan(progress=self.stdout.write)
+        while jobs.process_outbox():
             pass
-        self.introduce(options["host"], options["port"])
+        self.print_introduction(options["host"], options["port"])
         if not options["only_make"]:
             call_command("serve", host=options["host"], port=options["port"])
 
-    def make(self) -> None:
+    def seed(self) -> None:
         self.stdout.write("Communes, themes…")
         call_command("territories", "load", verbosity=0)
         call_command("themes", "load", verbosity=0)
         self.stdout.write("Fiches…")
-        demo.tell_fiches(say=self.stdout.write)
+        demo.seed_fiches(progress=self.stdout.write)
 
-    def introduce(self, host: str, port: int) -> None:
+    def print_introduction(self, host: str, port: int) -> None:
         self.stdout.write(f"\nBoucle: http://{host}:{port}/")
         self.stdout.write(_("Accounts (password: %(password)s):") % {"password": demo.PASSWORD})
-        for member in (*demo.MEMBERS, *winter.MEMBERS, *evening.MEMBERS):
+        for member in (*demo.MEMBERS, *demo_plan.MEMBERS, *demo_exercise.MEMBERS):
             self.stdout.write(f"  {member.email}  {member.name}")
         self.stdout.write(_("Mail stays here: %(address)s") % {"address": f"http://{host}:{port}/mailbox/"})
         self.stdout.write(_("A plan, and an exercise that is open (sign in to follow it):"))
-        for page in winter.plays():
+        for page in demo_plan.list_demo_links():
             self.stdout.write(f"  http://{host}:{port}{page.path}  {page.title}")
         self.stdout.write(_("Consultations (the code opens a participant's own page):"))
-        for play in demo.plays():
-            code = f"  http://{host}:{port}{reverse('consultations:take_part', args=[play.code])}" if play.code else ""
-            self.stdout.write(f"  http://{host}:{port}/c/{play.reference}/  {play.title}{code}")
+        for link in demo.list_demo_links():
+            code = f"  http://{host}:{port}{reverse('consultations:take_part', args=[link.code])}" if link.code else ""
+            self.stdout.write(f"  http://{host}:{port}/c/{link.reference}/  {link.title}{code}")
         self.stdout.write("")

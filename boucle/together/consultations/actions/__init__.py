@@ -1,5 +1,4 @@
-"""Writes the content of a consultation and of a statement; the demo. Other writes stand with their subject, in files
-called `actions`: each takes keyword arguments, checks the rule, and writes in one transaction."""
+"""Content hooks for consultations and statements, and the demo data. Other writes are in the subject folders."""
 
 from boucle.together.consultations.actions.content import apply_consultation, apply_statement
 

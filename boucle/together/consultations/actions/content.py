@@ -1,4 +1,4 @@
-"""Writes a content on the rows of a consultation and of a statement."""
+"""Copy a revision's content to the Consultation or Statement row."""
 
 from typing import Any
 
@@ -9,7 +9,7 @@ CONSULTATION_FIELDS = ("method", "access")
 
 
 def apply_consultation(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Writes the fields that `content` holds; the row is made when it is missing."""
+    """Save the fields present in `content`, creating the row if needed."""
     consultation = Consultation.objects.filter(pk=contribution.pk).first() or Consultation(contribution=contribution)
     for name in CONSULTATION_FIELDS:
         if name in content:
@@ -18,7 +18,7 @@ def apply_consultation(contribution: Contribution, content: dict[str, Any]) -> N
 
 
 def apply_statement(contribution: Contribution, content: dict[str, Any]) -> None:
-    """A statement stays in the consultation that it was brought to."""
+    """The consultation is set once, on creation."""
     statement = Statement.objects.filter(pk=contribution.pk).first() or Statement(contribution=contribution)
     if statement._state.adding:
         statement.consultation = Consultation.objects.get(contribution__reference=content["consultation"])

@@ -1,1 +1,1 @@
-"""Dots, points and budgets: ballots, and what they decide by each rule of allocation."""
+"""Dot, point and budget votes: ballots, and their outcome under each allocation rule."""

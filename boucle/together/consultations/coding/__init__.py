@@ -1,1 +1,1 @@
-"""Open answers are read by codes, and become items of the next round."""
+"""Qualitative coding of open answers, from which the next round's items are derived."""

@@ -1,1 +1,1 @@
-"""Consent: a proposal is clarified, objected to, amended, and decided when no objection stands."""
+"""Consent decisions: a proposal is clarified, objected to, amended, and decided once no objection stands."""

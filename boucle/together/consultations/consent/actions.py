@@ -1,4 +1,4 @@
-"""A proposal on its way to consent: what participants say at each step, what the facilitator does of it."""
+"""Participants' and facilitators' actions at each step of a consent process."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -9,13 +9,14 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle import rules as lifecycle_rules
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
-from boucle.together.consultations.consent import hearing
+from boucle.together.consultations.ballots.actions import answers, attendance
+from boucle.together.consultations.consent import quorum
 from boucle.together.consultations.consent import rules as consent_rules
-from boucle.together.consultations.enums import ConsentStep, Fate, ItemType, RemarkType
+from boucle.together.consultations.enums import ConsentStep, ItemType, ObjectionOutcome, RemarkType
 from boucle.together.consultations.models import (
     Attendance,
     Consultation,
@@ -26,149 +27,160 @@ from boucle.together.consultations.models import (
     Version,
     Voice,
 )
-from boucle.together.consultations.panel import letters
-from boucle.together.consultations.preparing.actions import lock_unopened, new_item
-from boucle.together.consultations.queries import finding
-from boucle.together.consultations.rounds import actions as rounds_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
-from boucle.together.consultations.sheets import attendance
+from boucle.together.consultations.panel import emails
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.rounds.actions import rounds
+from boucle.together.consultations.setup.actions.consultation import create_item, lock_consultation
 
-LONGEST, LONGEST_AMENDMENT, LONGEST_TEXT, LONGEST_NOTE = 1000, 2000, 8000, 300
+MAX_REMARK_LENGTH, MAX_AMENDMENT_LENGTH, MAX_TEXT_LENGTH, MAX_NOTE_LENGTH = 1000, 2000, 8000, 300
 
 
 @transaction.atomic
-def write_proposal(*, consultation: Consultation, user: User, text: str) -> Version:
-    """The first version, written anew until the consultation opens; after that, see `amend`."""
-    locked = lock_unopened(consultation)
+def save_proposal(*, consultation: Consultation, user: User, text: str) -> Version:
+    """Create or overwrite the first version until the consultation opens; afterwards, see `amend_proposal`."""
+    locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
-    consent_rules.check_consent(locked)
+    consent_rules.check_consent_method(locked)
     rules.check_running(locked)
     if locked.opened_at is not None and locked.versions.exists():
-        raise NotPossible(_("People already read this text: amend it, so that everybody sees what changed."))
-    cleaned = check_text(text, LONGEST_TEXT, _("Write the proposal."))
-    version, _made = Version.objects.update_or_create(
+        raise NotAllowedError(_("People already read this text: amend it, so that everybody sees what changed."))
+    cleaned = _clean_text(text, MAX_TEXT_LENGTH, _("Write the proposal."))
+    version, _created = Version.objects.update_or_create(
         consultation=locked, number=1, defaults={"text": cleaned, "created_at": clock.now()}
     )
     if not locked.items.filter(type=ItemType.PROPOSAL).exists():
-        new_item(locked, ItemType.PROPOSAL, locked.contribution.title)
+        create_item(locked, ItemType.PROPOSAL, locked.contribution.title)
     return version
 
 
 @transaction.atomic
-def begin_consent(*, consultation: Consultation, user: User) -> Round:
-    """Opens the process at its first step. Raises NotPossible without a written proposal."""
-    locked = lock_unopened(consultation)
+def start_consent(*, consultation: Consultation, user: User) -> Round:
+    """Open the process at its first step. Raises if there is no proposal."""
+    locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
-    consent_rules.check_consent(locked)
+    consent_rules.check_consent_method(locked)
     if not locked.versions.exists():
-        raise NotPossible(_("Write the proposal first."))
+        raise NotAllowedError(_("Write the proposal first."))
     planned = locked.rounds.filter(opened_at=None).first()
     items = locked.items.filter(type=ItemType.PROPOSAL)
-    planned = planned or rounds_actions.plan_round(consultation=locked, user=user, items=items)
-    return rounds_actions.open_round(round=planned, by=lifecycle_rules.By(user=user))
+    planned = planned or rounds.plan_round(consultation=locked, user=user, items=items)
+    return rounds.open_round(round=planned, by=lifecycle_rules.Principal(user=user))
 
 
 @transaction.atomic
-def ask_question(*, voice: Voice, text: str, code: str = "") -> Remark:
-    """A question of clarification. The same words again, by the same voice, change nothing.
+def ask_question(*, participant: Voice, text: str, code: str = "") -> Remark:
+    """Record a clarifying question. Idempotent per participant and text.
 
-    `code`: by which an invited person came; here and below, who has spoken at this step is not reminded of it."""
-    return keep_remark(voice, text, code, RemarkType.QUESTION, ConsentStep.CLARIFY, _("Write your question."))
+    Here and below, `code` is an invitee's code: it records attendance, so that they get no reminder for this step.
+    """
+    return _save_remark(participant, text, code, RemarkType.QUESTION, ConsentStep.CLARIFY, _("Write your question."))
 
 
 @transaction.atomic
-def react_to_proposal(*, voice: Voice, text: str, code: str = "") -> Remark:
-    """A reaction: what somebody thinks or feels of the proposal. Nobody answers it."""
-    return keep_remark(voice, text, code, RemarkType.REACTION, ConsentStep.REACT, _("Write your reaction."))
+def react_to_proposal(*, participant: Voice, text: str, code: str = "") -> Remark:
+    """Record a reaction, which gets no reply."""
+    return _save_remark(participant, text, code, RemarkType.REACTION, ConsentStep.REACT, _("Write your reaction."))
 
 
-def keep_remark(voice: Voice, text: str, code: str, kind: RemarkType, step: ConsentStep, nothing: str) -> Remark:
-    consultation = lock_unopened(voice.consultation)
+def _save_remark(
+    participant: Voice, text: str, code: str, kind: RemarkType, step: ConsentStep, empty_message: str
+) -> Remark:
+    consultation = lock_consultation(participant.consultation)
     consent_rules.check_step(consultation, step)
-    note_spoken(consultation, code, is_again=True)
-    made, _made = Remark.objects.get_or_create(
-        consultation=consultation, voice=voice, type=kind, text=check_text(text, LONGEST, nothing)
+    _record_attendance(consultation, code, is_again=True)
+    row, _created = Remark.objects.get_or_create(
+        consultation=consultation,
+        voice=participant,
+        type=kind,
+        text=_clean_text(text, MAX_REMARK_LENGTH, empty_message),
     )
-    return made
+    return row
 
 
 @transaction.atomic
 def answer_question(*, remark: Remark, user: User, text: str) -> Remark:
-    """The facilitator's answer, or that of whoever made the proposal; written again, it replaces the former one."""
-    consultation = lock_unopened(remark.consultation)
+    """Set or replace the facilitator's answer to a question."""
+    consultation = lock_consultation(remark.consultation)
     rules.check_facilitate(consultation, user)
     rules.check_running(consultation)
     if remark.type != RemarkType.QUESTION:
-        raise NotPossible(_("A reaction is heard, not answered."))
-    remark.answer = check_text(text, LONGEST_AMENDMENT, _("Write the answer."))
+        raise NotAllowedError(_("A reaction is heard, not answered."))
+    remark.answer = _clean_text(text, MAX_AMENDMENT_LENGTH, _("Write the answer."))
     remark.save(update_fields=["answer"])
     return remark
 
 
 @transaction.atomic
-def object_to(*, voice: Voice, reason: str, amendment: str = "", code: str = "") -> Objection:
-    """Why the proposal as it stands would do harm, and what would lift it. The same reason again changes nothing.
+def raise_objection(*, participant: Voice, reason: str, amendment: str = "", code: str = "") -> Objection:
+    """Record why the current version would do harm, and an optional amendment. Idempotent per reason.
 
-    Raises NotPossible, as `see_no_harm` does, for whoever spoke of this text by another code: each is heard once."""
-    consultation = lock_unopened(voice.consultation)
+    Like `declare_no_objection`, raises if the person already responded to this version with another code.
+    """
+    consultation = lock_consultation(participant.consultation)
     consent_rules.check_step(consultation, ConsentStep.OBJECT)
     version = consultation.versions.last()
     if version is None:
-        raise NotPossible(_("Write the proposal first."))
-    why = check_text(reason, LONGEST, _("Say what harm the proposal would do: without a reason, nobody can lift it."))
-    amended = check_text(amendment, LONGEST_AMENDMENT)
-    note_spoken(consultation, code, is_again=hearing.has_spoken(voice, version))
-    made, _made = Objection.objects.get_or_create(
-        consultation=consultation, version=version, voice=voice, reason=why, defaults={"amendment": amended}
+        raise NotAllowedError(_("Write the proposal first."))
+    why = _clean_text(
+        reason, MAX_REMARK_LENGTH, _("Say what harm the proposal would do: without a reason, nobody can lift it.")
     )
-    return made
+    amended = _clean_text(amendment, MAX_AMENDMENT_LENGTH)
+    _record_attendance(consultation, code, is_again=quorum.has_responded(participant, version))
+    row, _created = Objection.objects.get_or_create(
+        consultation=consultation, version=version, voice=participant, reason=why, defaults={"amendment": amended}
+    )
+    return row
 
 
 @transaction.atomic
-def see_no_harm(*, voice: Voice, code: str = "") -> Remark:
-    """Says expressly that the proposal as it stands does no harm: silence says nothing. Its text is the version."""
-    consultation = lock_unopened(voice.consultation)
+def declare_no_objection(*, participant: Voice, code: str = "") -> Remark:
+    """Record an explicit lack of objection, since silence does not count. The remark's text is the version number."""
+    consultation = lock_consultation(participant.consultation)
     consent_rules.check_step(consultation, ConsentStep.OBJECT)
     version = consultation.versions.last()
     assert version is not None, "a process begins with a written proposal"
-    note_spoken(consultation, code, is_again=hearing.has_spoken(voice, version))
-    made, _made = Remark.objects.get_or_create(
-        consultation=consultation, voice=voice, type=RemarkType.HARMLESS, text=str(version.number)
+    _record_attendance(consultation, code, is_again=quorum.has_responded(participant, version))
+    row, _created = Remark.objects.get_or_create(
+        consultation=consultation, voice=participant, type=RemarkType.HARMLESS, text=str(version.number)
     )
-    return made
+    return row
 
 
-def note_spoken(consultation: Consultation, code: str, *, is_again: bool) -> None:
-    round_ = finding.find_open_round(consultation)
+def _record_attendance(consultation: Consultation, code: str, *, is_again: bool) -> None:
+    round_ = lookups.find_open_round(consultation)
     if code and round_ is not None:
-        attendance.note_attendance(round_, code, is_again=is_again)
+        attendance.record_attendance(round_, code, is_again=is_again)
 
 
 @transaction.atomic
-def lift_objection(*, objection: Objection, voice: Voice, resolution: str) -> Objection:
-    """Whoever raised an objection says what made it fall. Raises NotAllowed for anybody else's."""
-    if objection.voice_id != voice.pk:
-        raise lifecycle_rules.NotAllowed(_("Only whoever raised an objection lifts it."))
-    consent_rules.check_step(lock_unopened(voice.consultation), ConsentStep.OBJECT, ConsentStep.INTEGRATE)
-    return resolve_objection(objection, Fate.LIFTED, resolution)
+def lift_objection(*, objection: Objection, participant: Voice, resolution: str) -> Objection:
+    """Let an objection's author withdraw it, with a reason. Raises for anyone else."""
+    if objection.voice_id != participant.pk:
+        raise lifecycle_rules.ForbiddenError(_("Only whoever raised an objection lifts it."))
+    consent_rules.check_step(lock_consultation(participant.consultation), ConsentStep.OBJECT, ConsentStep.INTEGRATE)
+    return _resolve_objection(objection, ObjectionOutcome.LIFTED, resolution)
 
 
 @transaction.atomic
-def settle_objection(*, objection: Objection, user: User, fate: Fate, resolution: str) -> Objection:
-    """What became of an objection in the group: lifted by its owner, or upheld. Integrating takes a new text."""
-    consultation = lock_unopened(objection.consultation)
+def settle_objection(*, objection: Objection, user: User, fate: ObjectionOutcome, resolution: str) -> Objection:
+    """Mark an objection as lifted or upheld. Integrating one requires `amend_proposal`."""
+    consultation = lock_consultation(objection.consultation)
     rules.check_facilitate(consultation, user)
     consent_rules.check_step(consultation, ConsentStep.OBJECT, ConsentStep.INTEGRATE)
-    if fate not in (Fate.LIFTED, Fate.UPHELD):
-        raise NotPossible(_("An objection is integrated by a new text of the proposal: amend it."))
-    return resolve_objection(objection, fate, resolution)
+    if fate not in (ObjectionOutcome.LIFTED, ObjectionOutcome.UPHELD):
+        raise NotAllowedError(_("An objection is integrated by a new text of the proposal: amend it."))
+    return _resolve_objection(objection, fate, resolution)
 
 
-def resolve_objection(objection: Objection, fate: Fate, resolution: str, version: Version | None = None) -> Objection:
+def _resolve_objection(
+    objection: Objection, fate: ObjectionOutcome, resolution: str, version: Version | None = None
+) -> Objection:
     current = Objection.objects.select_for_update().get(pk=objection.pk)
-    if current.fate != Fate.RAISED:
-        raise NotPossible(_("This objection is already settled."))
-    current.resolution = check_text(resolution, LONGEST, _("Say in one sentence how the objection was resolved."))
+    if current.fate != ObjectionOutcome.RAISED:
+        raise NotAllowedError(_("This objection is already settled."))
+    current.resolution = _clean_text(
+        resolution, MAX_REMARK_LENGTH, _("Say in one sentence how the objection was resolved.")
+    )
     current.fate, current.resolved_in = fate, version
     current.save(update_fields=["fate", "resolution", "resolved_in"])
     return current
@@ -178,76 +190,75 @@ def resolve_objection(objection: Objection, fate: Fate, resolution: str, version
 def amend_proposal(
     *, consultation: Consultation, user: User, text: str, note: str, integrates: Mapping[int, str] | None = None
 ) -> Version:
-    """A new version of the proposal. `integrates`: by objection, the sentence that says how the text takes it in."""
-    locked = lock_unopened(consultation)
+    """Create a new version. `integrates` maps objection ids to how the new text addresses them."""
+    locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     consent_rules.check_step(locked, ConsentStep.CLARIFY, ConsentStep.REACT, ConsentStep.INTEGRATE)
     last = locked.versions.last()
-    cleaned = check_text(text, LONGEST_TEXT, _("Write the proposal."))
+    cleaned = _clean_text(text, MAX_TEXT_LENGTH, _("Write the proposal."))
     if last is not None and last.text == cleaned:
-        raise NotPossible(_("The text is the same as before: change it, or settle the objection otherwise."))
+        raise NotAllowedError(_("The text is the same as before: change it, or settle the objection otherwise."))
     number = (locked.versions.aggregate(last=Max("number"))["last"] or 0) + 1
-    why = check_text(note, LONGEST_NOTE, _("Say in a few words what changed."))
-    made = Version.objects.create(consultation=locked, number=number, text=cleaned, note=why, created_at=clock.now())
-    for pk, sentence in (integrates or {}).items():
-        resolve_objection(find_objection(locked, pk), Fate.INTEGRATED, sentence, made)
-    return made
+    why = _clean_text(note, MAX_NOTE_LENGTH, _("Say in a few words what changed."))
+    row = Version.objects.create(consultation=locked, number=number, text=cleaned, note=why, created_at=clock.now())
+    for pk, resolution in (integrates or {}).items():
+        _resolve_objection(_get_objection(locked, pk), ObjectionOutcome.INTEGRATED, resolution, row)
+    return row
 
 
-def find_objection(consultation: Consultation, pk: int) -> Objection:
+def _get_objection(consultation: Consultation, pk: int) -> Objection:
     objection = consultation.objections.filter(pk=pk).first()
     if objection is None:
-        raise NotPossible(_("This objection is not one of this proposal."))
+        raise NotAllowedError(_("This objection is not one of this proposal."))
     return objection
 
 
 @transaction.atomic
-def take_stand(*, voice: Voice, code: str, value: int) -> Sheet:
-    """Yes, no, or neither, to the text as it stands; it may be changed until the close."""
-    consultation = lock_unopened(voice.consultation)
+def cast_final_vote(*, participant: Voice, code: str, value: int) -> Sheet:
+    """Vote yes, no or abstain on the current text; the vote can be changed until closing."""
+    consultation = lock_consultation(participant.consultation)
     consent_rules.check_step(consultation, ConsentStep.DECIDE)
-    sheets_actions.keep_answer(voice=voice, item=consultation.items.get(type=ItemType.PROPOSAL), value=value)
-    return sheets_actions.send_sheet(voice=voice, code=code)
+    answers.save_answer(participant=participant, item=consultation.items.get(type=ItemType.PROPOSAL), value=value)
+    return answers.submit_ballot(participant=participant, code=code)
 
 
 @transaction.atomic
 def go_to_next_step(*, consultation: Consultation, user: User, despite_silence: bool = False) -> Consultation:
-    """Moves the whole group to the next step, and writes to it.
+    """Advance to the next step and notify participants.
 
-    Raises NotPossible while something is left undone; and while too few have said whether the text does harm, unless
-    the facilitator goes on `despite_silence`.
+    Raises while something is unresolved, or if too few responded at the objections step, unless `despite_silence`.
     """
-    locked = lock_unopened(consultation)
+    locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
-    following = consent_rules.check_next(locked)
+    next_step = consent_rules.check_can_advance(locked)
     if not despite_silence:
-        consent_rules.check_heard(locked)
-    return set_step(locked, following)
+        consent_rules.check_enough_responses(locked)
+    return _set_step(locked, next_step)
 
 
 @transaction.atomic
-def ask_objections_again(*, consultation: Consultation, user: User) -> Consultation:
-    """Back to the objections, with the new text: what was changed may do another harm."""
-    locked = lock_unopened(consultation)
+def reopen_objections(*, consultation: Consultation, user: User) -> Consultation:
+    """Return to the objections step, since the amended text may raise new ones."""
+    locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     consent_rules.check_step(locked, ConsentStep.INTEGRATE)
-    return set_step(locked, ConsentStep.OBJECT)
+    return _set_step(locked, ConsentStep.OBJECT)
 
 
-def set_step(consultation: Consultation, step: ConsentStep) -> Consultation:
-    """Who spoke at the step before is forgotten: at each step everybody is asked anew."""
+def _set_step(consultation: Consultation, step: ConsentStep) -> Consultation:
+    """Set the step, reset attendance so that everyone is asked again, and notify participants."""
     consultation.step = step
     consultation.save(update_fields=["step"])
     Attendance.objects.filter(round__consultation=consultation).delete()
-    letters.tell_step(consultation)
+    emails.notify_consent_step(consultation)
     return consultation
 
 
-def check_text(text: Any, longest: int, nothing: str = "") -> str:
-    """Typed text as it is kept. Raises NotPossible with `nothing` for an empty one, or when it is too long."""
-    cleaned = texts.clean(str(text))
-    if nothing and not cleaned:
-        raise NotPossible(nothing)
-    if len(cleaned) > longest:
-        raise NotPossible(_("Shorten this text: it has more than %(most)s signs.") % {"most": longest})
+def _clean_text(text: Any, max_length: int, empty_message: str = "") -> str:
+    """Clean a text; raises if it is too long, or empty when `empty_message` is given."""
+    cleaned = core_text.clean(str(text))
+    if empty_message and not cleaned:
+        raise NotAllowedError(empty_message)
+    if len(cleaned) > max_length:
+        raise NotAllowedError(_("Shorten this text: it has more than %(most)s signs.") % {"most": max_length})
     return cleaned

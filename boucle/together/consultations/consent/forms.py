@@ -1,4 +1,4 @@
-"""What is typed on the way of a proposal: one form per act."""
+"""One form per action in a consent process."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -6,11 +6,11 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from boucle.together.consultations.enums import AGREE, DISAGREE, PASS, Fate
+from boucle.together.consultations.enums import AGREE, DISAGREE, PASS, ObjectionOutcome
 from boucle.together.consultations.models import Objection
 
 
-def make_text_area(rows: int) -> forms.Textarea:
+def _textarea(rows: int) -> forms.Textarea:
     return forms.Textarea(attrs={"rows": rows})
 
 
@@ -19,7 +19,7 @@ class QuestionForm(forms.Form):
         label=_("Your question"),
         help_text=_("To understand, not yet to judge."),
         max_length=1000,
-        widget=make_text_area(3),
+        widget=_textarea(3),
         error_messages={"required": _("Write your question.")},
     )
 
@@ -29,7 +29,7 @@ class ReactionForm(forms.Form):
         label=_("Your reaction"),
         help_text=_("What you like, what worries you. Nobody will answer: it is heard."),
         max_length=1000,
-        widget=make_text_area(3),
+        widget=_textarea(3),
         error_messages={"required": _("Write your reaction.")},
     )
 
@@ -39,11 +39,11 @@ class ObjectionForm(forms.Form):
         label=_("What harm would the proposal do, as it stands?"),
         help_text=_("A taste is no objection; a harm to people, to the work or to what was promised is one."),
         max_length=1000,
-        widget=make_text_area(4),
+        widget=_textarea(4),
         error_messages={"required": _("Say what harm the proposal would do: without a reason, nobody can lift it.")},
     )
     amendment = forms.CharField(
-        label=_("What would make it acceptable?"), required=False, max_length=2000, widget=make_text_area(3)
+        label=_("What would make it acceptable?"), required=False, max_length=2000, widget=_textarea(3)
     )
 
 
@@ -52,12 +52,12 @@ class LiftForm(forms.Form):
     resolution = forms.CharField(
         label=_("What makes your objection fall?"),
         max_length=1000,
-        widget=make_text_area(2),
+        widget=_textarea(2),
         error_messages={"required": _("Say in one sentence how the objection was resolved.")},
     )
 
 
-class StandForm(forms.Form):
+class FinalVoteForm(forms.Form):
     value = forms.TypedChoiceField(
         label=_("This text, as it stands now:"),
         coerce=int,
@@ -71,17 +71,17 @@ class StandForm(forms.Form):
     )
 
 
-class WriteForm(forms.Form):
+class ProposalForm(forms.Form):
     text = forms.CharField(
         label=_("The proposal"),
         help_text=_("One decision, in a few lines that can be said aloud: who does what, from when, until when."),
         max_length=8000,
-        widget=make_text_area(8),
+        widget=_textarea(8),
         error_messages={"required": _("Write the proposal.")},
     )
 
 
-class NextForm(forms.Form):
+class NextStepForm(forms.Form):
     despite_silence = forms.BooleanField(required=False)
 
 
@@ -89,7 +89,7 @@ class ReplyForm(forms.Form):
     text = forms.CharField(
         label=_("Your answer"),
         max_length=2000,
-        widget=make_text_area(3),
+        widget=_textarea(3),
         error_messages={"required": _("Write the answer.")},
     )
 
@@ -97,25 +97,25 @@ class ReplyForm(forms.Form):
 class SettleForm(forms.Form):
     fate = forms.ChoiceField(
         label=_("What became of it"),
-        choices=[(fate.value, fate.label) for fate in (Fate.LIFTED, Fate.UPHELD)],
+        choices=[(fate.value, fate.label) for fate in (ObjectionOutcome.LIFTED, ObjectionOutcome.UPHELD)],
         widget=forms.RadioSelect,
         error_messages={"required": _("Choose what became of the objection.")},
     )
     resolution = forms.CharField(
         label=_("In one sentence"),
         max_length=1000,
-        widget=make_text_area(2),
+        widget=_textarea(2),
         error_messages={"required": _("Say in one sentence how the objection was resolved.")},
     )
 
 
 class AmendForm(forms.Form):
-    """The new text, and one sentence for each standing objection that it takes in."""
+    """The new text, and for each open objection an optional note on how it is addressed."""
 
     text = forms.CharField(
         label=_("The new text"),
         max_length=8000,
-        widget=make_text_area(8),
+        widget=_textarea(8),
         error_messages={"required": _("Write the proposal.")},
     )
     note = forms.CharField(
@@ -136,6 +136,6 @@ class AmendForm(forms.Form):
                 max_length=1000,
             )
 
-    def integrates(self) -> dict[int, str]:
-        typed = self.cleaned_data
-        return {pk: typed[name] for name, pk in self.standing.items() if typed.get(name)}
+    def get_integrations(self) -> dict[int, str]:
+        data = self.cleaned_data
+        return {pk: data[name] for name, pk in self.standing.items() if data.get(name)}

@@ -1,4 +1,4 @@
-"""A consent process as people read it: its text and what changed, what was asked, felt and objected, and its end."""
+"""Present a consent process: versions and diffs, questions, reactions, objections and the result."""
 
 from collections import Counter
 from dataclasses import dataclass
@@ -7,18 +7,26 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from boucle.foundation.figures.engine.figure import Figure, Table
-from boucle.foundation.figures.engine.stacks import Stack, Stacks
-from boucle.together.consultations.consent import hearing
-from boucle.together.consultations.engine import pseudonyms, tally, wording
-from boucle.together.consultations.enums import AGREE, DISAGREE, PASS, ConsentStep, Fate, ItemType, RemarkType
+from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
+from boucle.together.consultations.consent import quorum
+from boucle.together.consultations.engine import pseudonyms, tally, word_diff
+from boucle.together.consultations.enums import (
+    AGREE,
+    DISAGREE,
+    PASS,
+    ConsentStep,
+    ItemType,
+    ObjectionOutcome,
+    RemarkType,
+)
 from boucle.together.consultations.models import Answer, Consultation, Objection, Remark, Version, Voice
 
-WORDS = {AGREE: tally.YES, DISAGREE: tally.NO, PASS: tally.ABSTAIN}
+TALLY_VALUES = {AGREE: tally.YES, DISAGREE: tally.NO, PASS: tally.ABSTAIN}
 
 
 @dataclass(frozen=True)
-class SpokenRemark:
-    """A remark or an objection, with the number of whoever said it."""
+class NumberedRemark:
+    """A remark or objection, with its author's pseudonymous number."""
 
     row: Remark | Objection
     number: int
@@ -26,55 +34,55 @@ class SpokenRemark:
 
 
 @dataclass(frozen=True)
-class ChangedVersion:
-    """A version, and its lines beside those of the one before; none for the first."""
+class VersionDiff:
+    """A version with its diff from the previous one, empty for the first."""
 
     version: Version
-    lines: list[list[wording.Piece]]
+    lines: list[list[word_diff.Segment]]
 
 
 @dataclass(frozen=True)
 class ProcessStep:
     step: ConsentStep
     is_done: bool
-    is_now: bool
+    is_current: bool
 
 
 @dataclass(frozen=True)
-class ProposalStory:
-    """Everything that was said, without names; versions from the newest."""
+class ProposalHistory:
+    """All anonymous contributions to a proposal, with its versions newest first."""
 
-    versions: list[ChangedVersion]
-    questions: list[SpokenRemark]
-    reactions: list[SpokenRemark]
-    objections: list[SpokenRemark]
+    versions: list[VersionDiff]
+    questions: list[NumberedRemark]
+    reactions: list[NumberedRemark]
+    objections: list[NumberedRemark]
 
     @property
     def current(self) -> Version | None:
         return self.versions[0].version if self.versions else None
 
     @property
-    def standing(self) -> list[SpokenRemark]:
-        return [remark for remark in self.objections if remark.row.fate == Fate.RAISED]  # type: ignore[union-attr]  # objections
+    def open_objections(self) -> list[NumberedRemark]:
+        return [remark for remark in self.objections if remark.row.fate == ObjectionOutcome.RAISED]  # type: ignore[union-attr]  # all rows are objections
 
 
 @dataclass(frozen=True)
 class ConsentResult:
-    """The same answers by three rules. `is_shown` is false below the smallest group that may be shown."""
+    """The final votes under three rules. `is_shown` is False below the minimum group size."""
 
-    compared: tally.Compared
+    compared: tally.Comparison
     answered: int
     upheld: int
     is_shown: bool
 
     @property
     def is_adopted(self) -> bool:
-        """By consent: nobody says no, and no objection is upheld."""
+        """True if consent is reached and no objection is upheld."""
         return self.compared.consent.met and not self.upheld
 
 
 def list_steps(consultation: Consultation) -> list[ProcessStep]:
-    """The way of the proposal, and where it is; all behind it once it is over."""
+    """Return all steps, flagged as done or current."""
     order = list(ConsentStep)
     now = order.index(ConsentStep(consultation.step or ConsentStep.CLARIFY))
     is_over, is_open = consultation.is_over, consultation.opened_at is not None
@@ -84,51 +92,51 @@ def list_steps(consultation: Consultation) -> list[ProcessStep]:
     ]
 
 
-def tell_proposal(consultation: Consultation, voice: Voice | None = None) -> ProposalStory:
-    """Four queries, whatever the number of participants."""
-    spoken_of = (RemarkType.QUESTION, RemarkType.REACTION)  # who sees no harm is counted, not shown
-    remarks = list(Remark.objects.filter(consultation=consultation, type__in=spoken_of).order_by("id"))
+def load_proposal_history(consultation: Consultation, participant: Voice | None = None) -> ProposalHistory:
+    """Load in four queries, whatever the number of participants."""
+    shown_types = (RemarkType.QUESTION, RemarkType.REACTION)  # "no objection" remarks are counted, not shown
+    remarks = list(Remark.objects.filter(consultation=consultation, type__in=shown_types).order_by("id"))
     objections = list(
         Objection.objects.filter(consultation=consultation).select_related("version", "resolved_in").order_by("id")
     )
-    given = number_voices(consultation, [*remarks, *objections])
+    given = _number_participants(consultation, [*remarks, *objections])
 
-    def spoken(rows: list[Remark] | list[Objection]) -> list[SpokenRemark]:
-        mine = voice.pk if voice else None
-        spoken_remarks = [SpokenRemark(row, given[str(row.voice_id)], row.voice_id == mine) for row in rows]
-        return sorted(spoken_remarks, key=lambda remark: (remark.number, remark.row.pk))
+    def number_remarks(rows: list[Remark] | list[Objection]) -> list[NumberedRemark]:
+        mine = participant.pk if participant else None
+        numbered = [NumberedRemark(row, given[str(row.voice_id)], row.voice_id == mine) for row in rows]
+        return sorted(numbered, key=lambda remark: (remark.number, remark.row.pk))
 
-    return ProposalStory(
-        versions=compare_versions(list(consultation.versions.order_by("number"))),
-        questions=spoken([remark for remark in remarks if remark.type == RemarkType.QUESTION]),
-        reactions=spoken([remark for remark in remarks if remark.type == RemarkType.REACTION]),
-        objections=spoken(objections),
+    return ProposalHistory(
+        versions=_compare_versions(list(consultation.versions.order_by("number"))),
+        questions=number_remarks([remark for remark in remarks if remark.type == RemarkType.QUESTION]),
+        reactions=number_remarks([remark for remark in remarks if remark.type == RemarkType.REACTION]),
+        objections=number_remarks(objections),
     )
 
 
-def number_voices(consultation: Consultation, rows: list[Remark | Objection]) -> dict[str, int]:
-    """Remarks come first: their steps are over before the first objection, so that no number ever moves."""
+def _number_participants(consultation: Consultation, rows: list[Remark | Objection]) -> dict[str, int]:
+    """Remarks are numbered first: their steps end before any objection, so numbers never change."""
     salt = f"{consultation.contribution.uid}"
-    return dict(pseudonyms.numbers(salt, (str(row.voice_id) for row in rows)))
+    return dict(pseudonyms.assign_pseudonyms(salt, (str(row.voice_id) for row in rows)))
 
 
-def compare_versions(versions: list[Version]) -> list[ChangedVersion]:
+def _compare_versions(versions: list[Version]) -> list[VersionDiff]:
     changed_versions = [
-        ChangedVersion(version, wording.compare(versions[at - 1].text, version.text) if at else [])
+        VersionDiff(version, word_diff.diff_lines(versions[at - 1].text, version.text) if at else [])
         for at, version in enumerate(versions)
     ]
     return changed_versions[::-1]
 
 
-def count_stands(consultation: Consultation) -> ConsentResult:
-    """What the last question gave. Ask only once it may be shown."""
+def compute_result(consultation: Consultation) -> ConsentResult:
+    """Tally the final votes. Call only once the result may be shown."""
     values = Answer.objects.filter(
         sheet__round__consultation=consultation, sheet__is_sent=True, item__type=ItemType.PROPOSAL
     ).values_list("value", flat=True)
-    votes = [WORDS[value] if value is not None else tally.ABSTAIN for value in values]
-    poll = tally.poll(votes, (tally.YES, tally.NO, tally.ABSTAIN), count_invited(consultation))
-    quorate = hearing.find_hearing_quorum(consultation, poll.cast, hearing.count_heard_invited(consultation))
-    upheld = Counter(consultation.objections.values_list("fate", flat=True))[Fate.UPHELD]
+    votes = [TALLY_VALUES[value] if value is not None else tally.ABSTAIN for value in values]
+    poll = tally.poll(votes, (tally.YES, tally.NO, tally.ABSTAIN), _count_invited(consultation))
+    quorate = quorum.compute_quorum(consultation, poll.cast, quorum.count_expected(consultation))
+    upheld = Counter(consultation.objections.values_list("fate", flat=True))[ObjectionOutcome.UPHELD]
     return ConsentResult(
         compared=tally.compare(poll, quorate=quorate),
         answered=poll.cast,
@@ -137,12 +145,12 @@ def count_stands(consultation: Consultation) -> ConsentResult:
     )
 
 
-def count_invited(consultation: Consultation) -> int:
+def _count_invited(consultation: Consultation) -> int:
     return consultation.panel.filter(left_on=None).count()
 
 
-def count_answered(consultation: Consultation) -> int:
-    """How many have answered the last question; never what."""
+def count_final_votes(consultation: Consultation) -> int:
+    """Count who cast a final vote, without revealing how."""
     return (
         Answer.objects.filter(
             sheet__round__consultation=consultation, sheet__is_sent=True, item__type=ItemType.PROPOSAL
@@ -156,76 +164,75 @@ def count_answered(consultation: Consultation) -> int:
 STYLES = ("f-loop", "f-line", "f-clay")
 
 
-def draw_three_rules(ending: ConsentResult) -> Figure:
-    """One bar, three verdicts. Needs at least one answer."""
-    verdict = ending.compared.majority
-    counted, names = (verdict.yes, verdict.abstain, verdict.no), name_stands()
-    whole = max(1, sum(counted))
-    sentence = say_stands(ending)
-    label = ngettext("%(count)s answer", "%(count)s answers", whole) % {"count": whole}
-    bar = Stack(_("The last question"), [count / whole for count in counted], label)
+def build_result_chart(result: ConsentResult) -> Figure:
+    """Build a stacked bar of the final votes. Requires at least one."""
+    verdict = result.compared.majority
+    counts, names = (verdict.yes, verdict.abstain, verdict.no), _get_vote_labels()
+    total = max(1, sum(counts))
+    summary = format_vote_counts(result)
+    label = ngettext("%(count)s answer", "%(count)s answers", total) % {"count": total}
+    bar = Stack(_("The last question"), [count / total for count in counts], label)
     return Figure(
         key="trois-facons",
-        headline=sentence,
+        headline=summary,
         reading=_("The same answers, read by three rules. The consultation decides by the first one."),
         title=_("Answers to the last question"),
-        description=sentence + ".",
-        picture=Stacks([bar], names, STYLES),
+        description=summary + ".",
+        picture=StackedBarChart([bar], names, STYLES),
         table=Table(
             _("Answers to the last question, and what each rule makes of them."),
             [pgettext("column", "Answer"), _("People")],
-            [[name, count] for name, count in zip(names, counted, strict=True)],
+            [[name, count] for name, count in zip(names, counts, strict=True)],
         ),
     )
 
 
-def name_stands() -> tuple[str, str, str]:
+def _get_vote_labels() -> tuple[str, str, str]:
     return _("say yes"), _("can live with it"), _("say no")
 
 
-def say_stands(ending: ConsentResult) -> str:
-    """`7 say yes, 2 can live with it, 0 say no`."""
-    verdict = ending.compared.majority
-    said = (
+def format_vote_counts(result: ConsentResult) -> str:
+    """Format as `7 say yes, 2 can live with it, 0 say no`."""
+    verdict = result.compared.majority
+    parts = (
         ngettext("%(count)s says yes", "%(count)s say yes", verdict.yes) % {"count": verdict.yes},
         ngettext("%(count)s can live with it", "%(count)s can live with it", verdict.abstain)
         % {"count": verdict.abstain},
         ngettext("%(count)s says no", "%(count)s say no", verdict.no) % {"count": verdict.no},
     )
-    return ", ".join(said)
+    return ", ".join(parts)
 
 
-def say_verdict(ending: ConsentResult) -> str:
-    """By the rule that decides."""
-    if ending.is_adopted:
+def format_verdict(result: ConsentResult) -> str:
+    if result.is_adopted:
         return _("Nobody says no: the proposal passes")
-    if ending.upheld:
+    if result.upheld:
         return _("An objection is upheld: the proposal stops")
-    if ending.compared.consent.reason in ("no_quorum", "nobody_voted"):  # a count of people, not of what they said
+    if result.compared.consent.reason in ("no_quorum", "nobody_voted"):  # depends on turnout, so reveals no votes
         return _("Too few people answered: the proposal does not pass")
     return _("The proposal does not pass by consent")
 
 
-def list_verdicts(ending: ConsentResult) -> list[tuple[str, str, bool, str]]:
-    """Name of the rule, what it asks, whether it passes, why, in the order in which they are read."""
-    compared = ending.compared
+def list_verdicts(result: ConsentResult) -> list[tuple[str, str, bool, str]]:
+    """Return (name, requirement, passes, reason) for consent, consensus and majority."""
+    compared = result.compared
     rows = (
-        (_("Consent"), _("nobody says no"), compared.consent, ending.is_adopted),
+        (_("Consent"), _("nobody says no"), compared.consent, result.is_adopted),
         (_("Consensus"), _("everybody says yes"), compared.consensus, compared.consensus.met),
         (_("Majority"), _("more yes than no"), compared.majority, compared.majority.met),
     )
     return [
-        (name, rule, passes, explain_consent_verdict(verdict, ending, passes)) for name, rule, verdict, passes in rows
+        (name, rule, passes, _explain_consent_verdict(verdict, result, passes)) for name, rule, verdict, passes in rows
     ]
 
 
-def explain_consent_verdict(verdict: tally.Verdict, ending: ConsentResult, passes: bool) -> str:
-    if verdict is ending.compared.consent and ending.upheld:
+def _explain_consent_verdict(verdict: tally.Verdict, result: ConsentResult, passes: bool) -> str:
+    if verdict is result.compared.consent and result.upheld:
         return _("an objection is upheld")
-    return WHY[verdict.reason]() if not passes else _("yes")
+    return FAILURE_REASONS[verdict.reason]() if not passes else _("yes")
 
 
-WHY = {
+FAILURE_REASONS = {
     "objected": lambda: _("somebody says no"),
     "not_all": lambda: _("not everybody says yes"),
     "too_few": lambda: _("too few yes"),

@@ -1,1 +1,1 @@
-"""Delphi: marks in rounds, figures between them, verdicts by the rule."""
+"""Delphi method: ratings in rounds, feedback between rounds, and verdicts by a predefined rule."""

@@ -1,6 +1,6 @@
-"""What a participant sees of the group before answering again: the last closed round in which the item was asked.
+"""Feedback shown to a participant before they answer again, from the item's last closed round.
 
-Nothing in round one; nothing of an open question; no figure of fewer people than the smallest group that may be shown.
+There is none in round one or for open questions, and no statistics below the minimum cell size.
 """
 
 from dataclasses import dataclass, replace
@@ -8,34 +8,33 @@ from typing import Any
 
 from django.db.models import Count, Exists, OuterRef, Q
 
-from boucle.together.consultations.delphi import answers as delphi_answers
-from boucle.together.consultations.delphi import figures
-from boucle.together.consultations.delphi.answers import DelphiAnswers
-from boucle.together.consultations.delphi.figures import Feedback, QuotedWords
+from boucle.together.consultations.delphi import item_stats, queries
+from boucle.together.consultations.delphi.item_stats import Feedback, PublicQuote
+from boucle.together.consultations.delphi.queries import DelphiAnswers
 from boucle.together.consultations.engine import delphi_groups
 from boucle.together.consultations.enums import ItemType, Side
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote, Round, Voice
 
 
-def find_feedback(round_: Round, item: Item, voice: Voice) -> Feedback | None:
-    """What the group said of an item before this round, beside what this voice said; of one that was born of open
-    answers, how many, and their words; None where there is nothing.
+def find_feedback(round_: Round, item: Item, participant: Voice) -> Feedback | None:
+    """Return the group's previous answers to an item along with the participant's own, or None.
 
-    A handful of queries. Raises Refusal for a rule that does not read.
+    For an item derived from open answers, return their count and quotes. Raise TranslatableError if the rule is
+    invalid.
     """
-    if item.type not in figures.FIGURES:
+    if item.type not in item_stats.COMPUTE_BY_TYPE:
         return None
-    source = find_source_round(round_, item)
+    source = _find_source_round(round_, item)
     if source is None:
-        return describe_born_item(round_, item)
-    rows = read_item_answers(source, item)
-    own = next((value for key, value, _group in rows if key == voice.pk), None)
-    made = figures.compute_feedback(source, item, [(value, group) for _key, value, group in rows], own)
-    return made if made.is_hidden else add_reasons(made, item)
+        return _build_derived_item_feedback(round_, item)
+    rows = _list_item_answers(source, item)
+    own = next((value for key, value, _group in rows if key == participant.pk), None)
+    base = item_stats.compute_feedback(source, item, [(value, group) for _key, value, group in rows], own)
+    return base if base.is_hidden else _add_reasons(base, item)
 
 
-def find_source_round(round_: Round, item: Item) -> Round | None:
-    """The last closed round in which somebody answered the item."""
+def _find_source_round(round_: Round, item: Item) -> Round | None:
+    """Return the last earlier closed round in which the item was answered."""
     earlier = Round.objects.filter(consultation=round_.consultation_id, closed_at__isnull=False, asked__item=item)
     answers = Answer.objects.filter(item=item, sheet__is_sent=True, sheet__round=OuterRef("pk"))
     return (
@@ -46,23 +45,28 @@ def find_source_round(round_: Round, item: Item) -> Round | None:
     )
 
 
-def read_item_answers(source: Round, item: Item) -> list[tuple[Any, Any, str]]:
-    """Voice, value and group of what was sent."""
+def _list_item_answers(source: Round, item: Item) -> list[tuple[Any, Any, str]]:
+    """Return (participant id, value, group) for each submitted answer."""
     sent = Answer.objects.filter(item=item, sheet__round=source, sheet__is_sent=True).order_by("sheet__voice_id")
     answers = sent.values_list("sheet__voice_id", "value", "sheet__voice__group__name")
     return [(key, value, group or "") for key, value, group in answers]
 
 
-def describe_born_item(round_: Round, item: Item) -> Feedback | None:
-    """An item that nobody has marked yet, and that came out of what people wrote."""
-    before = Round.objects.filter(
+def _build_derived_item_feedback(round_: Round, item: Item) -> Feedback | None:
+    """Return feedback for an item derived from open answers and not yet rated."""
+    earlier_rounds = Round.objects.filter(
         consultation=round_.consultation_id, closed_at__isnull=False, number__lt=round_.number
     )
-    source = before.filter(asked__item__type=ItemType.OPEN).select_related("consultation").order_by("-number").first()
+    source = (
+        earlier_rounds.filter(asked__item__type=ItemType.OPEN)
+        .select_related("consultation")
+        .order_by("-number")
+        .first()
+    )
     if source is None:
         return None
-    rule = delphi_answers.read_rule(source.consultation)
-    made = Feedback(
+    rule = queries.parse_rule(source.consultation)
+    base = Feedback(
         type=item.type,
         round=source.number,
         own=None,
@@ -75,33 +79,33 @@ def describe_born_item(round_: Round, item: Item) -> Feedback | None:
         number=item.number,
         is_born=True,
     )
-    feedback = add_quotes(made, item, find_named_groups(source.consultation, rule.minimum_cell))
+    feedback = _add_quotes(base, item, list_nameable_groups(source.consultation, rule.minimum_cell))
     return feedback if feedback.origin_count or feedback.quotes_for or feedback.quotes_against else None
 
 
-def add_reasons(made: Feedback, item: Item) -> Feedback:
-    """The reasons that may be shown; how many open answers the item comes from."""
-    return add_quotes(made, item, frozenset(line.name for line in made.groups if not line.is_hidden))
+def _add_reasons(base: Feedback, item: Item) -> Feedback:
+    """Add quotes, naming only the groups whose statistics are shown."""
+    return _add_quotes(base, item, frozenset(line.name for line in base.groups if not line.is_hidden))
 
 
-def add_quotes(made: Feedback, item: Item, named: frozenset[str]) -> Feedback:
-    """`named`: the groups that are large enough to stand beside somebody's words."""
+def _add_quotes(base: Feedback, item: Item, named: frozenset[str]) -> Feedback:
+    """Add quotes and the number of source answers; `named` lists the groups large enough to be named."""
     quotes = Quote.objects.filter(item=item, answer__may_quote=True).order_by("-said", "id")
-    words: dict[str, list[QuotedWords]] = {Side.FOR: [], Side.AGAINST: []}
-    for side, text, said, group in quotes.values_list("side", "text", "said", "answer__sheet__voice__group__name"):
-        words[side].append(QuotedWords(text, said, group if group in named else ""))
+    by_side: dict[str, list[PublicQuote]] = {Side.FOR: [], Side.AGAINST: []}
+    for side, text, count, group in quotes.values_list("side", "text", "said", "answer__sheet__voice__group__name"):
+        by_side[side].append(PublicQuote(text, count, group if group in named else ""))
     origins = Coding.objects.filter(code__items=item).values("answer").distinct().count()
     return replace(
-        made,
-        quotes_for=tuple(words[Side.FOR]),
-        quotes_against=tuple(words[Side.AGAINST]),
+        base,
+        quotes_for=tuple(by_side[Side.FOR]),
+        quotes_against=tuple(by_side[Side.AGAINST]),
         origin_count=origins,
     )
 
 
 @dataclass(frozen=True)
 class Origin:
-    """A code, and how many open answers carry it."""
+    """A code and the number of open answers that carry it."""
 
     code: Code
     answers: int
@@ -109,7 +113,7 @@ class Origin:
 
 @dataclass(frozen=True)
 class Lineage:
-    """`answers` carry one of the codes, `quoted` of them may be read."""
+    """Provenance of an item: `answers` open answers carry one of its codes, and `quoted` may be shown."""
 
     origins: tuple[Origin, ...]
     answers: int
@@ -122,7 +126,7 @@ class Lineage:
         return bool(self.origins or self.parents or self.children)
 
 
-def find_lineage(item: Item) -> Lineage:
+def get_lineage(item: Item) -> Lineage:
     codes = item.origins.annotate(answers=Count("codings__answer", distinct=True)).order_by("facet", "label", "id")
     return Lineage(
         origins=tuple(Origin(code, code.answers) for code in codes),
@@ -133,18 +137,18 @@ def find_lineage(item: Item) -> Lineage:
     )
 
 
-def list_quotes(answers: DelphiAnswers, item: Item) -> list[QuotedWords]:
-    """Words made anonymous, of those who allow it; their family where it is large enough to be named."""
-    named = find_named_groups(answers.consultation, answers.rule.minimum_cell)
+def list_quotes(answers: DelphiAnswers, item: Item) -> list[PublicQuote]:
+    """Return the anonymized quotes that their authors allowed, with the group if it is large enough."""
+    named = list_nameable_groups(answers.consultation, answers.rule.minimum_cell)
     quotes = Quote.objects.filter(item=item, answer__may_quote=True).order_by("-said", "text")
     return [
-        QuotedWords(text, said, group if group in named else "")
-        for text, said, group in quotes.values_list("text", "said", "answer__sheet__voice__group__name")
+        PublicQuote(text, count, group if group in named else "")
+        for text, count, group in quotes.values_list("text", "said", "answer__sheet__voice__group__name")
     ]
 
 
-def find_named_groups(consultation: Consultation, minimum: int) -> frozenset[str]:
-    """Families large enough to stand beside somebody's words."""
-    spoke = Count("voices", filter=Q(voices__sheets__is_sent=True), distinct=True)
-    sizes: dict[str, int] = dict(consultation.groups.annotate(spoke=spoke).values_list("name", "spoke"))
-    return delphi_groups.shown(sizes, minimum)
+def list_nameable_groups(consultation: Consultation, minimum: int) -> frozenset[str]:
+    """Return the groups large enough to be named next to a quote."""
+    respondents = Count("voices", filter=Q(voices__sheets__is_sent=True), distinct=True)
+    sizes: dict[str, int] = dict(consultation.groups.annotate(spoke=respondents).values_list("name", "spoke"))
+    return delphi_groups.select_visible_groups(sizes, minimum)

@@ -1,4 +1,4 @@
-"""What the rule says of each item, round after round; how sure it is; whether departures carry it."""
+"""Verdict of each item by round, and whether it depends on dropouts."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -7,29 +7,31 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.together.consultations.delphi import answers as delphi_answers
-from boucle.together.consultations.delphi.answers import DelphiAnswers
+from boucle.together.consultations.delphi import queries
+from boucle.together.consultations.delphi.queries import DelphiAnswers
 from boucle.together.consultations.engine import delphi_kinds, delphi_rounds, delphi_summary, delphi_verdict, stability
-from boucle.together.consultations.engine.delphi_rounds import Asked
-from boucle.together.consultations.engine.delphi_terms import Rule, Verdict
+from boucle.together.consultations.engine.delphi_rounds import ItemResult
+from boucle.together.consultations.engine.delphi_types import Rule, Verdict
 from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation, Item, Round
-from boucle.together.consultations.queries import finding
+from boucle.together.consultations.queries import lookups
 
-Marks = list[float | None]
-SIDES = (Verdict.AGREED, Verdict.REJECTED)
+Ratings = list[float | None]
+DECISIVE_VERDICTS = (Verdict.AGREED, Verdict.REJECTED)
 
 
 @dataclass(frozen=True)
-class Departures:
-    """What the verdict would be with those who left. With so few of them that they are hidden, the worst is supposed:
-    that all of them stand at the other end of the scale; this says nothing of what they thought.
+class DropoutImpact:
+    """The verdict if dropouts were counted.
+
+    If they are too few to show, assume the worst case, all at the opposite end of the scale, which reveals nothing
+    about them.
     """
 
     left: int
     is_worst: bool
     verdict: Verdict
-    share: float | None  # agreeing, 0 to 1
+    share: float | None  # share agreeing, 0 to 1
     agreeing: int | None
     total: int
     holds: bool
@@ -37,16 +39,16 @@ class Departures:
 
 @dataclass(frozen=True)
 class JudgedItem:
-    """One item, in the last round that asked it; `rounds` holds every one, by number."""
+    """An item in the last round that asked it; `rounds` holds all its rounds by number."""
 
     item: Item
     round: int
-    rounds: dict[int, Asked]
-    share: float | None  # of opinions that agree, 0 to 1; None where the rule has no side
-    departures: Departures | None  # None where nobody left, or in a first round
+    rounds: dict[int, ItemResult]
+    share: float | None  # share agreeing, 0 to 1; None without an agreement threshold
+    departures: DropoutImpact | None  # None without dropouts, or in the first round
 
     @property
-    def last(self) -> Asked:
+    def last(self) -> ItemResult:
         return self.rounds[self.round]
 
     @property
@@ -55,143 +57,149 @@ class JudgedItem:
 
     @property
     def is_fragile(self) -> bool:
-        return self.verdict in SIDES and self.departures is not None and not self.departures.holds
+        return self.verdict in DECISIVE_VERDICTS and self.departures is not None and not self.departures.holds
 
     @property
     def is_stable(self) -> bool | None:
         return self.last.stability.stable if self.last.stability else None
 
     @property
-    def before(self) -> int | None:
-        """The round before the last one that asked it."""
+    def previous_round(self) -> int | None:
+        """Number of the last but one round that asked the item."""
         earlier = [number for number in self.rounds if number < self.round]
         return max(earlier, default=None)
 
 
 def judge_items(answers: DelphiAnswers) -> list[JudgedItem]:
-    """Items on the scale of the rule, by number."""
+    """Return the verdicts of the items on the rule's scale, in item order."""
     rounds = delphi_rounds.rounds(answers.lines(), answers.rule)
-    made = []
+    judged_items = []
     for item in answers.items:
-        own = {
+        item_rounds = {
             number: round_.items[str(item.number)]
             for number, round_ in rounds.items()
             if str(item.number) in round_.items
         }
-        if own:
-            made.append(judge_item(answers, item, own))
-    return made
+        if item_rounds:
+            judged_items.append(_judge_item(answers, item, item_rounds))
+    return judged_items
 
 
-def judge_item(answers: DelphiAnswers, item: Item, rounds: dict[int, Asked]) -> JudgedItem:
+def _judge_item(answers: DelphiAnswers, item: Item, rounds: dict[int, ItemResult]) -> JudgedItem:
     last = max(rounds)
-    marks = [delphi_answers.read_mark(item, value) for value, _group in answers.rows(item, last)]
+    ratings = [queries.get_rating(item, value) for value, _group in answers.rows(item, last)]
     return JudgedItem(
-        item, last, rounds, compute_agreeing_share(marks, answers.rule), weigh_departures(answers, item, rounds, last)
+        item,
+        last,
+        rounds,
+        _compute_agreeing_share(ratings, answers.rule),
+        _compute_dropout_impact(answers, item, rounds, last),
     )
 
 
-def compute_agreeing_share(marks: Sequence[float | None], rule: Rule) -> float | None:
-    agreeing, total = count_agreeing(marks, rule)
+def _compute_agreeing_share(ratings: Sequence[float | None], rule: Rule) -> float | None:
+    agreeing, total = _count_agreeing(ratings, rule)
     return agreeing / total if agreeing is not None and total else None
 
 
-def count_agreeing(marks: Sequence[float | None], rule: Rule) -> tuple[int | None, int]:
-    """How many agree, of how many opinions; None where the rule says from which mark nobody agrees."""
-    opinions = [mark for mark in marks if mark is not None]
-    least = stability.agreement_from(rule)
-    if least is None:
+def _count_agreeing(ratings: Sequence[float | None], rule: Rule) -> tuple[int | None, int]:
+    """Return (agreeing, total) opinions; agreeing is None if the rule has no agreement threshold."""
+    opinions = [rating for rating in ratings if rating is not None]
+    threshold = stability.get_agreement_threshold(rule)
+    if threshold is None:
         return None, len(opinions)
-    return sum(mark >= least - delphi_summary.TOLERANCE for mark in opinions), len(opinions)
+    return sum(rating >= threshold - delphi_summary.TOLERANCE for rating in opinions), len(opinions)
 
 
-def weigh_departures(answers: DelphiAnswers, item: Item, rounds: dict[int, Asked], last: int) -> Departures | None:
+def _compute_dropout_impact(
+    answers: DelphiAnswers, item: Item, rounds: dict[int, ItemResult], last: int
+) -> DropoutImpact | None:
     asked_item = rounds[last]
     if asked_item.dropout is None or not asked_item.dropout.leavers.n:
         return None
     before = max(number for number in rounds if number < last)
-    now: Marks = [delphi_answers.read_mark(item, value) for value, _group in answers.rows(item, last)]
+    current: Ratings = [queries.get_rating(item, value) for value, _group in answers.rows(item, last)]
     is_worst = asked_item.dropout.is_hidden
     verdict = asked_item.item.verdict
     left = (
-        suppose_worst(asked_item, answers.rule)
+        build_worst_case_ratings(asked_item, answers.rule)
         if is_worst
-        else list(read_marks_of_leavers(answers, item, before, last))
+        else list(list_dropout_ratings(answers, item, before, last))
     )
-    together = now + left
-    other = delphi_verdict.verdict(delphi_summary.summary(together, answers.rule), answers.rule)
-    agreeing, total = count_agreeing(together, answers.rule)
+    combined = current + left
+    other = delphi_verdict.compute_verdict(delphi_summary.summarize(combined, answers.rule), answers.rule)
+    agreeing, total = _count_agreeing(combined, answers.rule)
     share = agreeing / total if agreeing is not None and total else None
-    return Departures(asked_item.dropout.leavers.n, is_worst, other, share, agreeing, total, other == verdict)
+    return DropoutImpact(asked_item.dropout.leavers.n, is_worst, other, share, agreeing, total, other == verdict)
 
 
-def suppose_worst(asked_item: Asked, rule: Rule) -> Marks:
+def build_worst_case_ratings(asked_item: ItemResult, rule: Rule) -> Ratings:
     assert asked_item.dropout is not None
     end = rule.scale[1] if asked_item.item.verdict == Verdict.REJECTED else rule.scale[0]
     return [end] * asked_item.dropout.leavers.n
 
 
-def read_marks_of_leavers(answers: DelphiAnswers, item: Item, before: int, last: int) -> Iterator[float | None]:
-    """What those who did not answer again had said."""
+def list_dropout_ratings(answers: DelphiAnswers, item: Item, before: int, last: int) -> Iterator[float | None]:
+    """Yield the previous ratings of those who did not answer again."""
     stayed = {line.who for line in answers.by_item.get((item.number, last), [])}
     for line in answers.by_item[item.number, before]:
         if line.who not in stayed:
-            yield delphi_answers.read_mark(item, line.value)
+            yield queries.get_rating(item, line.value)
 
 
-def find_verdict(answers: DelphiAnswers, item: Item, round_: int) -> Verdict | None:
-    """Of one item in one round; None where the rule does not speak of it."""
+def compute_verdict(answers: DelphiAnswers, item: Item, round_: int) -> Verdict | None:
+    """Return an item's verdict in a round, or None if the rule does not apply to it."""
     values = [value for value, _group in answers.rows(item, round_)]
     if item.type == ItemType.CHOICE:
-        return judge_choice(item, values, answers.rule)
+        return _judge_choice(item, values, answers.rule)
     if item.number not in answers.judged:
         return None
-    marks = [delphi_answers.read_mark(item, value) for value in values]
-    return delphi_verdict.verdict(delphi_summary.summary(marks, answers.rule), answers.rule)
+    ratings = [queries.get_rating(item, value) for value in values]
+    return delphi_verdict.compute_verdict(delphi_summary.summarize(ratings, answers.rule), answers.rule)
 
 
-def judge_choice(item: Item, values: Sequence[Any], rule: Rule) -> Verdict | None:
-    """Where several answers may be taken, no single one can have the share that the rule asks for."""
+def _judge_choice(item: Item, values: Sequence[Any], rule: Rule) -> Verdict | None:
+    """Return a single-choice item's verdict; None for multiple choice, where the rule's share does not apply."""
     if int(item.settings.get("most", 1)) > 1:
         return None
     options = [str(index) for index in range(len(item.settings.get("options", ())))]
     return delphi_kinds.choice([str(value[0]) if value else None for value in values], options, rule).verdict
 
 
-def explain_stop(consultation: Consultation) -> str:
-    """Why no further round opens, in a sentence; empty while one may."""
+def get_stop_reason(consultation: Consultation) -> str:
+    """Return why no further round may open, or "" if one may."""
     closed = consultation.rounds.filter(closed_at__isnull=False).count()
     if consultation.method != Method.DELPHI or not closed:
         return ""
-    stop = delphi_answers.read_rule(consultation).stop
+    stop = queries.parse_rule(consultation).stop
     if stop.rounds_at_most is not None and closed >= stop.rounds_at_most:
-        sentence = ngettext(
+        message = ngettext(
             "The rule stops after %(count)s round.", "The rule stops after %(count)s rounds.", stop.rounds_at_most
         )
-        return sentence % {"count": stop.rounds_at_most}
-    if stop.when_stable and is_every_item_stable(consultation):
+        return message % {"count": stop.rounds_at_most}
+    if stop.when_stable and _is_every_item_stable(consultation):
         return _("The rule stops when every result is steady, and they are.")
     return ""
 
 
-def is_every_item_stable(consultation: Consultation) -> bool:
-    """Every item of the last round that somebody answered was marked before, and hardly moved."""
-    judged = judge_items(delphi_answers.collect_answers(consultation))
+def _is_every_item_stable(consultation: Consultation) -> bool:
+    """Return whether all items of the last answered round were rated before and are stable."""
+    judged = judge_items(queries.load_answers(consultation))
     last = max((judged_item.round for judged_item in judged), default=0)
     return bool(judged) and all(judged_item.is_stable for judged_item in judged if judged_item.round == last)
 
 
 def settle_round(*, consultation: Consultation, round: Round) -> list[Item]:  # noqa: A002  # the model's name
-    """Writes verdict and round on what is settled, and takes them back from what, asked again, no longer is.
+    """Save the verdict and round of settled items, and clear them on items that are no longer settled.
 
-    Settled items are not proposed for the next round. Runs within the transaction that closes the round.
+    Settled items are not proposed for the next round. Runs in the transaction that closes the round.
     """
-    answers = delphi_answers.collect_answers(consultation)
+    answers = queries.load_answers(consultation)
     settled = []
-    for item in finding.list_round_items(round):
+    for item in lookups.list_round_items(round):
         if not answers.rows(item, round.number):
-            continue  # nobody answered: what an earlier round settled stands
-        verdict = find_verdict(answers, item, round.number)
+            continue  # no answers: keep any earlier verdict
+        verdict = compute_verdict(answers, item, round.number)
         is_settled = verdict is not None and delphi_verdict.is_settled(verdict, answers.rule)
         item.verdict, item.settled_in = (str(verdict), round) if is_settled else ("", None)
         item.save(update_fields=["verdict", "settled_in"])

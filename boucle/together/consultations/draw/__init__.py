@@ -1,1 +1,1 @@
-"""A panel drawn by lot, by quotas."""
+"""Sortition: draw a panel by lot under quotas."""

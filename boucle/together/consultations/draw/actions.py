@@ -1,4 +1,4 @@
-"""Draw a panel by lot: asked for by the facilitator, taken by a worker, finished once."""
+"""Queue, run and finish panel draws."""
 
 import logging
 import threading
@@ -9,127 +9,125 @@ from django.db import connection, transaction
 from django.db.models import Q
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import beside, clock, waking
+from boucle.foundation.core import background, clock, wakeup
 from boucle.together.consultations import rules
 from boucle.together.consultations.draw import files as draw_files
-from boucle.together.consultations.engine import sentences, sortition
+from boucle.together.consultations.engine import errors, sortition
 from boucle.together.consultations.enums import DrawState
 from boucle.together.consultations.models import Consultation, Draw
 
-LEASE = timedelta(seconds=60)  # without a sign of its worker a draw is taken again
-NAMES_KEPT = timedelta(days=7)  # to invite those who were drawn
+LEASE = timedelta(seconds=60)  # a draw is claimed again after this long without a heartbeat
+NAMES_RETENTION = timedelta(days=7)  # time to invite those who were drawn
 
 
 @transaction.atomic
-def ask_draw(*, consultation: Consultation, user: User, files: draw_files.DrawFiles, seed: int) -> Draw:
-    """The draw of these files with this seed: a new one that waits, or the one that was asked for already, whose names
-    are there again if they were erased."""
+def queue_draw(*, consultation: Consultation, user: User, files: draw_files.DrawFiles, seed: int) -> Draw:
+    """Queue a draw, or return the existing one for the same files and seed, restoring its names if purged."""
     rules.check_facilitate(consultation, user)
     rules.check_running(consultation)
-    fields = {"seed": seed, **draw_files.list_columns(files), "asked_by": user, "asked_at": clock.now()}
+    fields = {"seed": seed, **draw_files.to_model_fields(files), "asked_by": user, "asked_at": clock.now()}
     digest = draw_files.hash_files(files, seed)
-    made, is_new = Draw.objects.get_or_create(consultation=consultation, digest=digest, defaults=fields)
-    if not is_new and made.state == DrawState.DONE:
-        keep_names(made, files.people)
-    waking.wake()
-    return made
+    draw, is_new = Draw.objects.get_or_create(consultation=consultation, digest=digest, defaults=fields)
+    if not is_new and draw.state == DrawState.DONE:
+        _restore_names(draw, files.people)
+    wakeup.wake_workers()
+    return draw
 
 
-def keep_names(draw: Draw, people: dict[str, list[str]]) -> None:
+def _restore_names(draw: Draw, people: dict[str, list[str]]) -> None:
     panel = draw.found["panel"] if draw.found is not None else []
     draw.people = {name: people[name] for name in panel}
-    draw.names_until = clock.now() + NAMES_KEPT
+    draw.names_until = clock.now() + NAMES_RETENTION
     draw.save(update_fields=["people", "names_until"])
 
 
-def take_draw() -> Draw | None:
-    """One that waits, or whose worker was lost, for the one worker that gets it."""
+def claim_draw() -> Draw | None:
+    """Atomically claim a draw that is waiting or whose lease has expired."""
     now = clock.now()
     due = Draw.objects.filter(Q(state=DrawState.WAITING) | Q(state=DrawState.RUNNING, taken_at__lte=now - LEASE))
-    for number in list(due.order_by("id").values_list("pk", flat=True)):
-        if due.filter(pk=number).update(state=DrawState.RUNNING, taken_at=now):
-            return Draw.objects.get(pk=number)
+    for pk in list(due.order_by("id").values_list("pk", flat=True)):
+        if due.filter(pk=pk).update(state=DrawState.RUNNING, taken_at=now):
+            return Draw.objects.get(pk=pk)
     return None
 
 
-def keep_drawing(draw: Draw) -> None:
-    """A sign that its worker is at it."""
+def renew_lease(draw: Draw) -> None:
     Draw.objects.filter(pk=draw.pk, state=DrawState.RUNNING).update(taken_at=clock.now())
 
 
 @transaction.atomic
-def finish_draw(*, draw: Draw, drawn_panel: sortition.Drawn) -> None:
-    """Keeps what was drawn, with the names of those who were; the rest of the pool is erased."""
+def finish_draw(*, draw: Draw, drawn_panel: sortition.DrawnPanel) -> None:
+    """Save the result and the names of those drawn; erase the rest of the pool."""
     people = {name: draw.people[name] for name in drawn_panel.panel}
-    kept = {**asdict(drawn_panel), "seats": draw_files.count_seats(draw, drawn_panel)}
-    until = clock.now() + NAMES_KEPT
-    finish_once(draw, state=DrawState.DONE, found=kept, people=people, names_until=until)
+    result = {**asdict(drawn_panel), "seats": draw_files.count_seats(draw, drawn_panel)}
+    until = clock.now() + NAMES_RETENTION
+    _finish_once(draw, state=DrawState.DONE, found=result, people=people, names_until=until)
 
 
 @transaction.atomic
-def refuse_draw(*, draw: Draw, refusal: sentences.Refusal) -> None:
-    """Keeps why no panel can be drawn, to be said in the language of whoever reads it."""
-    finish_once(draw, state=DrawState.IMPOSSIBLE, refusal=[refusal.sentence, refusal.values], people={})
+def _fail_draw(*, draw: Draw, error: errors.TranslatableError) -> None:
+    """Save why the draw is infeasible, untranslated so that each reader sees it in their language."""
+    _finish_once(draw, state=DrawState.IMPOSSIBLE, refusal=[error.message, error.values], people={})
 
 
-def finish_once(draw: Draw, **fields: object) -> None:
-    """Once: a worker that was thought to be lost finds it finished."""
+def _finish_once(draw: Draw, **fields: object) -> None:
+    """Finish the draw only if it is still running: a worker presumed lost may return."""
     running = Draw.objects.filter(pk=draw.pk, state=DrawState.RUNNING)
     running.update(pool={}, finished_at=clock.now(), **fields)
 
 
-def forget_drawn() -> int:
-    """Erases names and addresses some days after the draw; returns of how many draws."""
+def purge_drawn_names() -> int:
+    """Erase expired names and emails; return the number of draws affected."""
     return Draw.objects.filter(names_until__lte=clock.now()).update(people={}, names_until=None)
 
 
 logger = logging.getLogger("boucle.work")
-SIGN = 10  # seconds
-NAME = "draws"
+HEARTBEAT_SECONDS = 10
+THREAD_NAME = "draws"
 
 
 def start_draws() -> int:
-    """Begins to draw what waits, unless a draw runs; returns how many wait."""
-    if beside.is_busy(NAME) or not (waiting := draw_files.list_waiting_draws().count()):
+    """Start a thread for the pending draws unless one is running; return how many it will handle."""
+    if background.is_running(THREAD_NAME) or not (waiting := draw_files.list_pending_draws().count()):
         return 0
-    beside.start(NAME, draw_waiting)
+    background.start(THREAD_NAME, run_pending_draws)
     return waiting
 
 
-def draw_waiting() -> int:
-    """Draws whatever waits; returns how many."""
+def run_pending_draws() -> int:
+    """Run all pending draws and return their number."""
     done = 0
-    while (draw := take_draw()) is not None:
-        draw_one(draw)
+    while (draw := claim_draw()) is not None:
+        _run_draw(draw)
         done += 1
     return done
 
 
-def draw_one(draw: Draw) -> None:
-    is_over = threading.Event()
-    signs = threading.Thread(target=give_signs, args=[draw, is_over], name="draw-signs", daemon=True)
-    signs.start()
+def _run_draw(draw: Draw) -> None:
+    finished = threading.Event()
+    heartbeat = threading.Thread(target=_send_heartbeats, args=[draw, finished], name="draw-signs", daemon=True)
+    heartbeat.start()
     try:
-        compute_draw(draw)
-    except Exception as error:  # it is taken again later; the others go on
+        _compute_draw(draw)
+    except Exception as error:  # retried later; other draws continue
         logger.warning("draw failed", extra={"error": type(error).__name__})
     finally:
-        is_over.set()
-        signs.join()
+        finished.set()
+        heartbeat.join()
 
 
-def compute_draw(draw: Draw) -> None:
+def _compute_draw(draw: Draw) -> None:
     try:
         drawn_panel = draw_files.draw_panel(draw)
-    except draw_files.Refusal as refusal:
-        refuse_draw(draw=draw, refusal=refusal)
+    except draw_files.Refusal as error:
+        _fail_draw(draw=draw, error=error)
     else:
         finish_draw(draw=draw, drawn_panel=drawn_panel)
 
 
-def give_signs(draw: Draw, is_over: threading.Event) -> None:
+def _send_heartbeats(draw: Draw, is_over: threading.Event) -> None:
     try:
-        while not is_over.wait(SIGN):
-            keep_drawing(draw)
+        while not is_over.wait(HEARTBEAT_SECONDS):
+            renew_lease(draw)
     finally:
         connection.close()

@@ -1,4 +1,4 @@
-"""A panel drawn by lot from two files, and the people drawn as a list that can be invited."""
+"""Parse a draw's pool and quota files, and present its result."""
 
 import hashlib
 import io
@@ -11,35 +11,35 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, csv_writer
-from boucle.together.consultations.engine import quota_files, quotas, sentences, sortition
+from boucle.together.consultations.engine import errors, quota_files, quotas, sortition
 from boucle.together.consultations.enums import DrawState
 from boucle.together.consultations.models import Consultation, Draw
-from boucle.together.consultations.panel import lists
+from boucle.together.consultations.panel import imports
 
-LONG = timedelta(minutes=2)  # to wait without a worker in sight
-SHOWN = 20
-Refusal = sentences.Refusal
+STALL_THRESHOLD = timedelta(minutes=2)
+MAX_LISTED_DRAWS = 20
+Refusal = errors.TranslatableError
 
 
-class Undrawable(Exception):
-    """No panel can be drawn from these files; the sentence says what to mend."""
+class InvalidDrawFilesError(Exception):
+    """The files cannot produce a panel; the message says what to fix."""
 
 
 @dataclass(frozen=True)
 class DrawFiles:
-    """Both files, read and checked. `people`: name, e-mail address and group by id; `size`: of the panel."""
+    """Validated pool and quotas; `people` maps an id to [name, email, group], and `size` is the panel size."""
 
     pool: quotas.Pool
-    asked: tuple[quotas.Quota, ...]
+    quota_list: tuple[quotas.Quota, ...]
     size: int
     people: dict[str, list[str]]
-    pool_print: str
-    quotas_print: str
+    pool_hash: str
+    quotas_hash: str
 
 
 @dataclass(frozen=True)
 class QuotaSeat:
-    """One quota, and how many of the panel have its value."""
+    """A quota and the number of panellists who match it."""
 
     quota: quotas.Quota
     drawn: int
@@ -47,10 +47,10 @@ class QuotaSeat:
 
 @dataclass(frozen=True)
 class DrawResult:
-    """`people`: CSV of the drawn, with the columns name, email, group; empty once their names are erased."""
+    """A finished draw; `people` is a name, email, group CSV of those drawn, empty once purged."""
 
     draw: Draw
-    found: sortition.Drawn
+    found: sortition.DrawnPanel
     seats: list[QuotaSeat]
     people: str
 
@@ -59,122 +59,121 @@ class DrawResult:
         return round(100 * self.found.maximin, 1)
 
     @property
-    def chances(self) -> list[tuple[str, float, bool]]:
-        """Everybody's probability, the least first, and whether they were drawn."""
+    def probabilities(self) -> list[tuple[str, float, bool]]:
+        """(id, selection probability, was drawn) for everyone, lowest probability first."""
         drawn = set(self.found.panel)
-        rows = [(name, chance, name in drawn) for name, chance in self.found.probabilities.items()]
+        rows = [(name, probability, name in drawn) for name, probability in self.found.probabilities.items()]
         return sorted(rows, key=lambda row: (row[1], row[0]))
 
 
-def read_draw_files(pool_file: BinaryIO, quotas_file: BinaryIO, *, size: int | None) -> DrawFiles:
-    """Raises Undrawable with a sentence for files that do not read, or a size that no quotas leave room for; whether a
-    panel holds them all is found by the draw."""
+def parse_draw_files(pool_file: BinaryIO, quotas_file: BinaryIO, *, size: int | None) -> DrawFiles:
+    """Raise InvalidDrawFilesError for a malformed file or a size that the quotas exclude.
+
+    Whether all quotas can be met together is only known when the draw runs.
+    """
     pool_bytes, quota_bytes = pool_file.read(), quotas_file.read()
     try:
-        wanted = quotas.parse_quotas(
+        quota_list = quotas.parse_quotas(
             quota_files.read_rows(io.BytesIO(quota_bytes), quota_files.QUOTA_COLUMNS, "quotas.csv")
         )
-        categories = sorted({quota.category for quota in wanted})
+        categories = sorted({quota.category for quota in quota_list})
         people = list(quota_files.read_rows(io.BytesIO(pool_bytes), ("id", *categories), "pool.csv"))
-        pool = quotas.parse_pool(people, wanted)
-        chosen = quotas.choose_size(wanted, size, len(pool.people))
-    except sentences.Refusal as refusal:
-        raise Undrawable(_(refusal.sentence) % refusal.values) from refusal
+        pool = quotas.parse_pool(people, quota_list)
+        panel_size = quotas.choose_size(quota_list, size, len(pool.people))
+    except errors.TranslatableError as error:
+        raise InvalidDrawFilesError(_(error.message) % error.values) from error
     return DrawFiles(
         pool=pool,
-        asked=wanted,
-        size=chosen,
-        people={cells["id"]: find_named_columns(cells) for _line, cells in people},
-        pool_print=hashlib.sha256(pool_bytes).hexdigest(),
-        quotas_print=hashlib.sha256(quota_bytes).hexdigest(),
+        quota_list=quota_list,
+        size=panel_size,
+        people={cells["id"]: extract_contact(cells) for _line, cells in people},
+        pool_hash=hashlib.sha256(pool_bytes).hexdigest(),
+        quotas_hash=hashlib.sha256(quota_bytes).hexdigest(),
     )
 
 
-def find_named_columns(cells: dict[str, str]) -> list[str]:
-    """Name, address and group, by the same names of columns as a list of people."""
-    fields = {name: cells[column] for name, column in lists.match_columns(list(cells)).items()}
+def extract_contact(cells: dict[str, str]) -> list[str]:
+    """Return [name, email, group], recognizing the same column names as a panel import."""
+    fields = {name: cells[column] for name, column in imports.match_columns(list(cells)).items()}
     name = " ".join(fields[part] for part in ("first_name", "name") if fields.get(part))
     return [name or cells["id"], fields.get("email", ""), fields.get("group", "")]
 
 
-def list_columns(files: DrawFiles) -> dict[str, Any]:
-    """What a row keeps of the files."""
+def to_model_fields(files: DrawFiles) -> dict[str, Any]:
     return {
         "size": files.size,
         "pool_size": len(files.pool.people),
-        "pool_print": files.pool_print,
-        "quotas_print": files.quotas_print,
+        "pool_print": files.pool_hash,
+        "quotas_print": files.quotas_hash,
         "categories": list(files.pool.categories),
-        "quotas": [[quota.category, quota.value, quota.least, quota.most] for quota in files.asked],
+        "quotas": [[quota.category, quota.value, quota.least, quota.most] for quota in files.quota_list],
         "pool": {name: list(values) for name, values in files.pool.people.items()},
         "people": files.people,
     }
 
 
 def hash_files(files: DrawFiles, seed: int) -> str:
-    return hashlib.sha256(f"{files.pool_print}|{files.quotas_print}|{seed}|{files.size}".encode()).hexdigest()
+    return hashlib.sha256(f"{files.pool_hash}|{files.quotas_hash}|{seed}|{files.size}".encode()).hexdigest()
 
 
-def draw_panel(draw: Draw) -> sortition.Drawn:
-    """Raises Refusal where no panel holds the quotas."""
-    return sortition.draw(read_pool(draw), read_quotas(draw), draw.seed, draw.size)
+def draw_panel(draw: Draw) -> sortition.DrawnPanel:
+    """Raise TranslatableError if the quotas are infeasible."""
+    return sortition.draw(_load_pool(draw), _load_quotas(draw), draw.seed, draw.size)
 
 
-def read_pool(draw: Draw) -> quotas.Pool:
+def _load_pool(draw: Draw) -> quotas.Pool:
     return quotas.Pool(tuple(draw.categories), {name: tuple(draw.pool[name]) for name in sorted(draw.pool)})
 
 
-def count_seats(draw: Draw, drawn_panel: sortition.Drawn) -> list[int]:
-    """How many of the panel have the value of each quota."""
-    counts = quotas.tally(drawn_panel.panel, read_pool(draw))
-    return [counts[quota.category, quota.value] for quota in read_quotas(draw)]
+def count_seats(draw: Draw, drawn_panel: sortition.DrawnPanel) -> list[int]:
+    """Count the panellists who match each quota."""
+    counts = quotas.count_by_value(drawn_panel.panel, _load_pool(draw))
+    return [counts[quota.category, quota.value] for quota in _load_quotas(draw)]
 
 
-def read_quotas(draw: Draw) -> list[quotas.Quota]:
+def _load_quotas(draw: Draw) -> list[quotas.Quota]:
     return [quotas.Quota(*quota) for quota in draw.quotas]
 
 
-def describe_draw(draw: Draw) -> DrawResult:
-    """Of a draw that is done."""
-    kept = draw.found
-    assert kept is not None
-    drawn_panel = sortition.Drawn(
-        panel=tuple(kept["panel"]),
-        probabilities=kept["probabilities"],
-        maximin=kept["maximin"],
-        never=tuple(kept["never"]),
-        absent=tuple((category, value) for category, value in kept["absent"]),
+def build_draw_result(draw: Draw) -> DrawResult:
+    stored = draw.found
+    assert stored is not None
+    drawn_panel = sortition.DrawnPanel(
+        panel=tuple(stored["panel"]),
+        probabilities=stored["probabilities"],
+        maximin=stored["maximin"],
+        never=tuple(stored["never"]),
+        absent=tuple((category, value) for category, value in stored["absent"]),
     )
-    seats = [QuotaSeat(quota, count) for quota, count in zip(read_quotas(draw), kept["seats"], strict=True)]
+    seats = [QuotaSeat(quota, count) for quota, count in zip(_load_quotas(draw), stored["seats"], strict=True)]
     return DrawResult(
         draw,
         drawn_panel,
         seats,
-        write_people_list(draw.people[name] for name in drawn_panel.panel) if draw.people else "",
+        _render_people_csv(draw.people[name] for name in drawn_panel.panel) if draw.people else "",
     )
 
 
-def write_people_list(people: Iterable[Sequence[str]]) -> str:
+def _render_people_csv(people: Iterable[Sequence[str]]) -> str:
     return csv_writer.format_rows([("name", "email", "group"), *people])
 
 
-def explain_refusal(draw: Draw) -> str:
-    """Why no panel can be drawn."""
+def format_draw_error(draw: Draw) -> str:
     assert draw.refusal is not None
-    sentence, values = draw.refusal
-    return str(_(sentence) % values)
+    message, values = draw.refusal
+    return str(_(message) % values)
 
 
-def list_waiting_draws() -> QuerySet[Draw]:
+def list_pending_draws() -> QuerySet[Draw]:
     return Draw.objects.filter(state__in=[DrawState.WAITING, DrawState.RUNNING])
 
 
-def waits_long(draw: Draw) -> bool:
-    """Whether no worker seems to be there."""
-    return draw.state == DrawState.WAITING and clock.now() - draw.asked_at > LONG
+def is_stalled(draw: Draw) -> bool:
+    """Return whether the draw has waited so long that no worker seems to be running."""
+    return draw.state == DrawState.WAITING and clock.now() - draw.asked_at > STALL_THRESHOLD
 
 
 def list_draws(consultation: Consultation) -> list[Draw]:
-    """The last ones, without what is heavy in them."""
+    """Return the latest draws, deferring their large columns."""
     heavy = ("pool", "people", "found", "quotas", "categories")
-    return list(consultation.draws.select_related("asked_by").defer(*heavy)[:SHOWN])
+    return list(consultation.draws.select_related("asked_by").defer(*heavy)[:MAX_LISTED_DRAWS])

@@ -1,5 +1,5 @@
-"""The statistics of deliberation, on plain values and arrays: no database, no page. Each part names its source.
+"""Deliberation statistics on plain values and arrays, without Django. Each module cites its sources.
 
-`delphi` and its neighbours: rounds of a Delphi. `opinions`: the map of opinions. `ballots`, `allocation`: dots and
-budgets. `sortition`: panels drawn by lot.
+`delphi*`: Delphi rounds. `opinions`: the opinion map. `ballots`, `allocation`: dot voting and budgets. `sortition`:
+panels drawn by lot.
 """

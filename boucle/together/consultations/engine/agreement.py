@@ -1,4 +1,4 @@
-"""How far people agree beyond chance: Kendall's W of rankings, kappa of pairs, Krippendorff's alpha of codings."""
+"""Chance-corrected agreement: Kendall's W, Cohen's kappa and Krippendorff's alpha."""
 
 from collections import Counter
 from collections.abc import Hashable, Iterable, Sequence
@@ -7,43 +7,44 @@ import numpy as np
 import scipy
 from numpy.typing import NDArray
 
-from boucle.together.consultations.engine.sentences import Refusal, gettext_noop
+from boucle.together.consultations.engine.errors import TranslatableError, gettext_noop
 
 
-def tied_ranks(rows: NDArray[np.float64]) -> NDArray[np.float64]:
-    """Ranks from 1, (people, things): tied things share the mean of their places."""
+def rank_with_ties(rows: NDArray[np.float64]) -> NDArray[np.float64]:
+    """Rank each row of a (people, options) array from 1; ties get their mean rank."""
     if rows.size == 0:
         return rows
     return np.asarray(scipy.stats.rankdata(rows, axis=1), dtype=np.float64)
 
 
 def kendall(ranks: NDArray[np.float64]) -> float | None:
-    """Kendall's coefficient of concordance W, 0 to 1, corrected for ties; `ranks`: (people, things), complete.
+    """Return Kendall's coefficient of concordance W (0 to 1), tie-corrected, for complete (people, options) ranks.
 
-    W = χ² / (m (n − 1)) with Friedman's χ², m people and n things (Kendall & Babington Smith 1939; Legendre 2005).
-    Under two people or two things, or where every ranking is one tie, it is not defined: None.
+    W = χ² / (m (n − 1)) with Friedman's χ², m people and n options (Kendall & Babington Smith 1939; Legendre 2005).
+    None with fewer than two people or options, or if every ranking is fully tied.
     """
-    people, things = map(int, ranks.shape)
-    if people < 2 or things < 2 or bool((ranks == ranks[:, :1]).all()):
+    people, options = map(int, ranks.shape)
+    if people < 2 or options < 2 or bool((ranks == ranks[:, :1]).all()):
         return None
-    if things == 2:  # scipy wants three; Friedman's χ² of two is the sign test's (a − b)² / (a + b)
+    if options == 2:  # scipy needs three; for two, Friedman's χ² is the sign test's (a − b)² / (a + b)
         first, second = int((ranks[:, 0] < ranks[:, 1]).sum()), int((ranks[:, 0] > ranks[:, 1]).sum())
         return float(first - second) ** 2 / ((first + second) * people)
-    found = scipy.stats.friedmanchisquare(*ranks.T)
-    return float(min(1.0, max(0.0, found.statistic / (people * (things - 1)))))
+    result = scipy.stats.friedmanchisquare(*ranks.T)
+    return float(min(1.0, max(0.0, result.statistic / (people * (options - 1)))))
 
 
 def kappa(
     first: Sequence[int] | NDArray[np.int64], second: Sequence[int] | NDArray[np.int64], weights: str | None = None
 ) -> float | None:
-    """Cohen's kappa of paired categories, numbered from 0 in their order; −1 to 1.
+    """Return Cohen's kappa (−1 to 1) for paired categories numbered from 0.
 
-    `weights`: None counts any difference as whole (Cohen 1960); "linear" and "quadratic" count it by its distance, or
-    by the square of it (Cohen 1968). None without pairs, or where all are in one and the same category: there is then
-    no chance to compare with.
+    `weights`: None for unweighted (Cohen 1960), "linear" or "quadratic" (Cohen 1968). None without pairs, or if only
+    one category occurs.
     """
     if len(first) != len(second):
-        raise Refusal(gettext_noop("Each answer has its place in every column: the columns have different lengths."))
+        raise TranslatableError(
+            gettext_noop("Each answer has its place in every column: the columns have different lengths.")
+        )
     if len(first) == 0 or len({*map(int, first), *map(int, second)}) == 1:
         return None
     size = int(max(*first, *second)) + 1
@@ -55,13 +56,13 @@ def kappa(
     return max(-1.0, float(1 - (cost * observed).sum() / (cost * expected).sum()))
 
 
-def percent(units: Iterable[Sequence[Hashable | None]]) -> float | None:
-    """Share of pairs of coders that agree, 0 to 1, over the units that two or more coded; None where there is none.
+def percent_agreement(units: Iterable[Sequence[Hashable | None]]) -> float | None:
+    """Return the share (0 to 1) of agreeing coder pairs over units coded at least twice, or None.
 
-    A unit holds what each coder made of it, None for a coder who did not see it.
+    A unit holds each coder's value, None if the coder did not see it.
     """
     agreeing = pairs = 0
-    for counts in counted(units):
+    for counts in _count_pairable_values(units):
         total = counts.total()
         agreeing += sum(count * (count - 1) for count in counts.values())
         pairs += total * (total - 1)
@@ -69,15 +70,15 @@ def percent(units: Iterable[Sequence[Hashable | None]]) -> float | None:
 
 
 def krippendorff(units: Iterable[Sequence[Hashable | None]]) -> float | None:
-    """Krippendorff's alpha for nominal values, any number of coders, missing values; at most 1, 0 being chance.
+    """Return Krippendorff's alpha for nominal values, any number of coders and missing values; 1 is perfect, 0 chance.
 
-    α = ((n − 1) Σ o_cc − Σ n_c (n_c − 1)) / (n (n − 1) − Σ n_c (n_c − 1)), from the coincidences o_cc of the units
-    that two or more coded, each worth 1/(m − 1) for its m values: K. Krippendorff, "Computing Krippendorff's
-    Alpha-Reliability" (2011), section D. None where fewer than two values can be paired, or where all are the same.
+    α = ((n − 1) Σ o_cc − Σ n_c (n_c − 1)) / (n (n − 1) − Σ n_c (n_c − 1)), where each unit with m ≥ 2 values adds
+    coincidences o_cc weighted 1/(m − 1): K. Krippendorff, "Computing Krippendorff's Alpha-Reliability" (2011), section
+    D. None if fewer than two values can be paired, or if all are equal.
     """
     coincident = 0.0
     values: Counter[Hashable] = Counter()
-    for counts in counted(units):
+    for counts in _count_pairable_values(units):
         coincident += sum(count * (count - 1) for count in counts.values()) / (counts.total() - 1)
         values += counts
     total = values.total()
@@ -87,8 +88,8 @@ def krippendorff(units: Iterable[Sequence[Hashable | None]]) -> float | None:
     return ((total - 1) * coincident - expected) / (total * (total - 1) - expected)
 
 
-def counted(units: Iterable[Sequence[Hashable | None]]) -> Iterable[Counter[Hashable]]:
-    """The values of each unit that can be paired."""
+def _count_pairable_values(units: Iterable[Sequence[Hashable | None]]) -> Iterable[Counter[Hashable]]:
+    """Yield the value counts of each unit that has at least two values."""
     for unit in units:
         counts: Counter[Hashable] = Counter(value for value in unit if value is not None)
         if counts.total() > 1:

@@ -1,16 +1,14 @@
-"""Which projects a budget funds, by order of votes; and, for each project, the reason why or why not.
+"""Greedy budget allocation, with the reason why each project is funded or not.
 
-*City greedy* goes through the projects from the most voted and skips those that cost more than what is left; *without
-skip* it stops at the first of them. Equal shares are in `equal_shares`.
+*City greedy* goes through projects from the most voted and skips those that exceed the remaining budget; *without skip*
+it stops at the first such project. See `equal_shares` for the Method of Equal Shares.
 
-Order, also where two projects tie: more points, then more voters, then the lower cost, then the identifier (numbers
-as numbers: 9 before 10). On approvals points and voters are the same. Money is in whole units, so everything here is
-exact.
+Order: more points, more voters, lower cost, then id (numeric: 9 before 10). For approval ballots, points equal voters.
+Amounts are integers, so results are exact.
 
-A project without any vote, or with fewer points than the threshold, is never funded, however cheap: it is set aside
-before the count and stops nobody. A project that costs nothing and has votes always is, unless the count has stopped.
-Of two incompatible projects the first to be funded keeps its place; the other one is passed over, and says because of
-which.
+A project with no votes or below the threshold is excluded beforehand: it is never funded and never stops the count. A
+free project with votes is always funded unless the count has stopped. Of two incompatible projects, the first funded
+wins and the other's reason names it.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -28,13 +26,14 @@ WINNING = (FUNDED, COMPLETED)
 
 @dataclass(frozen=True)
 class Reason:
-    """Why a project is funded or not, with its figures; those that do not apply are None.
+    """Why a project is funded or not; fields that do not apply are None.
 
-    `reason`: funded (by the rule), completed (with what equal shares left); no_votes, below_threshold, over_budget
-    (costs more than everything), over_left (costs more than was left), stopped (`because` of the project that did not
-    fit), incompatible (`because` of the one funded before), supporters_short (equal shares without completion).
-    `place`: 1 for the most voted. `left_before`: money left when its turn came. Equal shares: `supporters` who paid,
-    `paid_most` by one of them; of who lost, `supporters_have` in money at the end.
+    `reason`: funded (by the rule), completed (from what equal shares left), no_votes, below_threshold, over_budget
+    (exceeds the whole budget), over_left (exceeds the remainder), stopped (`because` names the project that did not
+    fit), incompatible (`because` names the one funded earlier), supporters_short (equal shares without completion).
+
+    `place`: 1 for the most voted. `left_before`: budget remaining at its turn. For equal shares: `supporters` who paid,
+    `paid_most` the largest payment, and for a losing project `supporters_have`, their final balance.
     """
 
     id: str
@@ -50,13 +49,13 @@ class Reason:
     paid_most: float | None = None
     supporters_have: float | None = None
 
-    def figures(self) -> dict[str, object]:
+    def as_dict(self) -> dict[str, object]:
         return {name: value for name, value in asdict(self).items() if value is not None}
 
 
 @dataclass(frozen=True)
 class Allocation:
-    """`winners` in the order in which they were funded; `explained` has every project, in the order of votes."""
+    """`winners` is in funding order; `explained` has every project, in vote order."""
 
     winners: tuple[str, ...]
     spent: int
@@ -65,7 +64,7 @@ class Allocation:
 
 @dataclass(frozen=True)
 class Problem:
-    """Projects, what voters gave them (sparse, voters × projects, no stored zero) and what may be spent."""
+    """Projects, the budget and the points `given` (sparse voters × projects matrix, no stored zeros)."""
 
     ids: tuple[str, ...]
     costs: tuple[int, ...]
@@ -87,26 +86,26 @@ class Problem:
 
     @cached_property
     def order(self) -> list[int]:
-        """Positions of the projects, the first served first."""
+        """Project indexes in priority order."""
         return sorted(
             range(len(self.ids)),
-            key=lambda at: (-self.points[at], -self.votes[at], self.costs[at], natural(self.ids[at])),
+            key=lambda at: (-self.points[at], -self.votes[at], self.costs[at], natural_sort_key(self.ids[at])),
         )
 
     @cached_property
     def place(self) -> dict[int, int]:
-        return {at: place for place, at in enumerate(self.order, 1)}
+        return {index: place for place, index in enumerate(self.order, 1)}
 
     @cached_property
-    def against(self) -> dict[int, frozenset[int]]:
-        at = {name: position for position, name in enumerate(self.ids)}
+    def conflicts(self) -> dict[int, frozenset[int]]:
+        index = {name: position for position, name in enumerate(self.ids)}
         rivals: dict[int, set[int]] = {position: set() for position in range(len(self.ids))}
         for one, other in self.incompatible:
-            rivals[at[one]].add(at[other])
-            rivals[at[other]].add(at[one])
+            rivals[index[one]].add(index[other])
+            rivals[index[other]].add(index[one])
         return {position: frozenset(others - {position}) for position, others in rivals.items()}
 
-    def reason(self, at: int, code: str, **figures: object) -> Reason:
+    def build_reason(self, at: int, code: str, **figures: object) -> Reason:
         return Reason(
             id=self.ids[at],
             reason=code,
@@ -114,7 +113,7 @@ class Problem:
             points=self.points[at],
             cost=self.costs[at],
             place=self.place[at],
-            **figures,  # type: ignore[arg-type]  # each figure has its own type
+            **figures,  # type: ignore[arg-type]  # each value has its own type
         )
 
 
@@ -127,92 +126,95 @@ def problem(
     incompatible: Iterable[tuple[str, str]] = (),
     counts_repeats: bool = False,
 ) -> Problem:
-    """Costs and budget in whole units of money; of each ballot the points that it gives (see `ballots.points`).
+    """Build a Problem from integer costs and budget, and each ballot's points (see `ballots.compute_points`).
 
-    ValueError for a negative cost or budget, and for an unknown project in a ballot or in an incompatible pair.
+    Raise ValueError for a negative cost or budget, or an unknown project in a ballot or incompatible pair.
     """
     if budget < 0 or min(costs.values(), default=0) < 0:
         raise ValueError("costs and the budget are 0 or more")
-    at = {name: position for position, name in enumerate(costs)}
+    index = {name: position for position, name in enumerate(costs)}
     pairs = tuple(incompatible)
     marks = [(voter, name, number) for voter, ballot in enumerate(ballots) for name, number in ballot.items() if number]
-    if unknown := {name for _, name, _ in marks}.union(*pairs) - at.keys():
+    if unknown := {name for _, name, _ in marks}.union(*pairs) - index.keys():
         raise ValueError(f"no such project: {sorted(unknown)}")
     rows = [voter for voter, _, _ in marks]
-    columns = [at[name] for _, name, _ in marks]
+    columns = [index[name] for _, name, _ in marks]
     numbers = [number for _, _, number in marks]
-    given = scipy.sparse.csc_array((numbers, (rows, columns)), shape=(len(ballots), len(at)), dtype=np.int64)
-    return Problem(tuple(at), tuple(costs.values()), given, budget, threshold, pairs, counts_repeats)
+    given = scipy.sparse.csc_array((numbers, (rows, columns)), shape=(len(ballots), len(index)), dtype=np.int64)
+    return Problem(tuple(index), tuple(costs.values()), given, budget, threshold, pairs, counts_repeats)
 
 
-def natural(name: str) -> tuple[int, int, str]:
-    """Numbers as numbers, before words."""
+def natural_sort_key(name: str) -> tuple[int, int, str]:
+    """Sort numeric ids by value, before the others."""
     return (0, int(name), name) if name.isdecimal() else (1, 0, name)
 
 
-def set_aside(asked: Problem, at: int) -> Reason | None:
-    """Why a project is not counted at all."""
-    if asked.points[at] <= 0:
-        return asked.reason(at, NO_VOTES)
-    if asked.points[at] < asked.threshold:
-        return asked.reason(at, BELOW_THRESHOLD, threshold=asked.threshold)
+def find_exclusion(asked: Problem, index: int) -> Reason | None:
+    """Return why a project is excluded from the count, or None."""
+    if asked.points[index] <= 0:
+        return asked.build_reason(index, NO_VOTES)
+    if asked.points[index] < asked.threshold:
+        return asked.build_reason(index, BELOW_THRESHOLD, threshold=asked.threshold)
     return None
 
 
 def greedy(asked: Problem, *, skips: bool = True) -> Allocation:
-    """City greedy; without `skips`, the first project that costs more than what is left ends the count."""
-    explained = fill(asked, {}, asked.budget, code=FUNDED, skips=skips)
-    return allocation(asked, explained)
+    """Run city greedy; without `skips`, stop at the first project that exceeds the remaining budget."""
+    explained = fund_in_order(asked, {}, asked.budget, code=FUNDED, skips=skips)
+    return build_allocation(asked, explained)
 
 
-def fill(asked: Problem, funded: dict[int, Reason], left: int, *, code: str, skips: bool = True) -> dict[int, Reason]:
-    """`funded`, then each of the other projects in order, with its reason."""
+def fund_in_order(
+    asked: Problem, funded: dict[int, Reason], left: int, *, code: str, skips: bool = True
+) -> dict[int, Reason]:
+    """Return `funded` plus the reason for each other project, considered in priority order."""
     explained = dict(funded)
     winners = set(funded)
     stopper: int | None = None
-    for at in asked.order:
-        if at in funded:
+    for index in asked.order:
+        if index in funded:
             continue
-        explained[at] = set_aside(asked, at) or turn(asked, at, winners, left, code, stopper)
-        if explained[at].reason == code:
-            winners.add(at)
-            left -= asked.costs[at]
-        elif not skips and stopper is None and explained[at].reason in (OVER_LEFT, OVER_BUDGET):
-            stopper = at
+        explained[index] = find_exclusion(asked, index) or _decide_project(asked, index, winners, left, code, stopper)
+        if explained[index].reason == code:
+            winners.add(index)
+            left -= asked.costs[index]
+        elif not skips and stopper is None and explained[index].reason in (OVER_LEFT, OVER_BUDGET):
+            stopper = index
     return explained
 
 
-def turn(asked: Problem, at: int, winners: set[int], left: int, code: str, stopper: int | None) -> Reason:
+def _decide_project(asked: Problem, index: int, winners: set[int], left: int, code: str, stopper: int | None) -> Reason:
     if stopper is not None:
-        return asked.reason(at, STOPPED, left_before=left, because=asked.ids[stopper])
-    if rivals := asked.against[at] & winners:
+        return asked.build_reason(index, STOPPED, left_before=left, because=asked.ids[stopper])
+    if rivals := asked.conflicts[index] & winners:
         first = min(rivals, key=asked.place.__getitem__)
-        return asked.reason(at, INCOMPATIBLE, left_before=left, because=asked.ids[first])
-    if asked.costs[at] > left:
-        return asked.reason(at, OVER_BUDGET if asked.costs[at] > asked.budget else OVER_LEFT, left_before=left)
-    return asked.reason(at, code, left_before=left)
+        return asked.build_reason(index, INCOMPATIBLE, left_before=left, because=asked.ids[first])
+    if asked.costs[index] > left:
+        return asked.build_reason(
+            index, OVER_BUDGET if asked.costs[index] > asked.budget else OVER_LEFT, left_before=left
+        )
+    return asked.build_reason(index, code, left_before=left)
 
 
-def allocation(asked: Problem, explained: dict[int, Reason]) -> Allocation:
-    """`explained` holds the winners in the order in which they were funded."""
-    winners = [at for at, why in explained.items() if why.reason in WINNING]
+def build_allocation(asked: Problem, explained: dict[int, Reason]) -> Allocation:
+    """`explained` must hold the winners in funding order."""
+    winners = [index for index, why in explained.items() if why.reason in WINNING]
     return Allocation(
-        winners=tuple(asked.ids[at] for at in winners),
-        spent=sum(asked.costs[at] for at in winners),
-        explained={asked.ids[at]: explained[at] for at in asked.order},
+        winners=tuple(asked.ids[index] for index in winners),
+        spent=sum(asked.costs[index] for index in winners),
+        explained={asked.ids[index]: explained[index] for index in asked.order},
     )
 
 
 def tied(asked: Problem, found: Allocation) -> frozenset[str]:
-    """Projects with the same points, voters and cost, of which some were taken in the order of their numbers, and
-    others lost for want of money or of a place: the votes do not choose between them."""
-    alike: dict[tuple[int, int, int], list[Reason]] = {}
+    """Return projects tied on points, voters and cost, of which only the id order decided which were funded."""
+    ties: dict[tuple[int, int, int], list[Reason]] = {}
     for reason in found.explained.values():
-        if reason.supporters is None:  # by equal shares the same points may come from people with more, or less, left
-            alike.setdefault((reason.points, reason.votes, reason.cost), []).append(reason)
+        if reason.supporters is None:  # under equal shares, equal points may come from voters with unequal balances
+            ties.setdefault((reason.points, reason.votes, reason.cost), []).append(reason)
     return frozenset(
         reason.id
-        for group in alike.values()
+        for group in ties.values()
         if any(reason.reason in WINNING for reason in group)
         and any(reason.reason in (OVER_LEFT, STOPPED) for reason in group)
         for reason in group

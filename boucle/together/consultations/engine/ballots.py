@@ -1,8 +1,7 @@
-"""Five ways to say what one wants on a ballot: dots, approval, points, knapsack, ranking.
+"""Validate and count five kinds of ballot: dots, approval, cumulative, knapsack and ranking.
 
-A ballot of dots or of cumulative points says how many go where: `{item: number}`. A ballot of approval, of a knapsack
-or of ranks is a list of items, of which only a ranking minds the order (best first). An empty ballot is a blank vote:
-it is right, and counts nothing.
+Dot and cumulative ballots are `{item: number}`. The others are lists of items, ordered (best first) only for a ranking.
+An empty ballot is a valid blank vote.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -17,11 +16,10 @@ WEIGHTED = (DOTS, CUMULATIVE)
 
 @dataclass(frozen=True)
 class Rule:
-    """What a ballot may hold.
+    """Constraints on a ballot.
 
-    `most`: dots or points of one person, items approved, places of a ranking; None: no limit. `most_on_one`: of
-    these, how many may go on one item (1: each dot elsewhere); None: no limit of its own. `budget` and `costs`: of a
-    knapsack, in one unit of money.
+    `most`: maximum dots, points, approvals or ranks per person. `most_on_one`: maximum on one item. None means no
+    limit. `budget` and `costs` apply to a knapsack and share one currency unit.
     """
 
     kind: str
@@ -39,9 +37,8 @@ class Rule:
 
 
 @dataclass(frozen=True)
-class Fault:
-    """`code`: unknown_item, repeated_item, negative, too_many, too_many_on_one or over_budget; what was given and
-    allowed."""
+class Violation:
+    """`code` is unknown_item, repeated_item, negative, too_many, too_many_on_one or over_budget."""
 
     code: str
     item: str = ""
@@ -51,55 +48,55 @@ class Fault:
 
 @dataclass(frozen=True)
 class Count:
-    """`voters` put something on the item, `points` in all. On approvals and knapsacks both are the same."""
+    """An item's voters and total points; they are equal for approval and knapsack ballots."""
 
     voters: int
     points: int
 
 
-def check(ballot: Ballot, rule: Rule) -> list[Fault]:
-    """Everything that is wrong with a ballot, in the order in which it was filled in; nothing: the ballot is right."""
-    pairs = written(ballot, rule)
-    return [*item_faults(pairs, rule), *total_faults(pairs, rule)]
+def check(ballot: Ballot, rule: Rule) -> list[Violation]:
+    """Return all violations in ballot order; an empty list means that the ballot is valid."""
+    pairs = _to_pairs(ballot, rule)
+    return [*_check_items(pairs, rule), *_check_totals(pairs, rule)]
 
 
-def written(ballot: Ballot, rule: Rule) -> list[tuple[str, int]]:
-    """Pairs of an item and its number, as they stand: a list repeats what it repeats."""
+def _to_pairs(ballot: Ballot, rule: Rule) -> list[tuple[str, int]]:
+    """Return (item, number) pairs, preserving duplicates."""
     if isinstance(ballot, Mapping) != (rule.kind in WEIGHTED):
         raise TypeError(f"a ballot of {rule.kind} is {'a mapping' if rule.kind in WEIGHTED else 'a list of items'}")
     return list(ballot.items()) if isinstance(ballot, Mapping) else [(item, 1) for item in ballot]
 
 
-def item_faults(pairs: list[tuple[str, int]], rule: Rule) -> Iterable[Fault]:
+def _check_items(pairs: list[tuple[str, int]], rule: Rule) -> Iterable[Violation]:
     seen: set[str] = set()
     for item, number in pairs:
         if item not in rule.items:
-            yield Fault("unknown_item", item)
+            yield Violation("unknown_item", item)
         if item in seen:
-            yield Fault("repeated_item", item, 2, 1)
+            yield Violation("repeated_item", item, 2, 1)
         if number < 0:
-            yield Fault("negative", item, number)
+            yield Violation("negative", item, number)
         if rule.most_on_one is not None and number > rule.most_on_one:
-            yield Fault("too_many_on_one", item, number, rule.most_on_one)
+            yield Violation("too_many_on_one", item, number, rule.most_on_one)
         seen.add(item)
 
 
-def total_faults(pairs: list[tuple[str, int]], rule: Rule) -> Iterable[Fault]:
-    # A negative number is told by itself: it does not buy dots for another item.
+def _check_totals(pairs: list[tuple[str, int]], rule: Rule) -> Iterable[Violation]:
+    # A negative number is reported separately and must not free up dots for another item.
     given = sum(max(0, number) for _, number in pairs)
     if rule.most is not None and given > rule.most:
-        yield Fault("too_many", "", given, rule.most)
+        yield Violation("too_many", "", given, rule.most)
     cost = sum(rule.costs.get(item, 0) for item in {item for item, _ in pairs})
     if rule.kind == KNAPSACK and cost > rule.budget:
-        yield Fault("over_budget", "", cost, rule.budget)
+        yield Violation("over_budget", "", cost, rule.budget)
 
 
-def points(ballot: Ballot, rule: Rule) -> dict[str, int]:
-    """What a right ballot gives to each of its items, zeros left out.
+def compute_points(ballot: Ballot, rule: Rule) -> dict[str, int]:
+    """Return the non-zero points that a valid ballot gives each item.
 
-    Dots and cumulative: what was put there. Approval, knapsack: one. Ranking: Borda's count with as many points for the
-    first place as there are places (`most`, else the number of items), one less for each place after; none to an item
-    that was not ranked (Borda 1784; the truncated form of Pabulib).
+    Dots and cumulative: as entered. Approval and knapsack: one. Ranking: Borda count, with `most` points (by default
+    the number of items) for first place, one less for each next place and none if unranked (Borda 1784; Pabulib's
+    truncated form).
     """
     if isinstance(ballot, Mapping):
         return {item: number for item, number in ballot.items() if number}
@@ -110,11 +107,11 @@ def points(ballot: Ballot, rule: Rule) -> dict[str, int]:
 
 
 def count(ballots: Iterable[Ballot], rule: Rule) -> dict[str, Count]:
-    """Voters and points of every item, in the order of their names, those without any vote included."""
+    """Count voters and points for every item, sorted by name, including items without votes."""
     voters = dict.fromkeys(sorted(rule.items), 0)
     total = dict(voters)
     for ballot in ballots:
-        for item, number in points(ballot, rule).items():
+        for item, number in compute_points(ballot, rule).items():
             voters[item] += 1
             total[item] += number
     return {item: Count(voters[item], total[item]) for item in voters}

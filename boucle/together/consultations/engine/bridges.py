@@ -1,7 +1,6 @@
-"""What holds across groups: consensus that no group can be outvoted in, and statements that most of everybody share.
+"""Statements supported across opinion groups: group-informed consensus and majority statements.
 
-Sources: group-informed consensus and consensus statements: Small et al., "Polis: Scaling Deliberation by Mapping High
-Dimensional Opinion Spaces", Recerca 26 (2021).
+Source: Small et al., "Polis: Scaling Deliberation by Mapping High Dimensional Opinion Spaces", Recerca 26 (2021).
 """
 
 from dataclasses import dataclass
@@ -12,12 +11,12 @@ from numpy.typing import NDArray
 from boucle.together.consultations.engine import representative
 from boucle.together.consultations.engine.votes import Counts
 
-HALF = 0.5
+MAJORITY = 0.5
 
 
 @dataclass(frozen=True)
-class Shared:
-    """A statement, by its column, that most of all participants vote one `way` on; `rank` is p × z."""
+class MajorityStatement:
+    """A statement (by column) on which most participants vote the same `way`; `rank` is p × z."""
 
     statement: int
     way: str
@@ -28,8 +27,10 @@ class Shared:
 
 @dataclass(frozen=True)
 class Bridge:
-    """A statement that more than half of every group votes one `way` on; `consensus` as in `consensus`, `least` the
-    smallest smoothed share among the groups."""
+    """A statement on which a majority of every group votes the same `way`.
+
+    `consensus` is its group-informed consensus, `least` the smallest smoothed share among the groups.
+    """
 
     statement: int
     way: str
@@ -37,41 +38,43 @@ class Bridge:
     least: float
 
 
-def consensus(counts: Counts, way: str = representative.AGREE) -> NDArray[np.float64]:
-    """Group-informed, per statement, 0 to 1: the product over groups of (said + 1) / (seen + 2).
+def compute_consensus(counts: Counts, way: str = representative.AGREE) -> NDArray[np.float64]:
+    """Return each statement's group-informed consensus (0 to 1): the product over groups of (votes + 1) / (seen + 2).
 
-    Of (group, statement) counts; ½ per group where nobody voted. It falls as groups grow in number: compare within one
-    map."""
-    product: NDArray[np.float64] = np.prod(shares(counts, way), axis=0)
+    A group with no votes contributes ½. The value falls as groups are added, so compare only within one map.
+    """
+    product: NDArray[np.float64] = np.prod(_compute_shares(counts, way), axis=0)
     return product
 
 
-def bridges(counts: Counts, shown: int = representative.SHOWN) -> list[Bridge]:
-    """Greatest consensus first, of equals the first statement; none unless there are two groups."""
-    found = []
+def bridges(counts: Counts, shown: int = representative.MAX_SHOWN) -> list[Bridge]:
+    """Return bridging statements by decreasing consensus, then column; none with fewer than two groups."""
+    candidates = []
     for way in (representative.AGREE, representative.DISAGREE):
-        least = shares(counts, way).min(axis=0, initial=1)
-        together = consensus(counts, way)
-        found += [
-            Bridge(int(column), way, float(together[column]), float(least[column]))
-            for column in np.flatnonzero((least > HALF) & (len(counts.agree) > 1))
+        least = _compute_shares(counts, way).min(axis=0, initial=1)
+        scores = compute_consensus(counts, way)
+        candidates += [
+            Bridge(int(column), way, float(scores[column]), float(least[column]))
+            for column in np.flatnonzero((least > MAJORITY) & (len(counts.agree) > 1))
         ]
-    return sorted(found, key=lambda bridge: (-bridge.consensus, bridge.statement))[:shown]
+    return sorted(candidates, key=lambda bridge: (-bridge.consensus, bridge.statement))[:shown]
 
 
-def shared(counts: Counts, way: str = representative.AGREE, shown: int = representative.SHOWN) -> list[Shared]:
-    """Of counts per statement, of everybody: p over one half with z over 1.2816, greatest p × z first."""
-    said, seen = (counts.agree if way == representative.AGREE else counts.disagree), counts.seen
-    p, z = representative.smoothed(said, seen), representative.z_half(said, seen)
+def shared(
+    counts: Counts, way: str = representative.AGREE, shown: int = representative.MAX_SHOWN
+) -> list[MajorityStatement]:
+    """Return statements with p > ½ and z > 1.2816 over all participants, by decreasing p × z."""
+    matching, seen = (counts.agree if way == representative.AGREE else counts.disagree), counts.seen
+    p, z = representative.smooth_share(matching, seen), representative.one_proportion_z(matching, seen)
     shared_statements = [
-        Shared(int(column), way, float(p[column]), float(z[column]), float(p[column] * z[column]))
-        for column in np.flatnonzero((p > HALF) & (z > representative.SURE))
+        MajorityStatement(int(column), way, float(p[column]), float(z[column]), float(p[column] * z[column]))
+        for column in np.flatnonzero((p > MAJORITY) & (z > representative.Z_CRITICAL))
     ]
     return sorted(shared_statements, key=lambda shared_statement: (-shared_statement.rank, shared_statement.statement))[
         :shown
     ]
 
 
-def shares(counts: Counts, way: str) -> NDArray[np.float64]:
-    said = counts.agree if way == representative.AGREE else counts.disagree
-    return representative.smoothed(said, counts.seen)
+def _compute_shares(counts: Counts, way: str) -> NDArray[np.float64]:
+    matching = counts.agree if way == representative.AGREE else counts.disagree
+    return representative.smooth_share(matching, counts.seen)

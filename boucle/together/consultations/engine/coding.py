@@ -1,8 +1,7 @@
-"""Two coders, or more, read the same open answers: how far they put the same codes on them.
+"""Inter-coder agreement on open answers.
 
-An answer may carry several codes. Each code is therefore its own question, "is it there?", asked of every answer that
-at least two coders have read; an answer that a coder has not read is missing for them, which is not the same as read
-and left without a code.
+An answer may carry several codes, so each code is a yes/no decision on every answer read by at least two coders. An
+unread answer is missing data, unlike one read and left uncoded.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -10,71 +9,74 @@ from dataclasses import dataclass
 
 from boucle.together.consultations.engine import agreement
 
-Reading = Mapping[str, Collection[str]]  # answer: its codes, none for "read, nothing to code"; not there: not read
+CodesByAnswer = Mapping[str, Collection[str]]  # empty: read but not coded; absent: not read
 
 
 @dataclass(frozen=True)
-class Code:
+class CodeAgreement:
     name: str
-    answers: int  # read by two coders or more
-    uses: dict[str, int]  # coder: on how many of these answers
-    percent: float | None  # share of pairs of coders that agree, 0 to 1; None without such answers
-    kappa: float | None  # Cohen's, of two coders; None with another number of them, or where there is no variety
-    alpha: float | None  # Krippendorff's, nominal; None where there is no variety
+    answers: int  # read by at least two coders
+    uses: dict[str, int]  # per coder, on those answers
+    percent: float | None  # share of agreeing coder pairs, 0 to 1; None without such answers
+    kappa: float | None  # Cohen's; None unless there are exactly two coders and some variation
+    alpha: float | None  # Krippendorff's, nominal; None without variation
 
 
 @dataclass(frozen=True)
-class Coding:
+class CodingAgreement:
     coders: tuple[str, ...]
     answers: int
-    codes: tuple[Code, ...]  # by name
-    percent: float | None  # over all codes together: each code on each answer is one decision
+    codes: tuple[CodeAgreement, ...]  # by name
+    percent: float | None  # over all codes: each (code, answer) pair is one decision
     alpha: float | None
 
 
-def compare(readings: Mapping[str, Reading], codebook: Collection[str] = ()) -> Coding:
-    """Agreement for each code of the codebook, and for each that is used without being in it; and over all.
+def compare(readings: Mapping[str, CodesByAnswer], codebook: Collection[str] = ()) -> CodingAgreement:
+    """Return agreement overall and for each code, whether in the codebook or only used.
 
-    `readings`: coder: what they made of the answers. One coder, no answer or no code are results with None in them.
+    `readings` maps each coder to their codes by answer. Undefined statistics (one coder, no answers, no codes) are
+    None.
     """
     coders = tuple(sorted(readings))
-    answers = twice_read(readings)
+    answers = _list_double_coded(readings)
     names = sorted(
-        set(codebook) | {code for coder in coders for answer in answers for code in codes(readings, coder, answer)}
+        set(codebook) | {code for coder in coders for answer in answers for code in _get_codes(readings, coder, answer)}
     )
-    decisions = {name: [decide(readings, coders, answer, name) for answer in answers] for name in names}
-    together = [unit for units in decisions.values() for unit in units]
-    return Coding(
+    decisions = {name: [_list_decisions(readings, coders, answer, name) for answer in answers] for name in names}
+    all_units = [unit for units in decisions.values() for unit in units]
+    return CodingAgreement(
         coders=coders,
         answers=len(answers),
-        codes=tuple(code(name, coders, units) for name, units in decisions.items()),
-        percent=agreement.percent(together),
-        alpha=agreement.krippendorff(together),
+        codes=tuple(_compute_code_agreement(name, coders, units) for name, units in decisions.items()),
+        percent=agreement.percent_agreement(all_units),
+        alpha=agreement.krippendorff(all_units),
     )
 
 
-def twice_read(readings: Mapping[str, Reading]) -> list[str]:
-    every = sorted({answer for reading in readings.values() for answer in reading})
-    return [answer for answer in every if sum(answer in reading for reading in readings.values()) > 1]
+def _list_double_coded(readings: Mapping[str, CodesByAnswer]) -> list[str]:
+    all_answers = sorted({answer for reading in readings.values() for answer in reading})
+    return [answer for answer in all_answers if sum(answer in reading for reading in readings.values()) > 1]
 
 
-def codes(readings: Mapping[str, Reading], coder: str, answer: str) -> Collection[str]:
+def _get_codes(readings: Mapping[str, CodesByAnswer], coder: str, answer: str) -> Collection[str]:
     return readings[coder].get(answer, ())
 
 
-def decide(readings: Mapping[str, Reading], coders: Sequence[str], answer: str, name: str) -> list[bool | None]:
-    """What each coder says of one code on one answer; None: not read."""
+def _list_decisions(
+    readings: Mapping[str, CodesByAnswer], coders: Sequence[str], answer: str, name: str
+) -> list[bool | None]:
+    """Return whether each coder applied the code to the answer; None if they did not read it."""
     return [name in readings[coder][answer] if answer in readings[coder] else None for coder in coders]
 
 
-def code(name: str, coders: Sequence[str], units: Sequence[Sequence[bool | None]]) -> Code:
-    uses = {coder: sum(bool(unit[place]) for unit in units) for place, coder in enumerate(coders)}
-    columns = [[int(bool(unit[place])) for unit in units] for place in range(len(coders))]
-    return Code(
+def _compute_code_agreement(name: str, coders: Sequence[str], units: Sequence[Sequence[bool | None]]) -> CodeAgreement:
+    uses = {coder: sum(bool(unit[index]) for unit in units) for index, coder in enumerate(coders)}
+    columns = [[int(bool(unit[index])) for unit in units] for index in range(len(coders))]
+    return CodeAgreement(
         name=name,
         answers=len(units),
         uses=uses,
-        percent=agreement.percent(units),
+        percent=agreement.percent_agreement(units),
         kappa=agreement.kappa(columns[0], columns[1]) if len(coders) == 2 else None,
         alpha=agreement.krippendorff(units),
     )

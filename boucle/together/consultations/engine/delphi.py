@@ -1,8 +1,7 @@
-"""One item in one round of a Delphi: what people answered, and what the rule says of it.
+"""Statistics and verdict of one scale or estimate item in one Delphi round.
 
-A scale or an estimate gives an `Item`; `delphi_kinds` reads choices, rankings and placements on two axes. Answers come
-as they are: None or NaN is "no opinion". No answer at all, one, or the same from all are results like others, in which
-what is not defined is None.
+`delphi_kinds` handles choices, rankings and placements. None or NaN means "no opinion". Zero, one or identical answers
+are valid input: undefined statistics are None.
 """
 
 from collections.abc import Sequence
@@ -20,22 +19,22 @@ from boucle.together.consultations.engine import (
 from boucle.together.consultations.engine.delphi_groups import Group
 from boucle.together.consultations.engine.delphi_interval import Interval
 from boucle.together.consultations.engine.delphi_summary import Summary
-from boucle.together.consultations.engine.delphi_terms import Rule, Verdict
+from boucle.together.consultations.engine.delphi_types import Rule, Verdict
+from boucle.together.consultations.engine.errors import TranslatableError, gettext_noop
 from boucle.together.consultations.engine.quantiles import Answers
-from boucle.together.consultations.engine.sentences import Refusal, gettext_noop
 
 
 @dataclass(frozen=True)
 class Item:
     summary: Summary
     verdict: Verdict
-    interval: Interval | None  # of the median, at 95 %; None under two opinions, or where not asked for
+    interval: Interval | None  # 95% interval of the median; None under two opinions, or if not requested
     groups: tuple[Group, ...] = ()
 
 
 @dataclass(frozen=True)
 class Estimate:
-    """Of three points: the best guesses are judged as answers on the scale."""
+    """Three-point estimate; the best guesses are judged as ratings."""
 
     item: Item
     mean_width: float | None  # high − low, in the unit of the scale; None where nobody gave both
@@ -43,31 +42,31 @@ class Estimate:
 
 
 def scale(values: Answers, rule: Rule, groups: Sequence[str] = (), seed: int | None = 0) -> Item:
-    """Answers on the scale, (n,). `groups[i]` is the stakeholder group of answer i, "" for none; or leave it out.
+    """Judge ratings of shape (n,). `groups[i]`, if given, is the stakeholder group of answer i, "" for none.
 
-    `seed` draws the resamples of the interval; None: no interval, which takes most of the time of a large panel.
-    Raises Refusal, a ValueError, for an answer off the scale.
+    `seed` drives the bootstrap interval; None skips it, which saves most of the time on a large panel. Raise
+    TranslatableError, a ValueError, for an answer off the scale.
     """
-    answers = quantiles.aligned(values)
-    check_lengths(answers, groups or answers)
-    summary = delphi_summary.summary(answers, rule)
+    answers = quantiles.to_array(values)
+    _check_lengths(answers, groups or answers)
+    summary = delphi_summary.summarize(answers, rule)
     return Item(
         summary=summary,
-        verdict=delphi_verdict.verdict(summary, rule),
+        verdict=delphi_verdict.compute_verdict(summary, rule),
         interval=None if seed is None else delphi_interval.median_interval(answers, rule.quantile, seed),
-        groups=delphi_groups.groups(answers, groups, rule) if groups else (),
+        groups=delphi_groups.summarize_groups(answers, groups, rule) if groups else (),
     )
 
 
 def estimate(
     lows: Answers, bests: Answers, highs: Answers, rule: Rule, groups: Sequence[str] = (), seed: int | None = 0
 ) -> Estimate:
-    """Three-point estimates, each (n,); low ≤ best ≤ high where they are given, or Refusal is raised."""
-    low, best, high = (quantiles.aligned(values) for values in (lows, bests, highs))
-    check_lengths(low, best, high)
+    """Judge three-point estimates, each of shape (n,). Raise TranslatableError unless low ≤ best ≤ high."""
+    low, best, high = (quantiles.to_array(values) for values in (lows, bests, highs))
+    _check_lengths(low, best, high)
     if (low > best).any() or (best > high).any() or (low > high).any():
-        raise Refusal(gettext_noop("An estimate goes from low to best to high, in rising order."))
-    widths = quantiles.given(high - low)
+        raise TranslatableError(gettext_noop("An estimate goes from low to best to high, in rising order."))
+    widths = quantiles.sort_opinions(high - low)
     return Estimate(
         item=scale(best, rule, groups, seed),
         mean_width=float(widths.mean()) if widths.size else None,
@@ -75,6 +74,8 @@ def estimate(
     )
 
 
-def check_lengths(*columns: Sequence[str] | np.ndarray[tuple[int, ...], np.dtype[np.float64]]) -> None:
+def _check_lengths(*columns: Sequence[str] | np.ndarray[tuple[int, ...], np.dtype[np.float64]]) -> None:
     if len({len(column) for column in columns}) > 1:
-        raise Refusal(gettext_noop("Each answer has its place in every column: the columns have different lengths."))
+        raise TranslatableError(
+            gettext_noop("Each answer has its place in every column: the columns have different lengths.")
+        )

@@ -1,4 +1,4 @@
-"""Which stakeholder groups may be shown: none so small that an answer could be guessed, by itself or by subtraction."""
+"""Small-cell suppression: hide groups whose answers could be inferred, directly or by subtraction."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -6,8 +6,8 @@ from dataclasses import dataclass
 import numpy as np
 
 from boucle.together.consultations.engine import quantiles
-from boucle.together.consultations.engine.delphi_summary import Summary, summary
-from boucle.together.consultations.engine.delphi_terms import Rule
+from boucle.together.consultations.engine.delphi_summary import Summary, summarize
+from boucle.together.consultations.engine.delphi_types import Rule
 from boucle.together.consultations.engine.quantiles import Answers
 
 
@@ -17,26 +17,25 @@ class Group:
     summary: Summary | None  # None: hidden
 
 
-def groups(values: Answers, names: Sequence[str], rule: Rule) -> tuple[Group, ...]:
-    """Figures of each stakeholder group, by name. `names[i]` is the group of answer i, "" for none.
-
-    Nothing is said of groups when nobody has one.
-    """
-    answers = quantiles.aligned(values)
-    of = np.array(names, dtype=object)
-    known = sorted(set(names))
-    if known in ([], [""]):
+def summarize_groups(values: Answers, names: Sequence[str], rule: Rule) -> tuple[Group, ...]:
+    """Summarize each group, sorted by name; empty if nobody has one. `names[i]` is the group of answer i, or ""."""
+    answers = quantiles.to_array(values)
+    group_of = np.array(names, dtype=object)
+    group_names = sorted(set(names))
+    if group_names in ([], [""]):
         return ()
-    counts = {name: int((~np.isnan(answers[of == name])).sum()) for name in known}
-    visible = shown(counts, rule.minimum_cell)
-    return tuple(Group(name, summary(answers[of == name], rule) if name in visible else None) for name in known)
+    counts = {name: int((~np.isnan(answers[group_of == name])).sum()) for name in group_names}
+    visible = select_visible_groups(counts, rule.minimum_cell)
+    return tuple(
+        Group(name, summarize(answers[group_of == name], rule) if name in visible else None) for name in group_names
+    )
 
 
-def shown(counts: Mapping[str, int], minimum: int) -> frozenset[str]:
-    """Groups that may be seen beside the total.
+def select_visible_groups(counts: Mapping[str, int], minimum: int) -> frozenset[str]:
+    """Return the groups that may be shown alongside the total.
 
-    A group under `minimum` opinions is hidden; while what is hidden adds up to less than `minimum`, the total less the
-    groups shown would tell it: the smallest group shown is hidden too (by name when tied).
+    Groups under `minimum` are hidden. While the hidden ones add up to less than `minimum`, subtraction would reveal
+    them, so the smallest visible group (by name if tied) is hidden too.
     """
     visible = sorted((count, name) for name, count in counts.items() if count >= minimum)
     hidden = sum(count for count in counts.values() if count < minimum)

@@ -1,4 +1,4 @@
-"""How sure a median is: an interval by resampling."""
+"""Bootstrap confidence interval of a median."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -11,7 +11,7 @@ from boucle.together.consultations.engine.quantiles import Answers
 
 CONFIDENCE = 0.95
 RESAMPLES = 1999
-CELLS_AT_ONCE = 2_000_000  # of resampled answers held in memory: 16 MB
+MAX_BATCH_CELLS = 2_000_000  # resampled answers held in memory: 16 MB
 
 
 @dataclass(frozen=True)
@@ -24,21 +24,21 @@ class Interval:
 def median_interval(values: Answers, method: str, seed: int = 0) -> Interval | None:
     """Percentile bootstrap of the median (Efron & Tibshirani, An Introduction to the Bootstrap, 1993, chapter 13).
 
-    The same seed and the same answers, in any order, give the same interval. None under two opinions. Of few answers it
-    says too little rather than too much: it cannot leave their range.
+    Deterministic for a seed, whatever the order of the answers. None under two opinions. The interval never extends
+    beyond the range of the answers, however few.
     """
-    opinions = quantiles.given(values)
+    opinions = quantiles.sort_opinions(values)
     if opinions.size < 2:
         return None
 
     def median(sample: Any, axis: int) -> Any:
-        return np.quantile(sample, 0.5, axis=axis, method=method)  # type: ignore[call-overload]  # a plain name
+        return np.quantile(sample, 0.5, axis=axis, method=method)  # type: ignore[call-overload]  # `method` is a plain str
 
     confidence_interval = scipy.stats.bootstrap(
         (opinions,),
         median,
         n_resamples=RESAMPLES,
-        batch=max(1, CELLS_AT_ONCE // opinions.size),
+        batch=max(1, MAX_BATCH_CELLS // opinions.size),
         confidence_level=CONFIDENCE,
         method="percentile",
         vectorized=True,

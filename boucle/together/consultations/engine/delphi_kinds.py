@@ -1,4 +1,4 @@
-"""Items that are not answered on one scale: choices, rankings, placements on two axes."""
+"""Statistics of choices, rankings and two-axis placements."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -8,17 +8,17 @@ import numpy as np
 from numpy.typing import NDArray
 
 from boucle.together.consultations.engine import agreement, delphi_verdict
-from boucle.together.consultations.engine.delphi_summary import Summary, summary
-from boucle.together.consultations.engine.delphi_terms import Rule, Verdict
-from boucle.together.consultations.engine.sentences import Refusal, gettext_noop
+from boucle.together.consultations.engine.delphi_summary import Summary, summarize
+from boucle.together.consultations.engine.delphi_types import Rule, Verdict
+from boucle.together.consultations.engine.errors import TranslatableError, gettext_noop
 
 
 @dataclass(frozen=True)
 class Choice:
     n: int
     no_opinion: int
-    counts: dict[str, int]  # of every option, in the order of the question
-    shares: dict[str, float]  # from 0 to 1; empty where nobody has an opinion
+    counts: dict[str, int]  # every option, in question order
+    shares: dict[str, float]  # 0 to 1; empty without opinions
     commonest: tuple[str, ...]  # several when tied
     commonest_share: float | None
     verdict: Verdict
@@ -28,27 +28,25 @@ class Choice:
 class Ranking:
     n: int
     no_opinion: int
-    mean_ranks: tuple[float, ...]  # of each thing ranked, 1 being first; empty where nobody has an opinion
-    w: (
-        float | None
-    )  # Kendall's, from 0 to 1; None under two rankings, under two things, or where every ranking is one tie
+    mean_ranks: tuple[float, ...]  # per option, 1 being first; empty without opinions
+    w: float | None  # Kendall's W, 0 to 1; None under two rankings or options, or if every ranking is fully tied
 
 
 @dataclass(frozen=True)
 class Placement:
     x: Summary
     y: Summary
-    cloud: tuple[tuple[float, float, int], ...]  # x, y, how many people placed it there; in rising order
+    cloud: tuple[tuple[float, float, int], ...]  # (x, y, people), sorted
 
 
 def choice(answers: Iterable[str | None], options: Sequence[str], rule: Rule) -> Choice:
-    """One option per person, None for "no opinion". Raises Refusal for what is no option."""
+    """Count one option per person, None for "no opinion". Raise TranslatableError for an unknown option."""
     given = list(answers)
-    found = Counter(answer for answer in given if answer is not None)
-    strange = sorted(set(found) - set(options))
-    if strange:
-        raise Refusal(gettext_noop("“%(answer)s” is no option of the question."), answer=strange[0])
-    n, counts = found.total(), {option: found[option] for option in options}
+    tallies = Counter(answer for answer in given if answer is not None)
+    unknown = sorted(set(tallies) - set(options))
+    if unknown:
+        raise TranslatableError(gettext_noop("“%(answer)s” is no option of the question."), answer=unknown[0])
+    n, counts = tallies.total(), {option: tallies[option] for option in options}
     most = max(counts.values(), default=0)
     commonest = tuple(option for option in counts if counts[option] == most) if n else ()
     share = most / n if n else None
@@ -59,21 +57,21 @@ def choice(answers: Iterable[str | None], options: Sequence[str], rule: Rule) ->
         shares={option: count / n for option, count in counts.items()} if n else {},
         commonest=commonest,
         commonest_share=share,
-        verdict=delphi_verdict.choice_verdict(n, share, len(commonest) > 1, rule),
+        verdict=delphi_verdict.compute_choice_verdict(n, share, len(commonest) > 1, rule),
     )
 
 
 def ranking(rows: Iterable[Sequence[float | None]]) -> Ranking:
-    """Rankings, (people, things): 1 first, equal ranks being ties. What a person left out comes last, tied.
+    """Summarize (people, options) ranks, 1 being first and equal ranks tied.
 
-    A person who ranked nothing has no opinion.
+    Unranked options tie for last place; a person who ranked nothing has no opinion.
     """
     given = [[np.nan if rank is None else rank for rank in row] for row in rows]
     if len({len(row) for row in given}) > 1:
-        raise Refusal(gettext_noop("Every ranking has a place for each thing to be ranked."))
+        raise TranslatableError(gettext_noop("Every ranking has a place for each thing to be ranked."))
     ranks = np.array(given, dtype=np.float64).reshape(len(given), len(given[0]) if given else 0)
     ranks = ranks[~np.isnan(ranks).all(axis=1)]
-    tied = agreement.tied_ranks(np.where(np.isnan(ranks), np.inf, ranks))
+    tied = agreement.rank_with_ties(np.where(np.isnan(ranks), np.inf, ranks))
     return Ranking(
         n=len(tied),
         no_opinion=len(given) - len(tied),
@@ -83,19 +81,19 @@ def ranking(rows: Iterable[Sequence[float | None]]) -> Ranking:
 
 
 def placement(points: Iterable[Sequence[float | None]], rule: Rule) -> Placement:
-    """Places, (people, 2), both axes on the scale of the rule; a place with one axis left out is "no opinion"."""
-    places = as_points(points)
+    """Summarize (people, 2) points on the rule's scale; a point with a missing coordinate is "no opinion"."""
+    places = _to_point_array(points)
     places[np.isnan(places).any(axis=1)] = np.nan
-    known = Counter((float(x), float(y)) for x, y in places if not np.isnan(x))
+    point_counts = Counter((float(x), float(y)) for x, y in places if not np.isnan(x))
     return Placement(
-        x=summary(places[:, 0], rule),
-        y=summary(places[:, 1], rule),
-        cloud=tuple((x, y, count) for (x, y), count in sorted(known.items())),
+        x=summarize(places[:, 0], rule),
+        y=summarize(places[:, 1], rule),
+        cloud=tuple((x, y, count) for (x, y), count in sorted(point_counts.items())),
     )
 
 
-def as_points(points: Iterable[Sequence[float | None]]) -> NDArray[np.float64]:
+def _to_point_array(points: Iterable[Sequence[float | None]]) -> NDArray[np.float64]:
     given = [[np.nan if place is None else place for place in point] for point in points]
     if any(len(point) != 2 for point in given):
-        raise Refusal(gettext_noop("A place is two numbers: one for each axis."))
+        raise TranslatableError(gettext_noop("A place is two numbers: one for each axis."))
     return np.array(given, dtype=np.float64).reshape(len(given), 2)

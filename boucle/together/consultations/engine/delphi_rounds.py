@@ -1,16 +1,16 @@
-"""All rounds of a Delphi at once, from the lines of its export: what `boucle recompute delphi` prints."""
+"""Compute all rounds of a Delphi from its exported answers, as `boucle recompute delphi` does."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from boucle.together.consultations.engine import delphi, dropout, stability
-from boucle.together.consultations.engine.delphi_terms import Rule
+from boucle.together.consultations.engine.delphi_types import Rule
 
 
 @dataclass(frozen=True)
 class Answer:
-    """One line: `value` in the unit of the scale, None for "no opinion"; `group` "" for none."""
+    """One exported row: `value` in scale units, None for "no opinion"; `group` is "" for none."""
 
     participant: str
     round: int
@@ -20,8 +20,8 @@ class Answer:
 
 
 @dataclass(frozen=True)
-class Asked:
-    """One item in one round, against the latest round before it in which it was asked; None the first time."""
+class ItemResult:
+    """An item in a round, compared with the previous round that asked it; comparisons are None the first time."""
 
     item: delphi.Item
     stability: stability.Stability | None
@@ -30,49 +30,49 @@ class Asked:
 
 @dataclass(frozen=True)
 class Round:
-    items: dict[str, Asked]
-    panel: dropout.Panel | None  # against the round before; None in the first
+    items: dict[str, ItemResult]
+    panel: dropout.PanelChange | None  # compared with the previous round; None in the first
 
 
-Sheet = Mapping[str, Answer]  # participant: what they said of one item in one round
+ItemAnswers = Mapping[str, Answer]  # by participant, for one item in one round
 
 
 def rounds(answers: Iterable[Answer], rule: Rule, seed: int | None = 0) -> dict[int, Round]:
-    """Rounds by number, in rising order, their items by name. Of two answers to one item in one round, the last counts.
+    """Return the rounds in order, with items sorted by name. Of duplicate answers, the last one counts.
 
-    `seed`: as for `delphi.scale`, None for no intervals. Raises Refusal for an answer off the scale.
+    `seed` is as in `delphi.scale`; None skips intervals. Raise TranslatableError for an answer off the scale.
     """
-    sheets: defaultdict[int, defaultdict[str, dict[str, Answer]]] = defaultdict(lambda: defaultdict(dict))
+    by_round: defaultdict[int, defaultdict[str, dict[str, Answer]]] = defaultdict(lambda: defaultdict(dict))
     for answer in answers:
-        sheets[answer.round][answer.item][answer.participant] = answer
-    delphi_rounds: dict[int, Round] = {}
-    latest: dict[str, Sheet] = {}
+        by_round[answer.round][answer.item][answer.participant] = answer
+    results: dict[int, Round] = {}
+    latest: dict[str, ItemAnswers] = {}
     before: set[str] | None = None
-    for number in sorted(sheets):
-        asked = sheets[number]
-        present = {name for sheet in asked.values() for name in sheet}
-        delphi_rounds[number] = Round(
-            items={name: judge(asked[name], latest.get(name), rule, seed) for name in sorted(asked)},
-            panel=None if before is None else dropout.panel(before, present),
+    for number in sorted(by_round):
+        asked = by_round[number]
+        present = {name for item_answers in asked.values() for name in item_answers}
+        results[number] = Round(
+            items={name: _judge_item(asked[name], latest.get(name), rule, seed) for name in sorted(asked)},
+            panel=None if before is None else dropout.compare_panels(before, present),
         )
         latest |= asked
         before = present
-    return delphi_rounds
+    return results
 
 
-def judge(sheet: Sheet, before: Sheet | None, rule: Rule, seed: int | None) -> Asked:
-    names = sorted(sheet)
-    values = [sheet[name].value for name in names]
-    item = delphi.scale(values, rule, [sheet[name].group for name in names], seed)
+def _judge_item(item_answers: ItemAnswers, before: ItemAnswers | None, rule: Rule, seed: int | None) -> ItemResult:
+    names = sorted(item_answers)
+    values = [item_answers[name].value for name in names]
+    item = delphi.scale(values, rule, [item_answers[name].group for name in names], seed)
     if before is None:
-        return Asked(item, None, None)
-    first, second = said(before), said(sheet)
-    return Asked(
+        return ItemResult(item, None, None)
+    first, second = _get_values(before), _get_values(item_answers)
+    return ItemResult(
         item=item,
         stability=stability.stability(first, second, rule),
         dropout=dropout.dropout(first, second, rule.quantile, rule.minimum_cell),
     )
 
 
-def said(sheet: Sheet) -> dict[str, float | None]:
-    return {name: answer.value for name, answer in sheet.items()}
+def _get_values(item_answers: ItemAnswers) -> dict[str, float | None]:
+    return {name: answer.value for name, answer in item_answers.items()}

@@ -32,7 +32,7 @@ from math import inf
 from typing import Any
 
 from boucle.together.consultations.engine import quantiles
-from boucle.together.consultations.engine.delphi_terms import (
+from boucle.together.consultations.engine.delphi_types import (
     RAND_SCALE,
     Consensus,
     Rule,
@@ -41,146 +41,148 @@ from boucle.together.consultations.engine.delphi_terms import (
     Stop,
     Verdict,
 )
-from boucle.together.consultations.engine.rule_reading import Reader
-from boucle.together.consultations.engine.sentences import Refusal, gettext_noop
+from boucle.together.consultations.engine.errors import TranslatableError, gettext_noop
+from boucle.together.consultations.engine.rule_parser import ObjectParser
 
-MARKS_AT_MOST = 1001  # of a scale: a distribution is looked at by people
-SPAN_OF_WHOLE_MARKS = 20
-WEIGHTS = ("quadratic", "linear")
+MAX_SCALE_POINTS = 1001  # a distribution must stay readable
+MAX_INTEGER_SPAN = 20
+KAPPA_WEIGHTS = ("quadratic", "linear")
 Range = tuple[float, float]
 
 
 def parse(written: Any) -> Rule:
-    """The rule of a JSON object. Raises Refusal, a ValueError whose sentence names the key that is wrong."""
+    """Parse a JSON object. Raise TranslatableError, a ValueError, naming the invalid key."""
     if not isinstance(written, Mapping):
-        raise Refusal(gettext_noop("The rule is a JSON object: names and values between braces."))
-    reader = Reader(written)
-    scale = reader.range("scale")
+        raise TranslatableError(gettext_noop("The rule is a JSON object: names and values between braces."))
+    reader = ObjectParser(written)
+    scale = reader.get_range("scale")
     rule = Rule(
         scale=scale,
-        step=step(reader, scale),
-        quantile=quantiles.check(reader.take("quantile", "linear")),
-        median_at_least=only(reader, "agreement", "median_at_least", *scale),
-        median_at_most=only(reader, "disagreement", "median_at_most", *scale),
-        consensus=consensus(reader),
-        seventy_fifteen=seventy_fifteen(reader, scale),
-        ipras=reader.flag("ipras"),
-        coefficient_at_most=only(reader, "coefficient_of_variation", "at_most", 0, inf),
+        step=_parse_step(reader, scale),
+        quantile=quantiles.validate_method(reader.get_value("quantile", "linear")),
+        median_at_least=_parse_single_threshold(reader, "agreement", "median_at_least", *scale),
+        median_at_most=_parse_single_threshold(reader, "disagreement", "median_at_most", *scale),
+        consensus=_parse_consensus(reader),
+        seventy_fifteen=_parse_seventy_fifteen(reader, scale),
+        ipras=reader.get_bool("ipras"),
+        coefficient_at_most=_parse_single_threshold(reader, "coefficient_of_variation", "at_most", 0, inf),
         choice_share_at_least=reader.number("choice_share_at_least", 0.66, 0, 1),
-        minimum_answers=reader.whole("minimum_answers", 2),
-        minimum_cell=reader.whole("minimum_cell", 5),
-        stability=stability(reader),
-        stop=stop(reader),
-        drop=drop(reader),
+        minimum_answers=reader.get_positive_int("minimum_answers", 2),
+        minimum_cell=reader.get_positive_int("minimum_cell", 5),
+        stability=_parse_stability(reader),
+        stop=_parse_stop(reader),
+        drop=_parse_drop(reader),
     )
     reader.close()
-    check_together(reader, rule)
+    _check_consistency(reader, rule)
     return rule
 
 
-def step(reader: Reader, scale: Range) -> float:
+def _parse_step(reader: ObjectParser, scale: Range) -> float:
     span = scale[1] - scale[0]
-    usual = 1.0 if span <= SPAN_OF_WHOLE_MARKS and span == round(span) else span / 10
-    step = reader.number("step", usual)
-    if not 0 < step <= span or span / step > MARKS_AT_MOST - 1 or abs(span / step - round(span / step)) > 1e-9:
-        sentence = gettext_noop("“%(key)s” cuts the scale into equal steps: a whole number of them, %(most)s at most.")
-        reader.refuse("step", sentence, most=MARKS_AT_MOST - 1)
+    default = 1.0 if span <= MAX_INTEGER_SPAN and span == round(span) else span / 10
+    step = reader.number("step", default)
+    if not 0 < step <= span or span / step > MAX_SCALE_POINTS - 1 or abs(span / step - round(span / step)) > 1e-9:
+        message = gettext_noop("“%(key)s” cuts the scale into equal steps: a whole number of them, %(most)s at most.")
+        reader.fail("step", message, most=MAX_SCALE_POINTS - 1)
     return step
 
 
-def only(reader: Reader, name: str, key: str, low: float, high: float) -> float | None:
-    """The value of a key that holds an object with one key of its own; None where it is not stated."""
-    part = reader.part(name)
-    if not reader.states(name):
+def _parse_single_threshold(reader: ObjectParser, name: str, key: str, low: float, high: float) -> float | None:
+    """Return the number in a one-key object such as `{"at_most": x}`, or None if the object is absent."""
+    part = reader.get_object(name)
+    if not reader.has(name):
         return None
-    value = part.optional(key, low, high)
+    value = part.get_optional_number(key, low, high)
     part.close()
     if value is None:
-        part.refuse(key, gettext_noop("“%(key)s” is missing."))
+        part.fail(key, gettext_noop("“%(key)s” is missing."))
     return value
 
 
-def consensus(reader: Reader) -> Consensus:
-    part = reader.part("consensus")
-    found = Consensus(
-        iqr_at_most=part.optional("iqr_at_most", 0),
-        sd_at_most=part.optional("sd_at_most", 0),
-        share_at_least=part.optional("share_at_least", 0, 1),
+def _parse_consensus(reader: ObjectParser) -> Consensus:
+    part = reader.get_object("consensus")
+    parsed = Consensus(
+        iqr_at_most=part.get_optional_number("iqr_at_most", 0),
+        sd_at_most=part.get_optional_number("sd_at_most", 0),
+        share_at_least=part.get_optional_number("share_at_least", 0, 1),
     )
     part.close()
-    return found
+    return parsed
 
 
-def seventy_fifteen(reader: Reader, scale: Range) -> SeventyFifteen | None:
-    part = reader.part("seventy_fifteen")
-    if not reader.states("seventy_fifteen"):
+def _parse_seventy_fifteen(reader: ObjectParser, scale: Range) -> SeventyFifteen | None:
+    part = reader.get_object("seventy_fifteen")
+    if not reader.has("seventy_fifteen"):
         return None
-    found = SeventyFifteen(
+    parsed = SeventyFifteen(
         in_at_least=part.number("in_at_least", 0.70, 0, 1),
         out_below=part.number("out_below", 0.15, 0, 1),
-        high=band(part, "high", (7.0, 9.0), scale),
-        low=band(part, "low", (1.0, 3.0), scale),
+        high=_parse_band(part, "high", (7.0, 9.0), scale),
+        low=_parse_band(part, "low", (1.0, 3.0), scale),
     )
     part.close()
-    if found.high[0] <= found.low[1]:
-        part.refuse("high", gettext_noop("“%(key)s” is wholly above “low”."))
-    if found.in_at_least < found.out_below:
-        part.refuse("in_at_least", gettext_noop("“%(key)s” is not less than “out_below”."))
-    return found
+    if parsed.high[0] <= parsed.low[1]:
+        part.fail("high", gettext_noop("“%(key)s” is wholly above “low”."))
+    if parsed.in_at_least < parsed.out_below:
+        part.fail("in_at_least", gettext_noop("“%(key)s” is not less than “out_below”."))
+    return parsed
 
 
-def band(part: Reader, name: str, usual: Range, scale: Range) -> Range:
-    if not part.states(name) and scale == RAND_SCALE:
-        part.take(name)
-        return usual
-    low, high = part.range(name)
+def _parse_band(part: ObjectParser, name: str, default: Range, scale: Range) -> Range:
+    if not part.has(name) and scale == RAND_SCALE:
+        part.get_value(name)
+        return default
+    low, high = part.get_range(name)
     if low < scale[0] or high > scale[1]:
-        part.refuse(name, gettext_noop("“%(key)s” leaves the scale."))
+        part.fail(name, gettext_noop("“%(key)s” leaves the scale."))
     return low, high
 
 
-def stability(reader: Reader) -> Stability:
-    part = reader.part("stability")
-    found = Stability(
-        histogram_below=part.optional("histogram_below", 0, 1),
-        kappa_at_least=part.optional("kappa_at_least", -1, 1),
-        coefficient_change_at_most=part.optional("coefficient_change_at_most", 0),
-        kappa_weights=part.among("kappa_weights", WEIGHTS, WEIGHTS[0]),
+def _parse_stability(reader: ObjectParser) -> Stability:
+    part = reader.get_object("stability")
+    parsed = Stability(
+        histogram_below=part.get_optional_number("histogram_below", 0, 1),
+        kappa_at_least=part.get_optional_number("kappa_at_least", -1, 1),
+        coefficient_change_at_most=part.get_optional_number("coefficient_change_at_most", 0),
+        kappa_weights=part.get_choice("kappa_weights", KAPPA_WEIGHTS, KAPPA_WEIGHTS[0]),
     )
     part.close()
-    thresholds = (found.histogram_below, found.kappa_at_least, found.coefficient_change_at_most)
+    thresholds = (parsed.histogram_below, parsed.kappa_at_least, parsed.coefficient_change_at_most)
     return (
-        found
+        parsed
         if any(threshold is not None for threshold in thresholds)
-        else Stability(kappa_weights=found.kappa_weights)
+        else Stability(kappa_weights=parsed.kappa_weights)
     )
 
 
-def stop(reader: Reader) -> Stop:
-    part = reader.part("stop")
-    most = part.whole("rounds_at_most", 3) if part.states("rounds_at_most") else part.take("rounds_at_most")
-    found = Stop(rounds_at_most=most, when_stable=part.flag("when_stable"))
+def _parse_stop(reader: ObjectParser) -> Stop:
+    part = reader.get_object("stop")
+    max_rounds = (
+        part.get_positive_int("rounds_at_most", 3) if part.has("rounds_at_most") else part.get_value("rounds_at_most")
+    )
+    parsed = Stop(rounds_at_most=max_rounds, when_stable=part.get_bool("when_stable"))
     part.close()
-    return found if found != Stop(None) else Stop()
+    return parsed if parsed != Stop(None) else Stop()
 
 
-def drop(reader: Reader) -> frozenset[Verdict]:
-    names = reader.take("drop", [Verdict.AGREED, Verdict.REJECTED])
+def _parse_drop(reader: ObjectParser) -> frozenset[Verdict]:
+    names = reader.get_value("drop", [Verdict.AGREED, Verdict.REJECTED])
     known = {str(verdict) for verdict in Verdict}
     if not isinstance(names, list) or not all(isinstance(name, str) and name in known for name in names):
-        sentence = gettext_noop("“%(key)s” is a list of verdicts: %(known)s.")
-        reader.refuse("drop", sentence, known=", ".join(Verdict))
+        message = gettext_noop("“%(key)s” is a list of verdicts: %(known)s.")
+        reader.fail("drop", message, known=", ".join(Verdict))
     return frozenset(Verdict(name) for name in names)
 
 
-def check_together(reader: Reader, rule: Rule) -> None:
-    """What no key shows alone."""
+def _check_consistency(reader: ObjectParser, rule: Rule) -> None:
+    """Check the constraints that involve several keys."""
     if rule.ipras and rule.scale != RAND_SCALE:
-        reader.refuse("ipras", gettext_noop("“%(key)s” holds on the scale [1, 9] only."))
+        reader.fail("ipras", gettext_noop("“%(key)s” holds on the scale [1, 9] only."))
     low, high = rule.median_at_most, rule.median_at_least
     if low is not None and high is not None and low >= high:
-        sentence = gettext_noop("“%(key)s” is less than “agreement.median_at_least”.")
-        reader.refuse("disagreement.median_at_most", sentence)
-    if not (rule.states_consensus or reader.states("choice_share_at_least")):
-        sentence = gettext_noop("“%(key)s” is missing: the condition under which people agree, as in “iqr_at_most”: 3.")
-        reader.refuse("consensus", sentence)
+        message = gettext_noop("“%(key)s” is less than “agreement.median_at_least”.")
+        reader.fail("disagreement.median_at_most", message)
+    if not (rule.has_consensus_condition or reader.has("choice_share_at_least")):
+        message = gettext_noop("“%(key)s” is missing: the condition under which people agree, as in “iqr_at_most”: 3.")
+        reader.fail("consensus", message)

@@ -1,36 +1,36 @@
-"""The rule applied to figures: the verdict on an item, what leaves the next round, when rounds end.
+"""Apply a rule to statistics: an item's verdict, whether it is settled, and when rounds end.
 
-A verdict speaks of consensus alone. Whether opinions have ceased to move is `stability`, who left is `dropout`.
+A verdict concerns consensus only; see `stability` and `dropout` for the rest.
 """
 
 from collections.abc import Collection, Iterator
 from enum import StrEnum
 
 from boucle.together.consultations.engine.delphi_summary import TOLERANCE, Summary
-from boucle.together.consultations.engine.delphi_terms import Rule, SeventyFifteen, Verdict
+from boucle.together.consultations.engine.delphi_types import Rule, SeventyFifteen, Verdict
 
 
 class Ending(StrEnum):
-    """Why there is no next round. Codes are stable."""
+    """Why there is no next round. Values are stable."""
 
     SETTLED = "settled"  # no item is left to ask
-    STABLE = "stable"  # the rule stops when every open item is
-    ROUNDS = "rounds"  # the rule's greatest number of rounds
+    STABLE = "stable"  # every unsettled item is stable
+    ROUNDS = "rounds"  # maximum number of rounds reached
 
 
-def verdict(stats: Summary, rule: Rule) -> Verdict:
-    """Total: every summary has one. "too_few" comes before all else."""
+def compute_verdict(stats: Summary, rule: Rule) -> Verdict:
+    """Return the verdict; "too_few" takes precedence."""
     if stats.n < max(1, rule.minimum_answers):
         return Verdict.TOO_FEW
-    if not (rule.states_consensus and all(consensus_conditions(stats, rule))):
+    if not (rule.has_consensus_condition and all(_consensus_conditions(stats, rule))):
         return Verdict.NO_CONSENSUS
-    if is_met(agreement_conditions(stats, rule)):
+    if _is_met(_agreement_conditions(stats, rule)):
         return Verdict.AGREED
-    return Verdict.REJECTED if is_met(disagreement_conditions(stats, rule)) else Verdict.UNDECIDED
+    return Verdict.REJECTED if _is_met(_disagreement_conditions(stats, rule)) else Verdict.UNDECIDED
 
 
-def choice_verdict(n: int, share: float | None, is_tied: bool, rule: Rule) -> Verdict:
-    """Of a choice among options: agreed when one option, and no other, has the share that the rule asks for."""
+def compute_choice_verdict(n: int, share: float | None, is_tied: bool, rule: Rule) -> Verdict:
+    """Return "agreed" if exactly one leading option reaches the rule's share."""
     if n < max(1, rule.minimum_answers) or share is None:
         return Verdict.TOO_FEW
     is_agreed = not is_tied and at_least(share, rule.choice_share_at_least)
@@ -38,24 +38,24 @@ def choice_verdict(n: int, share: float | None, is_tied: bool, rule: Rule) -> Ve
 
 
 def is_settled(found: Verdict, rule: Rule) -> bool:
-    """Whether the item leaves the next round."""
+    """Return whether an item with this verdict is dropped from the next round."""
     return found in rule.drop
 
 
 def ending(rounds_done: int, open_items_stable: Collection[bool | None], rule: Rule) -> Ending | None:
-    """Why the Delphi stops after `rounds_done` rounds; None: it goes on.
+    """Return why the Delphi stops after `rounds_done` rounds, or None if it continues.
 
-    `open_items_stable`: for each item that is not settled, whether its answers are stable; None: not known yet.
+    `open_items_stable` holds the stability of each unsettled item, None if not yet known.
     """
     if rounds_done and not open_items_stable:
         return Ending.SETTLED
     if rule.stop.when_stable and all(open_items_stable) and open_items_stable:
         return Ending.STABLE
-    most = rule.stop.rounds_at_most
-    return Ending.ROUNDS if most is not None and rounds_done >= most else None
+    max_rounds = rule.stop.rounds_at_most
+    return Ending.ROUNDS if max_rounds is not None and rounds_done >= max_rounds else None
 
 
-def consensus_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
+def _consensus_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
     consensus = rule.consensus
     yield at_most(stats.iqr, consensus.iqr_at_most)
     yield at_most(stats.sd, consensus.sd_at_most)
@@ -64,39 +64,39 @@ def consensus_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
     if rule.ipras:
         yield stats.is_ipras_disagreement is False
     if rule.seventy_fifteen:
-        yield is_in(stats, rule.seventy_fifteen) or is_out(stats, rule.seventy_fifteen)
+        yield _is_in(stats, rule.seventy_fifteen) or _is_out(stats, rule.seventy_fifteen)
 
 
-def agreement_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
+def _agreement_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
     if rule.median_at_least is not None:
         yield at_least(stats.median, rule.median_at_least)
     if rule.seventy_fifteen:
-        yield is_in(stats, rule.seventy_fifteen)
+        yield _is_in(stats, rule.seventy_fifteen)
 
 
-def disagreement_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
+def _disagreement_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
     if rule.median_at_most is not None:
         yield at_most(stats.median, rule.median_at_most)
     if rule.seventy_fifteen:
-        yield is_out(stats, rule.seventy_fifteen)
+        yield _is_out(stats, rule.seventy_fifteen)
 
 
-def is_met(conditions: Iterator[bool]) -> bool:
-    """A side for which the rule states nothing is never taken."""
+def _is_met(conditions: Iterator[bool]) -> bool:
+    """Return whether there is at least one condition and all hold."""
     found = list(conditions)
     return bool(found) and all(found)
 
 
-def is_in(stats: Summary, asked: SeventyFifteen) -> bool:
-    return at_least(stats.high_share, asked.in_at_least) and is_below(stats.low_share, asked.out_below)
+def _is_in(stats: Summary, bands: SeventyFifteen) -> bool:
+    return at_least(stats.high_share, bands.in_at_least) and is_below(stats.low_share, bands.out_below)
 
 
-def is_out(stats: Summary, asked: SeventyFifteen) -> bool:
-    return at_least(stats.low_share, asked.in_at_least) and is_below(stats.high_share, asked.out_below)
+def _is_out(stats: Summary, bands: SeventyFifteen) -> bool:
+    return at_least(stats.low_share, bands.in_at_least) and is_below(stats.high_share, bands.out_below)
 
 
 def at_least(value: float | None, threshold: float | None) -> bool:
-    """No threshold is always met; a figure that is not defined meets none."""
+    """An unset threshold is always met; an undefined value meets no other."""
     return threshold is None or (value is not None and value >= threshold - TOLERANCE)
 
 

@@ -1,4 +1,4 @@
-"""Who left between two rounds, and whether they thought otherwise: departures of dissenters look like agreement."""
+"""Compare dropouts with those who stayed: dissenters leaving can look like growing agreement."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -6,63 +6,63 @@ from dataclasses import dataclass
 import numpy as np
 
 from boucle.together.consultations.engine import quantiles
-from boucle.together.consultations.engine.quantiles import Given
-from boucle.together.consultations.engine.stability import Said
+from boucle.together.consultations.engine.quantiles import SortedOpinions
+from boucle.together.consultations.engine.stability import AnswersByParticipant
 
 
 @dataclass(frozen=True)
-class Part:
-    """Figures of the previous round. `median` and `dissenting` are None where nobody is counted, or where hidden."""
+class Cohort:
+    """Previous-round statistics of a cohort; `median` and `dissenting` are None if it is empty or hidden."""
 
     n: int  # people who had an opinion in the previous round
     median: float | None
-    dissenting: int | None  # of them, outside the interquartile range of all
+    dissenting: int | None  # outside the overall interquartile range
 
 
 @dataclass(frozen=True)
 class Dropout:
-    stayers: Part
-    leavers: Part
-    difference: float | None  # median of leavers minus median of stayers, in the unit of the scale
-    is_hidden: bool  # some, but fewer than the minimum, left or stayed
+    stayers: Cohort
+    leavers: Cohort
+    difference: float | None  # leavers' median minus stayers', in scale units
+    is_hidden: bool  # a cohort is non-empty but under the minimum
 
 
 @dataclass(frozen=True)
-class Panel:
-    """Of a whole round: who answered anything, against the round before."""
+class PanelChange:
+    """Change in a round's respondents since the previous round."""
 
     stayed: int
     left: int
     joined: int
 
 
-def panel(before: Iterable[str], after: Iterable[str]) -> Panel:
+def compare_panels(before: Iterable[str], after: Iterable[str]) -> PanelChange:
     first, second = set(before), set(after)
-    return Panel(stayed=len(first & second), left=len(first - second), joined=len(second - first))
+    return PanelChange(stayed=len(first & second), left=len(first - second), joined=len(second - first))
 
 
-def dropout(before: Said, after: Said, method: str, minimum_cell: int = 1) -> Dropout:
-    """Those who answered the item in both rounds against those who answered it in the first only.
+def dropout(before: AnswersByParticipant, after: AnswersByParticipant, method: str, minimum_cell: int = 1) -> Dropout:
+    """Compare those who answered the item in both rounds with those who answered it in the first only.
 
-    To say "no opinion" in the second round is to stay. `method` names the quantiles. With fewer than `minimum_cell`
-    leavers or stayers, what either thought is hidden; a facilitator, who sees answers, asks with 1.
+    "No opinion" in the second round counts as staying. `method` is the quantile method. If either cohort is under
+    `minimum_cell`, both cohorts' opinions are hidden; pass 1 for a facilitator, who can see the answers.
     """
-    stayed = quantiles.given(value for name, value in before.items() if name in after)
-    left = quantiles.given(value for name, value in before.items() if name not in after)
+    stayed = quantiles.sort_opinions(value for name, value in before.items() if name in after)
+    left = quantiles.sort_opinions(value for name, value in before.items() if name not in after)
     is_hidden = any(0 < len(part) < minimum_cell for part in (stayed, left))
     bounds = quantiles.quartiles(np.concatenate((stayed, left)), method)
-    stayers, leavers = (part(each, bounds, method, is_hidden) for each in (stayed, left))
-    known = stayers.median is not None and leavers.median is not None
+    stayers, leavers = (_summarize_cohort(each, bounds, method, is_hidden) for each in (stayed, left))
+    has_medians = stayers.median is not None and leavers.median is not None
     return Dropout(
         stayers=stayers,
         leavers=leavers,
-        difference=leavers.median - stayers.median if known else None,  # type: ignore[operator]  # `known` says so
+        difference=leavers.median - stayers.median if has_medians else None,  # type: ignore[operator]  # both medians checked above
         is_hidden=is_hidden,
     )
 
 
-def part(opinions: Given, bounds: quantiles.Quartiles, method: str, is_hidden: bool) -> Part:
+def _summarize_cohort(opinions: SortedOpinions, bounds: quantiles.Quartiles, method: str, is_hidden: bool) -> Cohort:
     if is_hidden or not len(opinions) or bounds.q1 is None or bounds.q3 is None:
-        return Part(len(opinions), None, None)
-    outside = int(((opinions < bounds.q1) | (opinions > bounds.q3)).sum())
-    return Part(len(opinions), quantiles.quartiles(opinions, method).median, outside)
+        return Cohort(len(opinions), None, None)
+    dissenting = int(((opinions < bounds.q1) | (opinions > bounds.q3)).sum())
+    return Cohort(len(opinions), quantiles.quartiles(opinions, method).median, dissenting)

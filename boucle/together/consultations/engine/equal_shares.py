@@ -1,20 +1,18 @@
-"""The method of equal shares: every voter holds the same share of the budget and pays, with the others who want it, for
-what they want (Peters, Pierczyński, Skowron, Proportional Participatory Budgeting with Additive Utilities, NeurIPS
-2021).
+"""Method of Equal Shares: each voter gets an equal share of the budget, and supporters jointly pay for projects.
 
-A project is affordable at `rho` when its supporters pay its cost, each min(what they have left, rho × its worth to
-them). The affordable project of least rho is funded and paid for; then again, until none is affordable. Worth of a
-project to a voter: what the ballot gives it (1, or points), by `satisfaction` `number`; times its cost by `cost`, so
-that a supporter's satisfaction is the money spent on what they wanted. Points below zero count as none.
+Source: Peters, Pierczyński, Skowron, Proportional Participatory Budgeting with Additive Utilities, NeurIPS 2021.
 
-Completion. Equal shares leave money that no group holds together. (1) Everybody's share is raised, step by step, and
-the whole count done again, until no project fits in what is left, or more than the budget would be spent: then the
-count before holds. `step` is in whole units of money for each voter; 1 is the field's *add1*; by default a hundredth
-of the first share, at least one unit, so that it is add1 wherever the share is 100 or less. No share is raised above
-ten times the first one. (2) What is left then goes to the most voted projects that fit (city greedy).
+A project is affordable at `rho` if its supporters cover its cost, each paying min(balance, rho × utility). The
+affordable project with the lowest rho is funded, until none is left. Utility is the ballot's points (`satisfaction`
+`number`) or points × cost (`cost`). Negative points count as zero.
 
-Ties. Two rho equal to nine significant digits are tied, and the order of `allocation` decides. Money is paid in
-floating point: a group that holds all but a billionth of a cost can pay it.
+Completion: (1) Shares are raised by `step` and the count is rerun, until no project fits the remainder or the budget is
+exceeded, in which case the previous count stands. `step` is in whole currency units per voter; 1 is *add1*. It defaults
+to 1% of the initial share, at least 1. Shares never exceed ten times the initial one. (2) The remainder goes to the
+most voted projects that fit (city greedy).
+
+Ties: two rho equal to nine significant digits are tied, and the order of `allocation` decides. Payments are floating
+point, with a relative tolerance of 1e-9.
 """
 
 from collections.abc import Iterator
@@ -22,7 +20,7 @@ from collections.abc import Iterator
 from boucle.together.consultations.engine import allocation, payments
 
 SATISFACTIONS = (payments.COST, payments.NUMBER)
-MOST_RAISED = 10  # times the first share
+MAX_SHARE_FACTOR = 10  # times the initial share
 
 
 def allocate(
@@ -33,60 +31,69 @@ def allocate(
     completes: bool = True,
     fills: bool = True,
 ) -> allocation.Allocation:
-    """Winners, each with who paid how much. `step`: see above. Without `completes`, what is left stays unspent; without
-    `fills`, shares are raised from a whole number of steps, and nothing is funded with what is left after that."""
+    """Allocate the budget by equal shares; see the module docstring for `step`.
+
+    Without `completes`, the remainder stays unspent. Without `fills`, the initial share is rounded down to a multiple
+    of `step` and there is no final greedy pass.
+    """
     if satisfaction not in SATISFACTIONS:
         raise ValueError(f"no such satisfaction: {satisfaction}")
     if step is not None and step < 1:
         raise ValueError("a step is at least one unit of money")
-    count = payments.Count(asked, satisfaction)
-    first = share(asked) if fills or step is None else share(asked) // step * step
-    purse = raised(count, step, first) if completes else payments.shared(count, share(asked))
-    funded = {payment.at: paid(asked, payment, before) for payment, before in with_left(asked, purse)}
+    count = payments.SharesProblem(asked, satisfaction)
+    first = _compute_initial_share(asked) if fills or step is None else _compute_initial_share(asked) // step * step
+    state = raise_shares(count, step, first) if completes else payments.run_count(count, _compute_initial_share(asked))
+    funded = {
+        payment.at: _explain_funded(asked, payment, before) for payment, before in _with_remaining_budget(asked, state)
+    }
     if completes and fills:
-        return allocation.allocation(
-            asked, allocation.fill(asked, funded, asked.budget - purse.spent, code=allocation.COMPLETED)
+        return allocation.build_allocation(
+            asked, allocation.fund_in_order(asked, funded, asked.budget - state.spent, code=allocation.COMPLETED)
         )
-    return allocation.allocation(asked, {**funded, **unpaid(count, purse)})
+    return allocation.build_allocation(asked, {**funded, **_explain_unfunded(count, state)})
 
 
-def share(asked: allocation.Problem) -> float:
+def _compute_initial_share(asked: allocation.Problem) -> float:
     voters = asked.given.shape[0]
     return asked.budget / voters if voters else 0.0
 
 
-def raised(count: payments.Count, step: int | None = None, first: float | None = None) -> payments.Purse:
-    """The last count within the budget while the share of each voter is raised, from an equal one by default."""
-    first = share(count.asked) if first is None else first
+def raise_shares(
+    count: payments.SharesProblem, step: int | None = None, first: float | None = None
+) -> payments.CountState:
+    """Raise each voter's share step by step and return the last count that stays within the budget."""
+    first = _compute_initial_share(count.asked) if first is None else first
     step = step or max(1, -int(-first // 100))
-    certain = payments.Certain(count)
-    kept = payments.shared(count, first, certain)
+    certain = payments.FundedPrefix(count)
+    best = payments.run_count(count, first, certain)
     raises = 0
-    while raised_on(count, kept) and first + (raises + 1) * step <= MOST_RAISED * first:
+    while _can_fund_more(count, best) and first + (raises + 1) * step <= MAX_SHARE_FACTOR * first:
         raises += 1
-        purse = payments.shared(count, first + raises * step, certain)
-        if purse.spent > count.asked.budget:
+        state = payments.run_count(count, first + raises * step, certain)
+        if state.spent > count.asked.budget:
             break
-        kept = purse
-    return kept
+        best = state
+    return best
 
 
-def raised_on(count: payments.Count, purse: payments.Purse) -> bool:
-    """Is there a project that would still fit in what is left?"""
-    left = count.asked.budget - purse.spent
-    out = purse.blocked.union(payment.at for payment in purse.payments)
-    return any(at not in out and count.asked.costs[at] <= left for at in count.supporters)
+def _can_fund_more(count: payments.SharesProblem, state: payments.CountState) -> bool:
+    """Return whether an unfunded project still fits in the remaining budget."""
+    left = count.asked.budget - state.spent
+    excluded = state.blocked.union(payment.at for payment in state.payments)
+    return any(index not in excluded and count.asked.costs[index] <= left for index in count.supporters)
 
 
-def with_left(asked: allocation.Problem, purse: payments.Purse) -> Iterator[tuple[payments.Payment, int]]:
+def _with_remaining_budget(
+    asked: allocation.Problem, state: payments.CountState
+) -> Iterator[tuple[payments.Payment, int]]:
     left = asked.budget
-    for payment in purse.payments:
+    for payment in state.payments:
         yield payment, left
         left -= asked.costs[payment.at]
 
 
-def paid(asked: allocation.Problem, payment: payments.Payment, left: int) -> allocation.Reason:
-    return asked.reason(
+def _explain_funded(asked: allocation.Problem, payment: payments.Payment, left: int) -> allocation.Reason:
+    return asked.build_reason(
         payment.at,
         allocation.FUNDED,
         left_before=left,
@@ -95,21 +102,23 @@ def paid(asked: allocation.Problem, payment: payments.Payment, left: int) -> all
     )
 
 
-def unpaid(count: payments.Count, purse: payments.Purse) -> dict[int, allocation.Reason]:
-    """Why each of the others is not funded, where nothing completes the count."""
-    problem, funded = count.asked, {payment.at for payment in purse.payments}
+def _explain_unfunded(count: payments.SharesProblem, state: payments.CountState) -> dict[int, allocation.Reason]:
+    """Return the reason for each unfunded project when there is no greedy completion."""
+    problem, funded = count.asked, {payment.at for payment in state.payments}
     reasons = {}
-    for at in problem.order:
-        if at in funded:
+    for index in problem.order:
+        if index in funded:
             continue
-        aside = allocation.set_aside(problem, at)
-        if aside is None and (rivals := problem.against[at] & funded):
-            first = next(payment.at for payment in purse.payments if payment.at in rivals)
-            aside = problem.reason(at, allocation.INCOMPATIBLE, because=problem.ids[first])
-        reasons[at] = aside or short(count, purse, at)
+        exclusion = allocation.find_exclusion(problem, index)
+        if exclusion is None and (rivals := problem.conflicts[index] & funded):
+            first = next(payment.at for payment in state.payments if payment.at in rivals)
+            exclusion = problem.build_reason(index, allocation.INCOMPATIBLE, because=problem.ids[first])
+        reasons[index] = exclusion or _explain_shortfall(count, state, index)
     return reasons
 
 
-def short(count: payments.Count, purse: payments.Purse, at: int) -> allocation.Reason:
-    have = float(purse.left[count.supporters[at].who].sum())
-    return count.asked.reason(at, allocation.SHORT, left_before=count.asked.budget - purse.spent, supporters_have=have)
+def _explain_shortfall(count: payments.SharesProblem, state: payments.CountState, index: int) -> allocation.Reason:
+    balance = float(state.left[count.supporters[index].who].sum())
+    return count.asked.build_reason(
+        index, allocation.SHORT, left_before=count.asked.budget - state.spent, supporters_have=balance
+    )

@@ -1,7 +1,6 @@
-"""The map of opinions: who stands where, which groups there are, how sure that is; or why there are none to show.
+"""Opinion map: participants' positions, their groups and the groups' stability, or why there are none.
 
-The same votes always give the same map: people stand in the order of their ids, never of their votes; every draw has
-a seed.
+Deterministic: participants are ordered by id, and all sampling is seeded.
 """
 
 import dataclasses
@@ -12,99 +11,101 @@ import numpy as np
 import threadpoolctl
 from numpy.typing import NDArray
 
-from boucle.together.consultations.engine import clusters, plane, resamples
+from boucle.together.consultations.engine import bootstrap, clusters, pca
 from boucle.together.consultations.engine.votes import Votes
 
 
 class Why(StrEnum):
     """Why there are no groups."""
 
-    FEW_PEOPLE = "few-people"  # not two groups of the smallest size among those who voted enough
-    SAME_VOTES = "same-votes"  # nobody differs from anybody
-    SMALL_GROUPS = "small-groups"  # a few stand apart, too few to be shown
-    NOT_APART = "not-apart"  # one cloud: groups would be cut through it
-    NOT_STABLE = "not-stable"  # other people like these would give other groups
+    FEW_PEOPLE = "few-people"  # too few eligible voters for two groups of the minimum size
+    SAME_VOTES = "same-votes"  # everybody voted alike
+    SMALL_GROUPS = "small-groups"  # those who differ are too few to show
+    NOT_APART = "not-apart"  # a single cloud: any split would be arbitrary
+    NOT_STABLE = "not-stable"  # resampling gives different groups
 
 
 @dataclass(frozen=True)
 class Limits:
-    """What the map asks for; the defaults hold for every consultation."""
+    """Thresholds of the map; every consultation uses the defaults."""
 
-    votes: int = 7  # cast to be on the map, or as many as there are statements
-    smallest: int = 3  # people in a group: two could each know the other's votes
+    votes: int = 7  # needed to be on the map, capped at the number of statements
+    smallest: int = 3  # group size: two people could infer each other's votes
     most: int = 5  # groups
-    people_each: int = 12  # for each group beyond two
-    margin: float = 0.05  # silhouettes nearer than this say the same: the fewer groups stand
+    people_each: int = 12  # needed for each group beyond two
+    margin: float = 0.05  # silhouettes this close are equivalent: fewer groups win
     silhouette: float = 0.25  # Kaufman & Rousseeuw (1990): under it, no substantial structure
-    stability: float = 0.6  # random votes of 20 people stay under 0.5, of more people lower; see recompute-opinions.md
-    sample: int = 500  # people whose distances are all measured, and who are drawn from
-    resamples: int = 60  # 0: stability is not measured, nor asked for
-    redrawn: int = 12_500  # people in all resamples together: where many are drawn at once, fewer times tell as much
+    stability: float = 0.6  # random votes of 20 or more people stay under 0.5; see recompute-opinions.md
+    sample: int = 500  # people used for pairwise distances and resampling
+    resamples: int = 60  # 0: stability is neither measured nor required
+    redrawn: int = 12_500  # cap on people across all resamples: large samples need fewer
     seed: int = 0
 
 
 @dataclass(frozen=True)
 class Map:
-    """`people`: rows of the votes that are on the map; `places` (people, 2) and `labels` (people) go with them.
+    """`people` holds the vote matrix rows that are on the map; `places` (people, 2) and `labels` align with it.
 
-    Without groups `count` is 0, `labels` are all -1 and `why` says why; what was measured before that stands.
+    Without groups, `count` is 0, `labels` are -1 and `why` gives the reason; measures already computed remain set.
     """
 
     people: NDArray[np.int64]
-    axes: plane.Plane
+    axes: pca.Components
     places: NDArray[np.float64]
     labels: NDArray[np.int64]
     count: int = 0
     silhouette: float | None = None
-    stability: resamples.Stability | None = None
+    stability: bootstrap.Stability | None = None
     why: Why | None = None
 
     def all_labels(self, participants: int) -> NDArray[np.int64]:
-        """For every row of the votes: its group, or -1."""
+        """Return the group of every row of the vote matrix, or -1."""
         labels = np.full(participants, -1, np.int64)
         labels[self.people] = self.labels
         return labels
 
 
 def chart(votes: Votes, limits: Limits | None = None) -> Map:
-    """The map of these votes, whatever they are. Its time grows with people × statements², for the axes."""
-    # Several threads add numbers up in an order that changes, and cost more than they bring at these sizes.
+    """Compute the opinion map. The PCA takes time proportional to people × statements²."""
+    # Threads would sum in a varying order, and are slower at these sizes.
     with threadpoolctl.threadpool_limits(limits=1):
-        return drawn(votes, limits or Limits())
+        return _compute_map(votes, limits or Limits())
 
 
-def drawn(votes: Votes, limits: Limits) -> Map:
-    people = admitted(votes, limits)
+def _compute_map(votes: Votes, limits: Limits) -> Map:
+    people = _select_eligible(votes, limits)
     matrix = votes.matrix[people]
-    axes = plane.fit(matrix)
-    bare = Map(people, axes, plane.project(matrix, axes), np.full(len(people), -1, np.int64))
+    axes = pca.fit(matrix)
+    ungrouped = Map(people, axes, pca.project(matrix, axes), np.full(len(people), -1, np.int64))
     if len(people) < 2 * limits.smallest:
-        return dataclasses.replace(bare, why=Why.FEW_PEOPLE)
-    if not np.ptp(bare.places, axis=0).any():
-        return dataclasses.replace(bare, why=Why.SAME_VOTES)
-    sample = clusters.drawn([votes.participants[person] for person in people], limits.sample, limits.seed)
-    return grouped(bare, matrix, sample, limits)
+        return dataclasses.replace(ungrouped, why=Why.FEW_PEOPLE)
+    if not np.ptp(ungrouped.places, axis=0).any():
+        return dataclasses.replace(ungrouped, why=Why.SAME_VOTES)
+    sample = clusters.sample_indexes([votes.participants[person] for person in people], limits.sample, limits.seed)
+    return _add_groups(ungrouped, matrix, sample, limits)
 
 
-def admitted(votes: Votes, limits: Limits) -> NDArray[np.int64]:
-    least = min(limits.votes, len(votes.statements))
-    return np.flatnonzero(np.count_nonzero(votes.seen, axis=1) >= least)
+def _select_eligible(votes: Votes, limits: Limits) -> NDArray[np.int64]:
+    min_votes = min(limits.votes, len(votes.statements))
+    return np.flatnonzero(np.count_nonzero(votes.seen, axis=1) >= min_votes)
 
 
-def grouped(bare: Map, matrix: NDArray[np.int8], sample: NDArray[np.int64], limits: Limits) -> Map:
-    most = min(limits.most, 2 + len(bare.people) // limits.people_each)
-    split = clusters.best(
-        bare.places, sample, most=most, smallest=limits.smallest, margin=limits.margin, seed=limits.seed
+def _add_groups(ungrouped: Map, matrix: NDArray[np.int8], sample: NDArray[np.int64], limits: Limits) -> Map:
+    most = min(limits.most, 2 + len(ungrouped.people) // limits.people_each)
+    clustering = clusters.find_best_clustering(
+        ungrouped.places, sample, most=most, smallest=limits.smallest, margin=limits.margin, seed=limits.seed
     )
-    if split is None:
-        return dataclasses.replace(bare, why=Why.SMALL_GROUPS)
-    if split.silhouette < limits.silhouette:
-        return dataclasses.replace(bare, silhouette=split.silhouette, why=Why.NOT_APART)
-    measured = dataclasses.replace(bare, silhouette=split.silhouette)
+    if clustering is None:
+        return dataclasses.replace(ungrouped, why=Why.SMALL_GROUPS)
+    if clustering.silhouette < limits.silhouette:
+        return dataclasses.replace(ungrouped, silhouette=clustering.silhouette, why=Why.NOT_APART)
+    measured = dataclasses.replace(ungrouped, silhouette=clustering.silhouette)
     if limits.resamples:
-        turns = max(1, min(limits.resamples, limits.redrawn // len(sample)))
-        steady = resamples.stability(matrix, split.labels, sample, resamples=turns, seed=limits.seed)
-        measured = dataclasses.replace(measured, stability=steady)
-        if steady.mean < limits.stability:
+        resample_count = max(1, min(limits.resamples, limits.redrawn // len(sample)))
+        stability = bootstrap.measure_stability(
+            matrix, clustering.labels, sample, resamples=resample_count, seed=limits.seed
+        )
+        measured = dataclasses.replace(measured, stability=stability)
+        if stability.mean < limits.stability:
             return dataclasses.replace(measured, why=Why.NOT_STABLE)
-    return dataclasses.replace(measured, labels=split.labels, count=split.count)
+    return dataclasses.replace(measured, labels=clustering.labels, count=clustering.count)

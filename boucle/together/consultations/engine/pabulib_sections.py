@@ -1,4 +1,4 @@
-"""The three sections of a .pb file as rows with their lines, and the numbers in their cells."""
+"""Split a .pb file into sections of numbered rows, and parse numeric cells."""
 
 import csv
 import io
@@ -6,110 +6,110 @@ import re
 from collections.abc import Iterator
 from decimal import Decimal, InvalidOperation
 
-from boucle.together.consultations.engine import sentences
-from boucle.together.consultations.engine.sentences import gettext_noop as _
+from boucle.together.consultations.engine import errors
+from boucle.together.consultations.engine.errors import gettext_noop as _
 
 SECTIONS = ("META", "PROJECTS", "VOTES")
-NEEDED = {"META": ("key", "value"), "PROJECTS": ("project_id", "cost"), "VOTES": ("voter_id", "vote")}
+REQUIRED_COLUMNS = {"META": ("key", "value"), "PROJECTS": ("project_id", "cost"), "VOTES": ("voter_id", "vote")}
 
-SECTION_TWICE = _("Line %(line)s: the section %(section)s begins a second time.")
+DUPLICATE_SECTION = _("Line %(line)s: the section %(section)s begins a second time.")
 NO_SECTION = _("Line %(line)s comes before the first section: the file begins with a line “META”.")
 SECTION_MISSING = _("The section %(section)s is missing: a line that holds this word alone.")
-CELLS = _("%(section)s, line %(line)s: more cells than columns, or a quotation mark that is not closed.")
+MALFORMED_ROW = _("%(section)s, line %(line)s: more cells than columns, or a quotation mark that is not closed.")
 COLUMN_MISSING = _("%(section)s, line %(line)s: the column “%(column)s” is missing from the first line of the section.")
-EMPTY = _("%(section)s, line %(line)s: “%(column)s” is empty.")
-TWICE = _("%(section)s, line %(line)s: “%(value)s” is there twice.")
-NUMBER = _("%(section)s, line %(line)s: “%(value)s” is not a number that can stand there.")
+EMPTY_CELL = _("%(section)s, line %(line)s: “%(column)s” is empty.")
+DUPLICATE_VALUE = _("%(section)s, line %(line)s: “%(value)s” is there twice.")
+INVALID_NUMBER = _("%(section)s, line %(line)s: “%(value)s” is not a number that can stand there.")
 
-KEY = re.compile(r"^\"?key\"?([;,\t])\"?value\"?", re.IGNORECASE | re.MULTILINE)
+META_HEADER = re.compile(r"^\"?key\"?([;,\t])\"?value\"?", re.IGNORECASE | re.MULTILINE)
 Row = tuple[int, dict[str, str]]
 
 
-def split(text: str) -> dict[str, list[Row]]:
+def split_sections(text: str) -> dict[str, list[Row]]:
     sections: dict[str, list[Row]] = {}
     section, columns = "", None
-    for line, cells in rows(text):
+    for line, cells in _iter_rows(text):
         if cells[0].strip().upper() in SECTIONS and not any(cell.strip() for cell in cells[1:]):
             section, columns = cells[0].strip().upper(), None
             if section in sections:
-                raise sentences.Refusal(SECTION_TWICE, section=section, line=line)
+                raise errors.TranslatableError(DUPLICATE_SECTION, section=section, line=line)
             sections[section] = []
         elif not section:
-            raise sentences.Refusal(NO_SECTION, line=line)
+            raise errors.TranslatableError(NO_SECTION, line=line)
         elif columns is None:
-            columns = header(cells, section, line)
+            columns = _parse_header(cells, section, line)
         else:
-            sections[section].append((line, named(columns, cells, section, line)))
+            sections[section].append((line, _to_row_dict(columns, cells, section, line)))
     if missing := [name for name in SECTIONS if name not in sections]:
-        raise sentences.Refusal(SECTION_MISSING, section=missing[0])
+        raise errors.TranslatableError(SECTION_MISSING, section=missing[0])
     return sections
 
 
-def rows(text: str) -> Iterator[tuple[int, list[str]]]:
+def _iter_rows(text: str) -> Iterator[tuple[int, list[str]]]:
     text = text.removeprefix("\ufeff")
-    named = KEY.search(text)  # a spreadsheet may have put its own sign between cells
-    reader = csv.reader(io.StringIO(text, newline=""), delimiter=named[1] if named else ";")
+    header_match = META_HEADER.search(text)  # a spreadsheet may have changed the delimiter
+    reader = csv.reader(io.StringIO(text, newline=""), delimiter=header_match[1] if header_match else ";")
     try:
         for cells in reader:
             if any(cell.strip() for cell in cells):
                 yield reader.line_num, cells
     except csv.Error:
-        raise sentences.Refusal(CELLS, section="", line=reader.line_num) from None
+        raise errors.TranslatableError(MALFORMED_ROW, section="", line=reader.line_num) from None
 
 
-def header(cells: list[str], section: str, line: int) -> list[str]:
+def _parse_header(cells: list[str], section: str, line: int) -> list[str]:
     columns = [cell.strip().lower() for cell in cells]
     while columns and not columns[-1]:
         columns.pop()
-    for name in NEEDED[section]:
+    for name in REQUIRED_COLUMNS[section]:
         if name not in columns:
-            raise sentences.Refusal(COLUMN_MISSING, section=section, line=line, column=name)
+            raise errors.TranslatableError(COLUMN_MISSING, section=section, line=line, column=name)
     return columns
 
 
-def named(columns: list[str], cells: list[str], section: str, line: int) -> dict[str, str]:
-    """Empty cells at the end of a line may be left out; the value of a META line may hold semicolons."""
+def _to_row_dict(columns: list[str], cells: list[str], section: str, line: int) -> dict[str, str]:
+    """Trailing empty cells may be omitted, and a META value may contain semicolons."""
     if section == "META":
         cells = [cells[0], ";".join(cells[1:]).rstrip("; ")]
     if any(cells[len(columns) :]):
-        raise sentences.Refusal(CELLS, section=section, line=line)
+        raise errors.TranslatableError(MALFORMED_ROW, section=section, line=line)
     padded = [*cells, *[""] * (len(columns) - len(cells))]
     return dict(zip(columns, (cell.strip() for cell in padded), strict=False))
 
 
-def once(found: list[Row], section: str, column: str) -> Iterator[Row]:
+def iter_unique_rows(parsed: list[Row], section: str, column: str) -> Iterator[Row]:
     seen = set()
-    for line, row in found:
+    for line, row in parsed:
         if not row[column]:
-            raise sentences.Refusal(EMPTY, section=section, line=line, column=column)
+            raise errors.TranslatableError(EMPTY_CELL, section=section, line=line, column=column)
         if row[column] in seen:
-            raise sentences.Refusal(TWICE, section=section, line=line, value=row[column])
+            raise errors.TranslatableError(DUPLICATE_VALUE, section=section, line=line, value=row[column])
         seen.add(row[column])
         yield line, row
 
 
-def decimals(sections: dict[str, list[Row]]) -> int:
-    """Ten, a hundred…: what makes every amount of the file a whole number."""
-    amounts = [decimal(row["cost"], "PROJECTS", line) for line, row in sections["PROJECTS"]]
-    amounts += [decimal(row["value"], "META", line) for line, row in sections["META"] if row["key"] == "budget"]
+def compute_unit(sections: dict[str, list[Row]]) -> int:
+    """Return the power of ten that makes every amount in the file an integer."""
+    amounts = [parse_decimal(row["cost"], "PROJECTS", line) for line, row in sections["PROJECTS"]]
+    amounts += [parse_decimal(row["value"], "META", line) for line, row in sections["META"] if row["key"] == "budget"]
     exponents = (amount.normalize().as_tuple().exponent for amount in amounts)
     return int(10 ** max([0, *(-exponent for exponent in exponents if isinstance(exponent, int))]))
 
 
-def number(cell: str, section: str, line: int) -> int:
-    """A whole number, as 12 or 12.0."""
-    found = decimal(cell, section, line, least=None)
-    if found != found.to_integral_value():
-        raise sentences.Refusal(NUMBER, section=section, line=line, value=cell)
-    return int(found)
+def parse_int(cell: str, section: str, line: int) -> int:
+    """Accept 12 or 12.0."""
+    parsed = parse_decimal(cell, section, line, minimum=None)
+    if parsed != parsed.to_integral_value():
+        raise errors.TranslatableError(INVALID_NUMBER, section=section, line=line, value=cell)
+    return int(parsed)
 
 
-def decimal(cell: str, section: str, line: int, least: int | None = 0) -> Decimal:
-    """An amount that a budget can have: no infinity, no number of a thousand digits."""
+def parse_decimal(cell: str, section: str, line: int, minimum: int | None = 0) -> Decimal:
+    """Reject non-finite amounts, absurd magnitudes and amounts below `minimum`."""
     try:
-        found = Decimal(cell)
+        parsed = Decimal(cell)
     except InvalidOperation:
-        raise sentences.Refusal(NUMBER, section=section, line=line, value=cell) from None
-    if not found.is_finite() or abs(found.adjusted()) > 15 or (least is not None and found < least):
-        raise sentences.Refusal(NUMBER, section=section, line=line, value=cell)
-    return found
+        raise errors.TranslatableError(INVALID_NUMBER, section=section, line=line, value=cell) from None
+    if not parsed.is_finite() or abs(parsed.adjusted()) > 15 or (minimum is not None and parsed < minimum):
+        raise errors.TranslatableError(INVALID_NUMBER, section=section, line=line, value=cell)
+    return parsed

@@ -1,4 +1,4 @@
-"""One count of equal shares: what people hold, what they pay, in which order (the rule is told in `equal_shares`)."""
+"""One equal shares count: balances, payments and funding order; `equal_shares` describes the rule."""
 
 import heapq
 from dataclasses import dataclass
@@ -11,14 +11,14 @@ from boucle.together.consultations.engine import allocation
 
 COST, NUMBER = "cost", "number"
 TOLERANCE = 1e-9
-TIED = 1e-8  # more than this apart, two rho are not tied
+TIE_TOLERANCE = 1e-8  # two rho further apart are not tied
 
 Floats = NDArray[np.float64]
 
 
 @dataclass(frozen=True)
 class Payment:
-    """`paid`: by each of the project's supporters, in the order of `Supporters.who`."""
+    """`paid` holds each supporter's payment, aligned with `Supporters.who`."""
 
     at: int
     rho: float
@@ -27,7 +27,7 @@ class Payment:
 
 @dataclass
 class Supporters:
-    """Those for whom a project is worth something, and how much; `least`: rho when everyone can pay their part."""
+    """A project's supporters and their utilities (`worth`); `least` is rho if all can pay their full part."""
 
     who: NDArray[np.intp]
     worth: Floats
@@ -40,138 +40,142 @@ class Supporters:
 
 
 @dataclass
-class Purse:
-    """What each voter has left while projects are funded one after the other."""
+class CountState:
+    """Voters' balances as projects are funded one by one."""
 
     left: Floats
     spent: int
     payments: list[Payment]
     blocked: set[int]
 
-    def copy(self) -> "Purse":
-        return Purse(self.left.copy(), self.spent, list(self.payments), set(self.blocked))
+    def copy(self) -> "CountState":
+        return CountState(self.left.copy(), self.spent, list(self.payments), set(self.blocked))
 
 
 @dataclass(frozen=True)
-class Count:
-    """The supporters of each project that counts, by position."""
+class SharesProblem:
+    """An allocation problem with a satisfaction function."""
 
     asked: allocation.Problem
     satisfaction: str
 
     @cached_property
     def supporters(self) -> dict[int, Supporters]:
-        """Of the projects that may be funded, in the order that decides ties."""
+        """Supporters of each eligible project, in tie-breaking order."""
         given, costs = self.asked.given, self.asked.costs
         found = {}
-        for at in self.asked.order:
-            if allocation.set_aside(self.asked, at) is None:
-                rows = slice(given.indptr[at], given.indptr[at + 1])
+        for index in self.asked.order:
+            if allocation.find_exclusion(self.asked, index) is None:
+                rows = slice(given.indptr[index], given.indptr[index + 1])
                 worth = np.maximum(given.data[rows], 0).astype(float)
-                # A project that costs nothing is worth its points: rho is 0 either way.
-                worth = worth * costs[at] if self.satisfaction == COST and costs[at] else worth
-                kept = worth > 0
-                found[at] = Supporters(given.indices[rows][kept].astype(np.intp), worth[kept], costs[at])
+                # A free project's utility is its points: rho is 0 either way.
+                worth = worth * costs[index] if self.satisfaction == COST and costs[index] else worth
+                is_positive = worth > 0
+                found[index] = Supporters(
+                    given.indices[rows][is_positive].astype(np.intp), worth[is_positive], costs[index]
+                )
         return found
 
 
-class Certain:
-    """The first projects that are funded whatever the share, as long as all their supporters can pay their full part.
+class FundedPrefix:
+    """Cache of the first projects funded, as long as all their supporters can pay their full part.
 
-    In the order of their least rho, each is the best until somebody cannot pay: a higher share funds them again, for
-    the same payments. They are paid once, and every raise starts after them.
+    A higher share funds them again for the same payments, so they are paid once and every raise starts after them.
     """
 
-    def __init__(self, count: Count) -> None:
+    def __init__(self, count: SharesProblem) -> None:
         self.count = count
         supporters = count.supporters
         self.line = [
-            at for _, _, at in sorted((tied(one.least), rank, at) for rank, (at, one) in enumerate(supporters.items()))
+            index
+            for _, _, index in sorted(
+                (_round_for_ties(group.least), rank, index) for rank, (index, group) in enumerate(supporters.items())
+            )
         ]
         self.reached = 0
-        self.purse = Purse(np.zeros(count.asked.given.shape[0]), 0, [], set())
+        self.purse = CountState(np.zeros(count.asked.given.shape[0]), 0, [], set())
 
-    def begin(self, amount: float) -> Purse:
-        """A purse with that share, where the certain projects are already paid."""
-        purse = self.purse
+    def begin(self, amount: float) -> CountState:
+        """Return the state for this share, with the prefix already paid."""
+        state = self.purse
         while self.reached < len(self.line):
-            at = self.line[self.reached]
-            supporters = self.count.supporters[at]
-            if at not in purse.blocked:
+            index = self.line[self.reached]
+            supporters = self.count.supporters[index]
+            if index not in state.blocked:
                 paid = supporters.worth * supporters.least
-                if (amount + purse.left[supporters.who] < paid).any():
+                if (amount + state.left[supporters.who] < paid).any():
                     break
-                fund(self.count, purse, Payment(at, supporters.least, paid))
+                _apply_payment(self.count, state, Payment(index, supporters.least, paid))
             self.reached += 1
-        begun = purse.copy()
+        begun = state.copy()
         begun.left += amount
         return begun
 
 
-def shared(count: Count, amount: float, certain: Certain | None = None) -> Purse:
-    """One count with that share for each voter; it stops as soon as more than the budget is spent."""
-    purse = (certain or Certain(count)).begin(amount)
-    ranks = {at: rank for rank, at in enumerate(count.supporters)}
-    funded = {payment.at for payment in purse.payments}
-    line = [
-        (tied(supporter.least), ranks[at], at)
-        for at, supporter in count.supporters.items()
-        if at not in funded | purse.blocked
+def run_count(count: SharesProblem, amount: float, prefix: FundedPrefix | None = None) -> CountState:
+    """Run one count with this share per voter, stopping as soon as the budget is exceeded."""
+    state = (prefix or FundedPrefix(count)).begin(amount)
+    ranks = {index: rank for rank, index in enumerate(count.supporters)}
+    funded = {payment.at for payment in state.payments}
+    queue = [
+        (_round_for_ties(supporter.least), ranks[index], index)
+        for index, supporter in count.supporters.items()
+        if index not in funded | state.blocked
     ]
-    heapq.heapify(line)
-    fresh: dict[int, tuple[int, float]] = {}  # rho, and after how many payments it was found
-    while line and purse.spent <= count.asked.budget:
-        _, rank, at = heapq.heappop(line)
-        if at in purse.blocked:
+    heapq.heapify(queue)
+    fresh: dict[int, tuple[int, float]] = {}  # (number of payments when computed, rho)
+    while queue and state.spent <= count.asked.budget:
+        _, rank, index = heapq.heappop(queue)
+        if index in state.blocked:
             continue
-        supporters = count.supporters[at]
-        when, rho = fresh.get(at, (-1, supporters.least))
-        if when == len(purse.payments):
-            paid = np.minimum(purse.left[supporters.who], rho * supporters.worth)
-            fund(count, purse, Payment(at, rho, paid))
+        supporters = count.supporters[index]
+        when, rho = fresh.get(index, (-1, supporters.least))
+        if when == len(state.payments):
+            paid = np.minimum(state.left[supporters.who], rho * supporters.worth)
+            _apply_payment(count, state, Payment(index, rho, paid))
             continue
-        # What people have left only shrinks: an old rho is a floor of the new one, and what is out of reach stays so.
-        rho, exact = least_rho(supporters, purse.left[supporters.who], rho, line[0][0] if line else np.inf)
+        # Balances only shrink, so an old rho is a lower bound and an unaffordable project stays so.
+        rho, exact = _find_min_rho(supporters, state.left[supporters.who], rho, queue[0][0] if queue else np.inf)
         if rho < np.inf:
-            fresh[at] = (len(purse.payments) if exact else -1, rho)
-            heapq.heappush(line, (tied(rho), rank, at))
-    return purse
+            fresh[index] = (len(state.payments) if exact else -1, rho)
+            heapq.heappush(queue, (_round_for_ties(rho), rank, index))
+    return state
 
 
-def least_rho(one: Supporters, left: Floats, floor: float, rival: float) -> tuple[float, bool]:
-    """Least rho at which the supporters pay the cost; infinite when they do not have it. True: it is exact.
+def _find_min_rho(group: Supporters, left: Floats, floor: float, rival: float) -> tuple[float, bool]:
+    """Return the lowest rho at which the supporters cover the cost (infinite if they cannot), and whether it is exact.
 
-    Those who would pay less than their part pay all that they have, and the others share the rest: rho rises until
-    nobody else falls short. Once it is above the rival's, a floor of it is enough for now.
+    Those who cannot pay their part pay all they have and the others share the rest, until nobody else falls short. Once
+    rho exceeds `rival`, a lower bound is enough.
     """
-    if not one.cost:
+    if not group.cost:
         return 0.0, True
-    if floor == one.least and left.min() >= floor * one.most:
+    if floor == group.least and left.min() >= floor * group.most:
         return floor, True
-    if left.sum() < one.cost * (1 - TOLERANCE):
+    if left.sum() < group.cost * (1 - TOLERANCE):
         return float(np.inf), True
     rho, short = floor, -1
-    able = left / one.worth
+    capacity = left / group.worth
     while True:
-        poor = able < rho
-        if (number := int(np.count_nonzero(poor))) == short:
+        falls_short = capacity < rho
+        if (number := int(np.count_nonzero(falls_short))) == short:
             return rho, True
         short = number
-        rest = one.total - float(one.worth[poor].sum())
-        if number == len(able):
-            return float(able.max()), True
-        rho = max(rho, (one.cost - float(left[poor].sum())) / rest)
-        if rho > rival * (1 + TIED):
+        rest = group.total - float(group.worth[falls_short].sum())
+        if number == len(capacity):
+            return float(capacity.max()), True
+        rho = max(rho, (group.cost - float(left[falls_short].sum())) / rest)
+        if rho > rival * (1 + TIE_TOLERANCE):
             return rho, False
 
 
-def fund(count: Count, purse: Purse, payment: Payment) -> None:
+def _apply_payment(count: SharesProblem, state: CountState, payment: Payment) -> None:
     who = count.supporters[payment.at].who
-    purse.left[who] -= payment.paid
-    purse.spent += count.asked.costs[payment.at]
-    purse.payments.append(payment)
-    purse.blocked |= count.asked.against[payment.at]
+    state.left[who] -= payment.paid
+    state.spent += count.asked.costs[payment.at]
+    state.payments.append(payment)
+    state.blocked |= count.asked.conflicts[payment.at]
 
 
-def tied(rho: float) -> float:
+def _round_for_ties(rho: float) -> float:
     return float(f"{rho:.8e}")

@@ -1,28 +1,27 @@
-"""Names for people who speak without a name: stable for as long as a consultation lasts, and drawn, not counted."""
+"""Pseudonyms for anonymous participants: hashed rather than sequential, and stable within a consultation."""
 
 import hashlib
 from collections.abc import Iterable, Mapping
 
-MOST = 999
+MAX_PSEUDONYM = 999
 
 
-def numbers(salt: str, voices: Iterable[str]) -> Mapping[str, int]:
-    """A number from 1 to 999 for each voice, in the order in which they first spoke.
+def assign_pseudonyms(salt: str, participants: Iterable[str]) -> Mapping[str, int]:
+    """Give each participant a number from 1 to 999; pass them in the order in which they first spoke.
 
-    The number comes from a hash, so that it says nothing of who came when. Two voices that draw the same: the one
-    that spoke later takes the next that is free, and keeps it, because what was said is never removed. Beyond 999
-    voices the numbers go on upwards.
+    The number is a hash, so it does not reveal that order. On a collision the later participant takes the next free
+    number, which is stable because remarks are never deleted. Past 999 participants, numbers continue upwards.
     """
-    given: dict[str, int] = {}
+    assigned: dict[str, int] = {}
     taken: set[int] = set()
-    for voice in dict.fromkeys(voices):
-        number = drawn(salt, voice)
+    for participant in dict.fromkeys(participants):
+        number = _hash_to_number(salt, participant)
         while number in taken:
-            number = number % MOST + 1 if len(taken) < MOST else number + 1
+            number = number % MAX_PSEUDONYM + 1 if len(taken) < MAX_PSEUDONYM else number + 1
         taken.add(number)
-        given[voice] = number
-    return given
+        assigned[participant] = number
+    return assigned
 
 
-def drawn(salt: str, voice: str) -> int:
-    return int.from_bytes(hashlib.sha256(f"{salt}:{voice}".encode()).digest()[:8], "big") % MOST + 1
+def _hash_to_number(salt: str, participant: str) -> int:
+    return int.from_bytes(hashlib.sha256(f"{salt}:{participant}".encode()).digest()[:8], "big") % MAX_PSEUDONYM + 1

@@ -1,7 +1,7 @@
-"""Quartiles by a named method, chosen beforehand: the choice moves an interquartile range, hence a verdict.
+"""Quantiles by a named method, chosen in advance because it can change an interquartile range and so a verdict.
 
-The methods are the nine of Hyndman & Fan, "Sample Quantiles in Statistical Packages", The American Statistician 50
-(1996), and four that pick or average neighbours, under the names that numpy gives them.
+The methods, under numpy's names, are the nine of Hyndman & Fan, "Sample Quantiles in Statistical Packages", The
+American Statistician 50 (1996), and four that pick or average neighbours.
 """
 
 from collections.abc import Iterable, Sequence
@@ -11,10 +11,10 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from boucle.together.consultations.engine.sentences import Refusal, gettext_noop
+from boucle.together.consultations.engine.errors import TranslatableError, gettext_noop
 
 Answers = Iterable[float | None] | NDArray[np.float64]  # None and NaN: "no opinion"
-Given = NDArray[np.float64]  # the opinions among them, in rising order
+SortedOpinions = NDArray[np.float64]  # ascending, without "no opinion"
 
 METHODS = (
     "linear",
@@ -35,48 +35,48 @@ METHODS = (
 
 @dataclass(frozen=True)
 class Quartiles:
-    """In the unit of the answers; None where nobody has an opinion."""
+    """In the answers' unit; None without opinions."""
 
     q1: float | None
     median: float | None
     q3: float | None
 
 
-def check(method: Any) -> str:
-    """The method itself. Raises Refusal, a ValueError, when numpy has no method of that name."""
+def validate_method(method: Any) -> str:
+    """Return the method, or raise TranslatableError if it is unknown."""
     if not isinstance(method, str) or method not in METHODS:
-        sentence = gettext_noop("“%(key)s”: no quantile method is called “%(method)s”. Known: %(known)s.")
-        raise Refusal(sentence, key="quantile", method=method, known=", ".join(METHODS))
+        message = gettext_noop("“%(key)s”: no quantile method is called “%(method)s”. Known: %(known)s.")
+        raise TranslatableError(message, key="quantile", method=method, known=", ".join(METHODS))
     return method
 
 
-def aligned(values: Answers) -> NDArray[np.float64]:
-    """All answers in their order, (n,), NaN for "no opinion". Raises Refusal for an infinite one."""
+def to_array(values: Answers) -> NDArray[np.float64]:
+    """Return the answers in order, NaN for "no opinion". Raise TranslatableError for an infinite value."""
     answers = np.array([np.nan if value is None else value for value in values], dtype=np.float64)
     if np.isinf(answers).any():
-        raise Refusal(gettext_noop("An answer is a finite number."))
+        raise TranslatableError(gettext_noop("An answer is a finite number."))
     return answers
 
 
-def given(values: Answers) -> Given:
-    """The opinions alone, sorted: sums then round the same way whatever the order of the answers."""
-    answers = aligned(values)
+def sort_opinions(values: Answers) -> SortedOpinions:
+    """Drop "no opinion" and sort, so that sums round identically whatever the input order."""
+    answers = to_array(values)
     return np.sort(answers[~np.isnan(answers)])
 
 
-def at(values: Answers, shares: Sequence[float], method: str) -> list[float | None]:
-    """The quantiles at `shares` (0 to 1) of a 1-D array of answers; None each where nobody has an opinion."""
-    check(method)
-    opinions = given(values)
+def compute_quantiles(values: Answers, shares: Sequence[float], method: str) -> list[float | None]:
+    """Return the quantiles at `shares` (0 to 1), each None without opinions."""
+    validate_method(method)
+    opinions = sort_opinions(values)
     if opinions.size == 0:
         return [None] * len(shares)
-    return [float(quantile) for quantile in np.quantile(opinions, list(shares), method=method)]  # type: ignore[call-overload]  # a plain name, checked above
+    return [float(quantile) for quantile in np.quantile(opinions, list(shares), method=method)]  # type: ignore[call-overload]  # a plain str, validated above
 
 
 def quartiles(values: Answers, method: str = "linear") -> Quartiles:
-    """First quartile, median, third quartile, all three by the same method.
+    """Return the three quartiles by the same method.
 
-    The median too follows the method: of an even number of answers, "linear" gives the middle of the two in the centre,
-    "inverted_cdf" the lower of them, which is an answer that somebody gave.
+    The median follows it too: for an even count, "linear" averages the two central values and "inverted_cdf" takes the
+    lower one.
     """
-    return Quartiles(*at(values, (0.25, 0.5, 0.75), method))
+    return Quartiles(*compute_quantiles(values, (0.25, 0.5, 0.75), method))

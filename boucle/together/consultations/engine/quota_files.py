@@ -1,42 +1,44 @@
-"""Pools and quotas from lists, as people keep them: a workbook or CSV, headers in French or English."""
+"""Read pools and quotas from a workbook or CSV file with French or English headers."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import BinaryIO
 
 from boucle.foundation import files
 from boucle.foundation.core.text import clean_line
-from boucle.foundation.files.engine.layout import fold_name
-from boucle.together.consultations.engine import sentences
-from boucle.together.consultations.engine.sentences import gettext_noop as _
+from boucle.foundation.files.engine.layout import normalize_header
+from boucle.together.consultations.engine import errors
+from boucle.together.consultations.engine.errors import gettext_noop as _
 
 QUOTA_COLUMNS = ("category", "value", "min", "max")
-OTHER_NAMES: Mapping[str, str] = {
+COLUMN_ALIASES: Mapping[str, str] = {
     "categorie": "category", "critere": "category", "valeur": "value", "modalite": "value", "minimum": "min",
     "au moins": "min", "maximum": "max", "au plus": "max", "identifiant": "id", "numero": "id", "n": "id", "code": "id",
 }  # fmt: skip
-MISSING = _("“%(name)s”: the column “%(column)s” is missing from the first line.")
-QUOTE = _("“%(name)s”, line %(line)s: a quotation mark is opened and never closed, or cells are too many.")
+MISSING_COLUMN = _("“%(name)s”: the column “%(column)s” is missing from the first line.")
+MALFORMED_ROW = _("“%(name)s”, line %(line)s: a quotation mark is opened and never closed, or cells are too many.")
 
 
 Rows = Iterator[tuple[int, dict[str, str]]]
 
 
-def read_rows(file: BinaryIO, needed: Sequence[str], name: str) -> Rows:
-    """Each row with its line, by the names of the columns that are needed, the others by their own. `name`: what the
-    file is called where something is wrong. Raises Refusal."""
-    named = {fold_name(column): column for column in needed}
-    table = files.read_table(file, known=[*named, *OTHER_NAMES])
-    columns = {column: find_column(column, named) for column in table.columns}
-    for column in needed:
+def read_rows(file: BinaryIO, required: Sequence[str], name: str) -> Rows:
+    """Yield (line number, row), with required columns under their canonical names and the others unchanged.
+
+    `name` identifies the file in errors. Raise TranslatableError.
+    """
+    by_folded_name = {normalize_header(column): column for column in required}
+    table = files.read_table(file, known=[*by_folded_name, *COLUMN_ALIASES])
+    columns = {column: _resolve_column(column, by_folded_name) for column in table.columns}
+    for column in required:
         if column not in columns.values():
-            raise sentences.Refusal(MISSING, name=name, column=column)
+            raise errors.TranslatableError(MISSING_COLUMN, name=name, column=column)
     for row in table.rows:
         if row.problem in ("quote", "cells"):
-            raise sentences.Refusal(QUOTE, name=name, line=row.line)
-        yield row.line, {meant: clean_line(row.cells.get(column, "")) for column, meant in columns.items()}
+            raise errors.TranslatableError(MALFORMED_ROW, name=name, line=row.line)
+        yield row.line, {canonical: clean_line(row.cells.get(column, "")) for column, canonical in columns.items()}
 
 
-def find_column(column: str, named: Mapping[str, str]) -> str:
-    folded = fold_name(column)
-    other = OTHER_NAMES.get(folded, "")
-    return named.get(folded) or (other if other in named.values() else column)
+def _resolve_column(column: str, by_folded_name: Mapping[str, str]) -> str:
+    folded = normalize_header(column)
+    alias = COLUMN_ALIASES.get(folded, "")
+    return by_folded_name.get(folded) or (alias if alias in by_folded_name.values() else column)

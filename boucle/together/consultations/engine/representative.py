@@ -1,7 +1,7 @@
-"""What each group says that the others do not, and how sure every share is.
+"""Statements that distinguish each group from the others, and confidence intervals of shares.
 
-Shares are smoothed, p = (n + 1) / (N + 2); a group's share is compared with that of the other groups together. Source:
-Small et al., "Polis: Scaling Deliberation by Mapping High Dimensional Opinion Spaces", Recerca 26 (2021).
+Shares are smoothed, p = (n + 1) / (N + 2), and compared with all other groups pooled. Source: Small et al., "Polis:
+Scaling Deliberation by Mapping High Dimensional Opinion Spaces", Recerca 26 (2021).
 """
 
 from dataclasses import dataclass
@@ -13,17 +13,17 @@ from numpy.typing import NDArray
 from boucle.together.consultations.engine import votes
 from boucle.together.consultations.engine.votes import Counts
 
-SURE = 1.2816  # z of a one-sided test at 90 %
-SHOWN = 5
-LEVEL = 0.95
+Z_CRITICAL = 1.2816  # z of a one-sided test at 90 %
+MAX_SHOWN = 5
+CONFIDENCE_LEVEL = 0.95
 
 AGREE, DISAGREE = "agree", "disagree"
 
 
 @dataclass(frozen=True)
 class Measures:
-    """One way of voting, arrays (group, statement): smoothed share `p`; `ratio` to the share outside; `z_p` of p
-    against one half, `z_ratio` of p against outside."""
+    """(group, statement) arrays for one vote value: smoothed share `p`, its `ratio` to the other groups' share, and
+    z-scores against ½ (`z_p`) and against the others (`z_ratio`)."""
 
     p: NDArray[np.float64]
     ratio: NDArray[np.float64]
@@ -35,13 +35,13 @@ class Measures:
         return self.ratio * self.z_ratio * self.p * self.z_p
 
     @property
-    def sure(self) -> NDArray[np.bool_]:
-        return (self.z_p > SURE) & (self.z_ratio > SURE)
+    def is_significant(self) -> NDArray[np.bool_]:
+        return (self.z_p > Z_CRITICAL) & (self.z_ratio > Z_CRITICAL)
 
 
 @dataclass(frozen=True)
-class Chosen:
-    """A statement, by its column, that speaks for a group, and which way the group votes on it."""
+class RepresentativeStatement:
+    """A statement (by column) that characterizes a group, and which `way` the group votes on it."""
 
     statement: int
     way: str
@@ -53,75 +53,81 @@ class Chosen:
 
 
 def tally(matrix: NDArray[np.int8], labels: NDArray[np.int64], groups: int) -> Counts:
-    """Counts (group, statement) of last votes; `labels` per participant, -1 for who is in no group and is left out."""
-    counts = [votes.count(matrix[labels == group]) for group in range(groups)]
+    """Count latest votes by (group, statement); participants labelled -1 are excluded."""
+    counts = [votes.count_latest(matrix[labels == group]) for group in range(groups)]
     shape = (groups, matrix.shape[1])
-    agree = np.array([one.agree for one in counts], np.int64).reshape(shape)
-    disagree = np.array([one.disagree for one in counts], np.int64).reshape(shape)
-    return Counts(agree, disagree, np.array([one.passed for one in counts], np.int64).reshape(shape))
+    agree = np.array([entry.agree for entry in counts], np.int64).reshape(shape)
+    disagree = np.array([entry.disagree for entry in counts], np.int64).reshape(shape)
+    return Counts(agree, disagree, np.array([entry.passed for entry in counts], np.int64).reshape(shape))
 
 
-def measure(counts: Counts, way: str = AGREE) -> Measures:
-    """Of (group, statement) counts: each group against all the others together."""
+def compute_measures(counts: Counts, way: str = AGREE) -> Measures:
+    """Compare each group with all the others pooled."""
     agreeing, seen = (counts.agree if way == AGREE else counts.disagree), counts.seen
     others, others_seen = agreeing.sum(axis=0) - agreeing, seen.sum(axis=0) - seen
-    p = smoothed(agreeing, seen)
+    p = smooth_share(agreeing, seen)
     return Measures(
-        p, p / smoothed(others, others_seen), z_half(agreeing, seen), z_pair(agreeing, seen, others, others_seen)
+        p,
+        p / smooth_share(others, others_seen),
+        one_proportion_z(agreeing, seen),
+        _two_proportion_z(agreeing, seen, others, others_seen),
     )
 
 
-def chosen(counts: Counts, shown: int = SHOWN) -> list[list[Chosen]]:
-    """Per group, the statements of which both z are sure, greatest rank first, of equals the first statement; may be
-    none. No statement comes twice: agreeing and disagreeing cannot both be surely more than half."""
-    both = {way: measure(counts, way) for way in (AGREE, DISAGREE)}
-    return [of_group(both, group)[:shown] for group in range(len(counts.agree))]
+def chosen(counts: Counts, shown: int = MAX_SHOWN) -> list[list[RepresentativeStatement]]:
+    """Return, per group, the statements with both z-scores significant, by decreasing rank, then column.
+
+    No statement appears twice: agreement and disagreement cannot both significantly exceed ½.
+    """
+    by_way = {way: compute_measures(counts, way) for way in (AGREE, DISAGREE)}
+    return [_list_for_group(by_way, group)[:shown] for group in range(len(counts.agree))]
 
 
-def of_group(both: dict[str, Measures], group: int) -> list[Chosen]:
+def _list_for_group(by_way: dict[str, Measures], group: int) -> list[RepresentativeStatement]:
     chosen_statements = [
-        Chosen(int(column), way, *(float(part[group, column]) for part in parts(measures)))
-        for way, measures in both.items()
-        for column in np.flatnonzero(measures.sure[group])
+        RepresentativeStatement(int(column), way, *(float(part[group, column]) for part in _unpack_measures(measures)))
+        for way, measures in by_way.items()
+        for column in np.flatnonzero(measures.is_significant[group])
     ]
     return sorted(chosen_statements, key=lambda chosen_statement: (-chosen_statement.rank, chosen_statement.statement))
 
 
-def parts(one: Measures) -> tuple[NDArray[np.float64], ...]:
-    return one.p, one.ratio, one.z_p, one.z_ratio, one.rank
+def _unpack_measures(entry: Measures) -> tuple[NDArray[np.float64], ...]:
+    return entry.p, entry.ratio, entry.z_p, entry.z_ratio, entry.rank
 
 
-def smoothed(said: NDArray[np.int64], seen: NDArray[np.int64]) -> NDArray[np.float64]:
-    return (said + 1) / (seen + 2)
+def smooth_share(matching: NDArray[np.int64], seen: NDArray[np.int64]) -> NDArray[np.float64]:
+    return (matching + 1) / (seen + 2)
 
 
-def z_half(said: NDArray[np.int64], seen: NDArray[np.int64]) -> NDArray[np.float64]:
-    """Is the share more than one half? One vote is added for it."""
-    z: NDArray[np.float64] = 2 * np.sqrt(seen + 1) * ((said + 1) / (seen + 1) - 0.5)
+def one_proportion_z(matching: NDArray[np.int64], seen: NDArray[np.int64]) -> NDArray[np.float64]:
+    """Test whether the share exceeds ½, with one pseudo-vote added."""
+    z: NDArray[np.float64] = 2 * np.sqrt(seen + 1) * ((matching + 1) / (seen + 1) - 0.5)
     return z
 
 
-def z_pair(
-    said: NDArray[np.int64], seen: NDArray[np.int64], others: NDArray[np.int64], others_seen: NDArray[np.int64]
+def _two_proportion_z(
+    matching: NDArray[np.int64], seen: NDArray[np.int64], others: NDArray[np.int64], others_seen: NDArray[np.int64]
 ) -> NDArray[np.float64]:
-    """Is the share more than the others'? Pooled test of two proportions, one vote added to each; 0 where all did."""
-    pooled = (said + others + 2) / (seen + others_seen + 2)
-    spread = np.sqrt(pooled * (1 - pooled) * (1 / (seen + 1) + 1 / (others_seen + 1)))
-    away = (said + 1) / (seen + 1) - (others + 1) / (others_seen + 1)
-    z: NDArray[np.float64] = np.divide(away, spread, out=np.zeros_like(away), where=spread > 0)
+    """Pooled test that the share exceeds the others', with one pseudo-vote each; 0 if unanimous."""
+    pooled = (matching + others + 2) / (seen + others_seen + 2)
+    std_error = np.sqrt(pooled * (1 - pooled) * (1 / (seen + 1) + 1 / (others_seen + 1)))
+    difference = (matching + 1) / (seen + 1) - (others + 1) / (others_seen + 1)
+    z: NDArray[np.float64] = np.divide(difference, std_error, out=np.zeros_like(difference), where=std_error > 0)
     return z
 
 
 def interval(
-    said: NDArray[np.int64], seen: NDArray[np.int64], level: float = LEVEL
+    said: NDArray[np.int64], seen: NDArray[np.int64], level: float = CONFIDENCE_LEVEL
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
-    """Low and high of the share said / seen, 0 to 1: Wilson, Journal of the American Statistical Association 22 (1927).
+    """Return the Wilson interval of said / seen (Journal of the American Statistical Association 22, 1927).
 
-    The whole of 0 to 1 where nobody has seen the statement: nothing is known."""
+    It is (0, 1) if nobody has seen the statement.
+    """
     z = scipy.special.ndtri((1 + level) / 2)
     share = said / np.maximum(seen, 1)
-    known = seen + z * z
-    middle = (said + z * z / 2) / known
-    half = z / known * np.sqrt(seen * share * (1 - share) + z * z / 4)
-    # Where none or all said it, the end is known, and rounding must not hide it.
-    return np.where(said == 0, 0.0, middle - half), np.where(said == seen, 1.0, middle + half)
+    denominator = seen + z * z
+    middle = (said + z * z / 2) / denominator
+    half_width = z / denominator * np.sqrt(seen * share * (1 - share) + z * z / 4)
+    # At 0% or 100% the bound is exact: avoid rounding error.
+    return np.where(said == 0, 0.0, middle - half_width), np.where(said == seen, 1.0, middle + half_width)

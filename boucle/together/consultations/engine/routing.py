@@ -1,4 +1,4 @@
-"""Which statement to show a participant next: what is new is tried, what divides and is understood comes more often.
+"""Choose the next statement to show, favouring new, divisive and rarely passed ones.
 
 Source: Small et al., "Polis: Scaling Deliberation by Mapping High Dimensional Opinion Spaces", Recerca 26 (2021).
 """
@@ -11,41 +11,45 @@ from numpy.typing import NDArray
 
 from boucle.together.consultations.engine.votes import Counts, Id
 
-META = 7.0  # before squaring: a statement about the consultation itself is shown now and then, whatever is voted
-NEW = 8.0  # how many times more an unseen statement weighs
-FADES = 5.0  # votes after which half of that is gone
+META_WEIGHT = 7.0  # before squaring: statements about the consultation itself keep appearing, whatever the votes
+NOVELTY_BONUS = 8.0  # extra weight of an unseen statement
+NOVELTY_HALF_LIFE = 5.0  # votes
 
 
 def priorities(
     counts: Counts, extremity: NDArray[np.float64] | None = None, meta: NDArray[np.bool_] | None = None
 ) -> NDArray[np.float64]:
-    """Weights per statement, all above 0: ((1 − pass)(extremity + 1) · agree · (1 + 8·2^(−seen/5)))², shares smoothed
-    by (n + 1) / (seen + 2); 49 for `meta`. `extremity` as `plane.extremity`; none while there is no map."""
+    """Return a positive weight per statement: ((1 − pass)(extremity + 1) · agree · (1 + 8·2^(−seen/5)))².
+
+    Shares are smoothed as (n + 1) / (seen + 2); `meta` statements weigh 49. `extremity` comes from
+    `pca.compute_extremity`, and is None until there is a map.
+    """
     seen = counts.seen
     passed, agree = (counts.passed + 1) / (seen + 2), (counts.agree + 1) / (seen + 2)
-    far = np.zeros(len(seen)) if extremity is None else extremity
-    weights = (1 - passed) * (far + 1) * agree * (1 + NEW * np.exp2(-seen / FADES))
+    distances = np.zeros(len(seen)) if extremity is None else extremity
+    weights = (1 - passed) * (distances + 1) * agree * (1 + NOVELTY_BONUS * np.exp2(-seen / NOVELTY_HALF_LIFE))
     if meta is not None:
-        weights = np.where(meta, META, weights)
+        weights = np.where(meta, META_WEIGHT, weights)
     squares: NDArray[np.float64] = weights**2
     return squares
 
 
-def draw(
+def pick_next_statement(
     statements: Sequence[Id], weights: NDArray[np.float64], *, seen: Collection[Id], participant: Id, seed: int = 0
 ) -> Id | None:
-    """The next of `statements` (in canonical order, with their weights) for who has `seen` these; None when all are.
+    """Pick an unseen statement with probability proportional to its weight; None if all are seen.
 
-    Drawn in proportion to the weights, by the participant and how many they have seen: asked twice, answered alike, so
-    that a page loaded again shows the same statement."""
-    left = [place for place, statement in enumerate(statements) if statement not in seen]
-    if not left:
+    Deterministic for a participant and number of statements seen, so that a reload shows the same one. `statements`
+    must be in canonical order.
+    """
+    unseen = [index for index, statement in enumerate(statements) if statement not in seen]
+    if not unseen:
         return None
-    reached = np.cumsum(weights[left])
-    at = float(reached[-1]) * lot(f"{seed}:{participant}:{len(seen)}")
-    return statements[left[int(np.searchsorted(reached, at, side="right"))]]
+    cumulative = np.cumsum(weights[unseen])
+    target = float(cumulative[-1]) * _hash_to_fraction(f"{seed}:{participant}:{len(seen)}")
+    return statements[unseen[int(np.searchsorted(cumulative, target, side="right"))]]
 
 
-def lot(text: str) -> float:
-    """From 0 to below 1, always the same of the same text."""
+def _hash_to_fraction(text: str) -> float:
+    """Hash a text to a number in [0, 1)."""
     return int.from_bytes(hashlib.blake2b(text.encode(), digest_size=8).digest()[:6], "big") / 2**48

@@ -1,17 +1,15 @@
-"""Panels drawn by lot among all those that hold the quotas, as equally for everyone as the quotas permit.
+"""Draw a panel that meets the quotas, with selection probabilities as equal as they allow.
 
-*Maximin* (Flanigan, Gölz, Gupta, Hennig, Procaccia, Fair algorithms for selecting citizens' assemblies, Nature 596,
-2021): the lottery over feasible panels in which the least likely person is as likely as can be. It is found by
-columns: a linear program mixes the panels found so far; its prices ask an integer program for the panel that would
-help most; when none helps, the mix is optimal (to 1e-5). HiGHS solves both, by scipy.
+Maximin (Flanigan, Gölz, Gupta, Hennig, Procaccia, Fair algorithms for selecting citizens' assemblies, Nature 596, 2021)
+is the lottery over feasible panels that maximizes the lowest probability. It is solved by column generation: a linear
+program mixes the known panels, and its duals drive an integer program that finds the most useful new one, until the mix
+is optimal to 1e-5. Both use HiGHS through scipy.
 
-People with the same values in every category are one *type*: they are interchangeable, so they get the same
-probability, and panels are searched as numbers of each type. This loses nothing: averaging a lottery over the
-permutations of alike people keeps its least probability.
+People with the same value in every category form one *type* and get the same probability, so panels are searched as
+counts per type. Nothing is lost: averaging a lottery over permutations within a type preserves its minimum.
 
-The draw: with a public seed, the number SHA-256("seed|panel") / 2^256 picks the mix's panel (its lines in the order
-of `Lottery.mix`), then in each type those with the least SHA-256("seed|id") are taken. It can be done again by hand,
-in any language; it depends on no order of rows.
+The draw uses a public seed: SHA-256("seed|panel") / 2^256 picks a composition, in the order of `Lottery.mix`, then each
+type's seats go to the lowest SHA-256("seed|id"). Anyone can reproduce it in any language, whatever the row order.
 """
 
 import hashlib
@@ -21,20 +19,20 @@ from itertools import accumulate
 
 import numpy as np
 
-from boucle.together.consultations.engine import panels, quotas, sentences
-from boucle.together.consultations.engine.sentences import gettext_noop as _
+from boucle.together.consultations.engine import errors, maximin, quotas
+from boucle.together.consultations.engine.errors import gettext_noop as _
 
 NOBODY_LEAVES = _("Nobody leaves the panel: there is nobody to replace.")
-NOISE = 12  # digits of a panel's probability: what is under is the solver's noise
-DIGITS = 9  # of a person's
+PANEL_DIGITS = 12  # further digits of a panel's probability are solver noise
+PERSON_DIGITS = 9  # of a person's probability
 
 
 @dataclass(frozen=True)
-class Drawn:
-    """`maximin`: the least probability of those who can be drawn at all. `never`: who is in no feasible panel.
+class DrawnPanel:
+    """Result of a draw.
 
-    `absent`: categories and values that have a quota and nobody on the panel. `probabilities`: of being on the panel,
-    for everyone, before the draw.
+    `probabilities`: everyone's chance before the draw. `maximin`: the lowest non-zero one. `never`: people in no
+    feasible panel. `absent`: (category, value) pairs with a quota but no panellist.
     """
 
     panel: tuple[str, ...]
@@ -46,21 +44,21 @@ class Drawn:
 
 @dataclass(frozen=True)
 class Lottery:
-    """`mix`: compositions (people of each type, in the order of `types`), sorted, each with its probability."""
+    """`mix` holds sorted (composition, probability) pairs; a composition counts people in the order of `types`."""
 
     types: tuple[quotas.Traits, ...]
     members: tuple[tuple[str, ...], ...]
     mix: tuple[tuple[tuple[int, ...], float], ...]
 
     def probability(self, at: int) -> float:
-        places = sum(chance * composition[at] for composition, chance in self.mix)
-        return round(places / len(self.members[at]), DIGITS)
+        seats = sum(probability * composition[at] for composition, probability in self.mix)
+        return round(seats / len(self.members[at]), PERSON_DIGITS)
 
 
-def draw(pool: quotas.Pool, asked: Sequence[quotas.Quota], seed: int, size: int | None = None) -> Drawn:
-    """A panel by lot. Refusal, or Infeasible with the smallest relaxation, when no panel fits."""
+def draw(pool: quotas.Pool, asked: Sequence[quotas.Quota], seed: int, size: int | None = None) -> DrawnPanel:
+    """Draw a panel. Raise TranslatableError, or InfeasibleError with the smallest relaxation, if none fits."""
     chosen = quotas.choose_size(asked, size, len(pool.people))
-    return drawn(lottery(pool, asked, chosen), pool, asked, seed)
+    return _run_lottery(build_lottery(pool, asked, chosen), pool, asked, seed)
 
 
 def replace(
@@ -71,78 +69,78 @@ def replace(
     seed: int,
     *,
     unavailable: Collection[str] = (),
-) -> Drawn:
-    """Draws again for those of the panel who are `gone`, among the others of the pool, so that with those who stay the
-    whole panel holds the quotas. `unavailable`: of the pool, who shall not be asked (any more).
+) -> DrawnPanel:
+    """Draw replacements for the `gone` members so that the whole panel meets the quotas, excluding `unavailable`
+    people.
 
-    The panel of the answer holds the new people alone; probabilities are theirs, given who stays; `absent` speaks of
-    the whole new panel.
+    The result's panel and probabilities cover the replacements only, given who stays; `absent` covers the whole new
+    panel.
     """
     stay = sorted(set(panel) - set(gone))
-    out = {*panel, *gone, *unavailable}
-    rest = quotas.Pool(pool.categories, {name: values for name, values in pool.people.items() if name not in out})
-    counts = quotas.tally(stay, pool)
-    needed = [less(quota, counts[quota.category, quota.value]) for quota in asked]
-    places = len(set(panel)) - len(stay)
-    if not places:
-        raise sentences.Refusal(NOBODY_LEAVES)
-    if places > len(rest.people):
-        raise sentences.Refusal(quotas.POOL_TOO_SMALL, size=places, pool=len(rest.people))
-    drawn_panel = drawn(lottery(rest, needed, places), rest, needed, seed)
-    whole = quotas.tally([*stay, *drawn_panel.panel], pool)
-    absent = tuple((quota.category, quota.value) for quota in asked if not whole[quota.category, quota.value])
-    return Drawn(drawn_panel.panel, drawn_panel.probabilities, drawn_panel.maximin, drawn_panel.never, absent)
+    excluded = {*panel, *gone, *unavailable}
+    rest = quotas.Pool(pool.categories, {name: values for name, values in pool.people.items() if name not in excluded})
+    counts = quotas.count_by_value(stay, pool)
+    needed = [_reduce_quota(quota, counts[quota.category, quota.value]) for quota in asked]
+    seats = len(set(panel)) - len(stay)
+    if not seats:
+        raise errors.TranslatableError(NOBODY_LEAVES)
+    if seats > len(rest.people):
+        raise errors.TranslatableError(quotas.POOL_TOO_SMALL, size=seats, pool=len(rest.people))
+    drawn_panel = _run_lottery(build_lottery(rest, needed, seats), rest, needed, seed)
+    total_counts = quotas.count_by_value([*stay, *drawn_panel.panel], pool)
+    absent = tuple((quota.category, quota.value) for quota in asked if not total_counts[quota.category, quota.value])
+    return DrawnPanel(drawn_panel.panel, drawn_panel.probabilities, drawn_panel.maximin, drawn_panel.never, absent)
 
 
-def less(quota: quotas.Quota, stay: int) -> quotas.Quota:
+def _reduce_quota(quota: quotas.Quota, stay: int) -> quotas.Quota:
     return quotas.Quota(quota.category, quota.value, max(0, quota.least - stay), max(0, quota.most - stay))
 
 
-def lottery(pool: quotas.Pool, asked: Sequence[quotas.Quota], size: int) -> Lottery:
-    members = by_type(pool)
+def build_lottery(pool: quotas.Pool, asked: Sequence[quotas.Quota], size: int) -> Lottery:
+    members = _group_by_type(pool)
     types = tuple(members)
-    mixed = panels.maximin(panels.Feasible.of(pool.categories, members, asked, size))
-    rounded = [(composition, round(chance, NOISE)) for composition, chance in sorted(mixed)]
-    total = sum(chance for _, chance in rounded)
+    mixed = maximin.solve_maximin(maximin.PanelProblem.build(pool.categories, members, asked, size))
+    rounded = [(composition, round(probability, PANEL_DIGITS)) for composition, probability in sorted(mixed)]
+    total = sum(probability for _, probability in rounded)
     return Lottery(
         types=types,
         members=tuple(members.values()),
-        mix=tuple((composition, chance / total) for composition, chance in rounded if chance),
+        mix=tuple((composition, probability / total) for composition, probability in rounded if probability),
     )
 
 
-def by_type(pool: quotas.Pool) -> Mapping[quotas.Traits, tuple[str, ...]]:
+def _group_by_type(pool: quotas.Pool) -> Mapping[quotas.Traits, tuple[str, ...]]:
     names: dict[quotas.Traits, list[str]] = {}
     for name, values in pool.people.items():
         names.setdefault(values, []).append(name)
     return {values: tuple(sorted(names[values])) for values in sorted(names)}
 
 
-def drawn(lots: Lottery, pool: quotas.Pool, asked: Sequence[quotas.Quota], seed: int) -> Drawn:
-    chances = {name: lots.probability(at) for at, names in enumerate(lots.members) for name in names}
-    panel = tuple(sorted(chosen(lots, seed)))
-    counts = quotas.tally(panel, pool)
-    return Drawn(
+def _run_lottery(lottery: Lottery, pool: quotas.Pool, asked: Sequence[quotas.Quota], seed: int) -> DrawnPanel:
+    probabilities = {name: lottery.probability(at) for at, names in enumerate(lottery.members) for name in names}
+    panel = tuple(sorted(pick_members(lottery, seed)))
+    counts = quotas.count_by_value(panel, pool)
+    return DrawnPanel(
         panel=panel,
-        probabilities={name: chances[name] for name in sorted(chances)},
-        maximin=min((chance for chance in chances.values() if chance), default=0.0),
-        never=tuple(sorted(name for name, chance in chances.items() if not chance)),
+        probabilities={name: probabilities[name] for name in sorted(probabilities)},
+        maximin=min((probability for probability in probabilities.values() if probability), default=0.0),
+        never=tuple(sorted(name for name, probability in probabilities.items() if not probability)),
         absent=tuple((quota.category, quota.value) for quota in asked if not counts[quota.category, quota.value]),
     )
 
 
-def chosen(lots: Lottery, seed: int) -> Iterator[str]:
-    composition = picked(lots, number(f"{seed}|panel"))
-    for names, places in zip(lots.members, composition, strict=True):
-        yield from sorted(names, key=lambda name: number(f"{seed}|{name}"))[:places]
+def pick_members(lottery: Lottery, seed: int) -> Iterator[str]:
+    composition = _pick_composition(lottery, _hash_to_fraction(f"{seed}|panel"))
+    for names, seats in zip(lottery.members, composition, strict=True):
+        yield from sorted(names, key=lambda name: _hash_to_fraction(f"{seed}|{name}"))[:seats]
 
 
-def picked(lots: Lottery, at: float) -> tuple[int, ...]:
-    reached = list(accumulate(chance for _, chance in lots.mix))
-    index = int(np.searchsorted(reached, at, side="right"))
-    return lots.mix[min(index, len(lots.mix) - 1)][0]
+def _pick_composition(lottery: Lottery, at: float) -> tuple[int, ...]:
+    cumulative = list(accumulate(probability for _, probability in lottery.mix))
+    index = int(np.searchsorted(cumulative, at, side="right"))
+    return lottery.mix[min(index, len(lottery.mix) - 1)][0]
 
 
-def number(text: str) -> float:
-    """From 0 to 1, the same everywhere."""
+def _hash_to_fraction(text: str) -> float:
+    """Hash a text to a number from 0 to 1, identically on every platform."""
     return int.from_bytes(hashlib.sha256(text.encode()).digest()) / 2**256

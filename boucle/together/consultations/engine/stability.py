@@ -1,8 +1,8 @@
-"""Whether answers still move between two rounds: said of the same people, beside consensus and never in its place.
+"""Stability of the same people's answers between two rounds, reported alongside consensus and never instead of it.
 
-Only people who gave an opinion in both rounds count, so that a departure is not taken for a change of mind: see
-`dropout`. A test that is not significant does not prove stability: with few people it sees little. That is why
-`stable` rests on the measures of change for which the rule has a threshold, and never on a p-value.
+Only people with an opinion in both rounds count, so that dropping out is not taken for a change of mind (see
+`dropout`). A non-significant test does not prove stability, as small panels have little power, so `stable` relies on
+the rule's thresholds and never on a p-value.
 """
 
 from collections.abc import Mapping
@@ -13,97 +13,101 @@ import scipy
 from numpy.typing import NDArray
 
 from boucle.together.consultations.engine import agreement, delphi_summary, delphi_verdict, quantiles
-from boucle.together.consultations.engine.delphi_terms import Rule
+from boucle.together.consultations.engine.delphi_types import Rule
 
-Said = Mapping[str, float | None]  # participant: answer, None or NaN for "no opinion"
+AnswersByParticipant = Mapping[str, float | None]  # None or NaN: "no opinion"
 Column = NDArray[np.float64]
 
-EXACT_AT_MOST = 200  # changes, for the signed-rank test: milliseconds
+MAX_EXACT_CHANGES = 200  # the exact signed-rank test then takes milliseconds
 
 
 @dataclass(frozen=True)
 class Stability:
     n: int  # people with an opinion in both rounds
-    changed: int  # how many of them gave another answer
-    histogram: float | None  # share of opinions that moved to another mark, net: 0 to 1; None without pairs
-    kappa: float | None  # weighted, −1 to 1; None without pairs, or where all stayed on one and the same mark
+    changed: int  # of whom, changed their answer
+    histogram: float | None  # net share that moved to another rating, 0 to 1; None without pairs
+    kappa: float | None  # weighted, −1 to 1; None without pairs, or if all stayed on one rating
     wilcoxon_p: float | None  # None where nobody changed
-    mcnemar_p: float | None  # agreeing or not; None where the rule has no agreement, or nobody changed sides
-    coefficient_change: float | None  # of sd / mean, second round minus first; None where either is not defined
-    stable: bool | None  # by the rule's thresholds; None under its minimum of answers, or where no measure is defined
+    mcnemar_p: float | None  # agree versus not; None without an agreement threshold, or if nobody switched
+    coefficient_change: float | None  # change in sd / mean; None if either is undefined
+    stable: bool | None  # by the rule's thresholds; None under its minimum answers, or if no measure is defined
 
 
-def stability(before: Said, after: Said, rule: Rule) -> Stability:
-    """From one round to the next in which the item was asked. Raises Refusal for an answer off the scale."""
-    first, second = pairs(before, after)
+def stability(before: AnswersByParticipant, after: AnswersByParticipant, rule: Rule) -> Stability:
+    """Compare two successive rounds of an item. Raise TranslatableError for an answer off the scale."""
+    first, second = _pair_opinions(before, after)
     for column in (first, second):
         delphi_summary.check_scale(np.sort(column), rule)
-    histogram = histogram_change(first, second, rule)
+    histogram = _compute_histogram_change(first, second, rule)
     kappa = agreement.kappa(
-        delphi_summary.places(first, rule), delphi_summary.places(second, rule), rule.stability.kappa_weights
+        delphi_summary.to_bin_indexes(first, rule),
+        delphi_summary.to_bin_indexes(second, rule),
+        rule.stability.kappa_weights,
     )
-    change = coefficient_change(first, second)
+    change = _compute_cv_change(first, second)
     return Stability(
         n=len(first),
         changed=int((first != second).sum()),
         histogram=histogram,
         kappa=kappa,
-        wilcoxon_p=wilcoxon(first, second),
-        mcnemar_p=mcnemar(first, second, agreement_from(rule)),
+        wilcoxon_p=compute_wilcoxon_p(first, second),
+        mcnemar_p=_compute_mcnemar_p(first, second, get_agreement_threshold(rule)),
         coefficient_change=change,
-        stable=is_stable(len(first), histogram, kappa, change, rule),
+        stable=_is_stable(len(first), histogram, kappa, change, rule),
     )
 
 
-def pairs(before: Said, after: Said) -> tuple[Column, Column]:
-    """Opinions of the same people, sorted, so that no figure depends on an order."""
+def _pair_opinions(before: AnswersByParticipant, after: AnswersByParticipant) -> tuple[Column, Column]:
+    """Return the paired opinions, sorted so that no statistic depends on input order."""
     both = sorted(set(before) & set(after))
-    first = quantiles.aligned(before[name] for name in both)
-    second = quantiles.aligned(after[name] for name in both)
-    known = ~(np.isnan(first) | np.isnan(second))
-    first, second = first[known], second[known]
+    first = quantiles.to_array(before[name] for name in both)
+    second = quantiles.to_array(after[name] for name in both)
+    is_paired = ~(np.isnan(first) | np.isnan(second))
+    first, second = first[is_paired], second[is_paired]
     order = np.lexsort((second, first))
     return first[order], second[order]
 
 
-def histogram_change(first: Column, second: Column, rule: Rule) -> float | None:
+def _compute_histogram_change(first: Column, second: Column, rule: Rule) -> float | None:
     """½ Σ |f₂ − f₁| / n over the marks (Scheibe, Skutsch & Schofer 1975; under 15 %: Dajani et al. 1979)."""
     if not len(first):
         return None
-    counts = [np.array(delphi_summary.distribution(column, rule)) for column in (first, second)]
+    counts = [np.array(delphi_summary.count_by_bin(column, rule)) for column in (first, second)]
     return float(np.abs(counts[1] - counts[0]).sum() / 2 / len(first))
 
 
-def wilcoxon(first: Column, second: Column) -> float | None:
-    """Two-sided p of the signed-rank test on who changed (Wilcoxon 1945): zeros dropped, as Wilcoxon did.
+def compute_wilcoxon_p(first: Column, second: Column) -> float | None:
+    """Return the two-sided p of the signed-rank test, zeros dropped (Wilcoxon 1945).
 
-    Exact up to 200 changes, ties or not, else by the normal approximation.
+    Exact up to 200 changes, even with ties; normal approximation beyond.
     """
-    moves = np.round(second - first, 9)  # so that 0.3 − 0.2 and 0.2 − 0.1 tie
-    moves = moves[moves != 0]
-    if not len(moves):
+    differences = np.round(second - first, 9)  # so that 0.3 − 0.2 and 0.2 − 0.1 tie
+    differences = differences[differences != 0]
+    if not len(differences):
         return None
     return (
-        exact_p(moves)
-        if len(moves) <= EXACT_AT_MOST
-        else float(scipy.stats.wilcoxon(moves, method="asymptotic").pvalue)
+        compute_exact_p(differences)
+        if len(differences) <= MAX_EXACT_CHANGES
+        else float(scipy.stats.wilcoxon(differences, method="asymptotic").pvalue)
     )
 
 
-def exact_p(moves: Column) -> float:
-    """From the distribution of the sum of positive ranks when each sign is a coin: scipy has it without ties only, and
-    with ties goes through all 2ⁿ signs, a second for 13 people."""
-    ranks = np.rint(2 * scipy.stats.rankdata(np.abs(moves))).astype(np.int64)  # doubled: tied ranks end in a half
-    chances = np.zeros(int(ranks.sum()) + 1)
-    chances[0] = 1.0
+def compute_exact_p(differences: Column) -> float:
+    """Compute p from the null distribution of the positive rank sum.
+
+    With ties, scipy enumerates all 2ⁿ sign patterns, which takes a second for 13 people.
+    """
+    ranks = np.rint(2 * scipy.stats.rankdata(np.abs(differences))).astype(np.int64)  # doubled: tied ranks end in a half
+    probabilities = np.zeros(int(ranks.sum()) + 1)
+    probabilities[0] = 1.0
     for rank in np.sort(ranks):
-        chances[rank:] = (chances[rank:] + chances[: len(chances) - rank]) / 2
-        chances[:rank] /= 2
-    positive = int(ranks[moves > 0].sum())
-    return float(min(1.0, 2 * min(chances[: positive + 1].sum(), chances[positive:].sum())))
+        probabilities[rank:] = (probabilities[rank:] + probabilities[: len(probabilities) - rank]) / 2
+        probabilities[:rank] /= 2
+    positive = int(ranks[differences > 0].sum())
+    return float(min(1.0, 2 * min(probabilities[: positive + 1].sum(), probabilities[positive:].sum())))
 
 
-def mcnemar(first: Column, second: Column, threshold: float | None) -> float | None:
+def _compute_mcnemar_p(first: Column, second: Column, threshold: float | None) -> float | None:
     """Two-sided exact p of a change between agreeing (`threshold` or above) and not (McNemar 1947)."""
     if threshold is None:
         return None
@@ -114,16 +118,17 @@ def mcnemar(first: Column, second: Column, threshold: float | None) -> float | N
     return min(1.0, 2 * float(scipy.stats.binom.cdf(min(left, joined), left + joined, 0.5)))
 
 
-def agreement_from(rule: Rule) -> float | None:
-    """The answer from which a person agrees: the median that the rule asks for, or else where its high band begins."""
+def get_agreement_threshold(rule: Rule) -> float | None:
+    """Return the lowest rating that counts as agreeing: the rule's median threshold, else the start of its high
+    band."""
     if rule.median_at_least is not None:
         return rule.median_at_least
     return rule.seventy_fifteen.high[0] if rule.seventy_fifteen else None
 
 
-def coefficient_change(first: Column, second: Column) -> float | None:
+def _compute_cv_change(first: Column, second: Column) -> float | None:
     coefficients = [
-        delphi_summary.coefficient(delphi_summary.average(column), delphi_summary.deviation(column))
+        delphi_summary.compute_cv(delphi_summary.compute_mean(column), delphi_summary.compute_sd(column))
         for column in (first, np.sort(second))
         if len(column)
     ]
@@ -132,16 +137,16 @@ def coefficient_change(first: Column, second: Column) -> float | None:
     return coefficients[1] - coefficients[0]
 
 
-def is_stable(n: int, histogram: float | None, kappa: float | None, change: float | None, rule: Rule) -> bool | None:
-    """Whether the measures that are defined meet all thresholds. Without kappa all stayed on one mark."""
-    asked = rule.stability
+def _is_stable(n: int, histogram: float | None, kappa: float | None, change: float | None, rule: Rule) -> bool | None:
+    """Return whether all defined measures meet their thresholds; kappa is undefined if all stayed on one rating."""
+    thresholds = rule.stability
     if n < rule.minimum_answers:
         return None
     met = []
-    if asked.histogram_below is not None:
-        met.append(delphi_verdict.is_below(histogram, asked.histogram_below))
-    if asked.kappa_at_least is not None:
-        met.append(kappa is None or delphi_verdict.at_least(kappa, asked.kappa_at_least))
-    if asked.coefficient_change_at_most is not None and change is not None:
-        met.append(delphi_verdict.at_most(abs(change), asked.coefficient_change_at_most))
+    if thresholds.histogram_below is not None:
+        met.append(delphi_verdict.is_below(histogram, thresholds.histogram_below))
+    if thresholds.kappa_at_least is not None:
+        met.append(kappa is None or delphi_verdict.at_least(kappa, thresholds.kappa_at_least))
+    if thresholds.coefficient_change_at_most is not None and change is not None:
+        met.append(delphi_verdict.at_most(abs(change), thresholds.coefficient_change_at_most))
     return all(met) if met else None

@@ -1,10 +1,10 @@
-"""How sure a map is: would other people like these give as many groups, of which sizes, each with the same people?
+"""Bootstrap stability of an opinion map: its number of groups, their sizes and their members.
 
-The bootstrap (Efron & Tibshirani, 1993): people are drawn with replacement, axes and groups are made again for every
-number of groups. A number of groups *holds* in a draw when its groups agree with those of everybody by an adjusted Rand
-index of at least `HOLDS` (Steinley, Psychological Methods 9, 2004). Groups of a draw are matched to those of the map so
-that most people keep theirs (Kuhn, 1955); a group holds when at least half of all who are in either are in both
-(Jaccard; Hennig, Computational Statistics & Data Analysis 52, 2007: under one half, a group is dissolved).
+Participants are resampled with replacement (Efron & Tibshirani, 1993), and axes and groups are recomputed for each
+number of groups. A number of groups *holds* in a resample if the adjusted Rand index against the full clustering is at
+least `MIN_RAND_INDEX` (Steinley, Psychological Methods 9, 2004). Resampled groups are matched to the map's by the
+Hungarian method (Kuhn, 1955); a group holds if its Jaccard index is at least ½ (Hennig, Computational Statistics & Data
+Analysis 52, 2007).
 """
 
 from dataclasses import dataclass
@@ -14,21 +14,21 @@ import scipy
 import threadpoolctl
 from numpy.typing import NDArray
 
-from boucle.together.consultations.engine import clusters, opinions, plane, representative, resamples
+from boucle.together.consultations.engine import bootstrap, clusters, opinions, pca, representative
 from boucle.together.consultations.engine.votes import Counts, Votes
 
-HOLDS = 0.65
-DISSOLVED = 0.5
-INTERVAL = resamples.INTERVAL
-DRAWS = 1000  # of numbers alone: they cost nothing
+MIN_RAND_INDEX = 0.65
+MIN_JACCARD = 0.5
+INTERVAL_PERCENTILES = bootstrap.INTERVAL_PERCENTILES
+BINOMIAL_DRAWS = 1000  # cheap: no clustering involved
 
 Labels = NDArray[np.int64]
 
 
 @dataclass(frozen=True)
 class Trial:
-    """Of one number of groups: silhouette of everybody's groups (None where they are not that many), and in which share
-    of the draws they hold."""
+    """For one number of groups: its silhouette (None if that many cannot be formed) and the share of resamples in
+    which it holds."""
 
     count: int
     silhouette: float | None
@@ -36,10 +36,12 @@ class Trial:
 
 
 @dataclass(frozen=True)
-class Sureness:
-    """`sizes`: people, lower and upper end where nine draws in ten lie, for each group of the map; `held`: share of the
-    draws in which the group holds. `shares[person, group]`: of the draws with them, those that put them there (NaN:
-    never drawn)."""
+class BootstrapResult:
+    """Stability of each group of the map.
+
+    `sizes`: 90% interval of its size. `held`: share of resamples in which it holds. `shares[person, group]`: share of
+    the resamples containing that person that put them in that group; NaN if never drawn.
+    """
 
     draws: int
     trials: tuple[Trial, ...]
@@ -49,8 +51,8 @@ class Sureness:
 
 
 @dataclass
-class Tally:
-    """What the draws add up to for the groups of the map."""
+class Accumulator:
+    """Running totals over resamples for the map's groups."""
 
     drawn: NDArray[np.float64]
     members: NDArray[np.float64]
@@ -58,98 +60,108 @@ class Tally:
     held: list[NDArray[np.bool_]]
 
 
-def measure(votes: Votes, found: opinions.Map, limits: opinions.Limits) -> Sureness:
-    """Of a map of these votes, by the same limits. Nothing is measured without draws."""
+def measure(votes: Votes, found: opinions.Map, limits: opinions.Limits) -> BootstrapResult:
+    """Measure a map computed from these votes with the same limits; empty if `limits.resamples` is 0."""
     if not limits.resamples or found.why in (opinions.Why.FEW_PEOPLE, opinions.Why.SAME_VOTES):
-        return Sureness(0, (), (), (), np.full((len(found.people), found.count), np.nan))
+        return BootstrapResult(0, (), (), (), np.full((len(found.people), found.count), np.nan))
     with threadpoolctl.threadpool_limits(limits=1):
-        return drawn_again(votes, found, limits)
+        return _run_bootstrap(votes, found, limits)
 
 
-def drawn_again(votes: Votes, found: opinions.Map, limits: opinions.Limits) -> Sureness:
+def _run_bootstrap(votes: Votes, found: opinions.Map, limits: opinions.Limits) -> BootstrapResult:
     matrix = votes.matrix[found.people]
-    sample = clusters.drawn([votes.participants[person] for person in found.people], limits.sample, limits.seed)
-    most = min(limits.most, 2 + len(found.people) // limits.people_each)
-    splits = {
-        number: clusters.split(found.places, sample, number, smallest=limits.smallest, seed=limits.seed)
-        for number in range(2, most + 1)
+    sample = clusters.sample_indexes(
+        [votes.participants[person] for person in found.people], limits.sample, limits.seed
+    )
+    max_groups = min(limits.most, 2 + len(found.people) // limits.people_each)
+    clusterings = {
+        number: clusters.run_kmeans(found.places, sample, number, smallest=limits.smallest, seed=limits.seed)
+        for number in range(2, max_groups + 1)
     }
-    agreed: dict[int, list[float]] = {number: [] for number in splits}
-    tally = Tally(np.zeros(len(matrix)), np.zeros((len(matrix), max(1, found.count))), [], [])
-    turns = max(1, min(limits.resamples, limits.redrawn // len(sample)))  # as many as the map itself
-    for turn in range(turns):
-        people = np.sort(np.random.default_rng((limits.seed, turn)).choice(sample, len(sample)))
-        places = plane.project(matrix[people], plane.fit(matrix[people]))
-        for number, labels in splits.items():
-            again = clusters.split(
-                places, np.arange(len(places)), number, smallest=1, seed=turn, starts=resamples.STARTS
+    scores: dict[int, list[float]] = {number: [] for number in clusterings}
+    totals = Accumulator(np.zeros(len(matrix)), np.zeros((len(matrix), max(1, found.count))), [], [])
+    resample_count = max(1, min(limits.resamples, limits.redrawn // len(sample)))  # same as for the map
+    for iteration in range(resample_count):
+        people = np.sort(np.random.default_rng((limits.seed, iteration)).choice(sample, len(sample)))
+        points = pca.project(matrix[people], pca.fit(matrix[people]))
+        for number, labels in clusterings.items():
+            new_labels = clusters.run_kmeans(
+                points, np.arange(len(points)), number, smallest=1, seed=iteration, starts=bootstrap.KMEANS_RESTARTS
             )
-            once, first = np.unique(people, return_index=True)
-            agreed[number].append(alike(labels[once], again[first]))
+            distinct, first = np.unique(people, return_index=True)
+            scores[number].append(_adjusted_rand_index(labels[distinct], new_labels[first]))
             if number == found.count:
-                count(tally, found.labels, people, again)
-    trials = tuple(trial(found.places, sample, number, labels, agreed[number]) for number, labels in splits.items())
-    return summed(tally, trials, found, turns, len(sample))
+                _add_resample(totals, found.labels, people, new_labels)
+    trials = tuple(
+        _build_trial(found.places, sample, number, labels, scores[number]) for number, labels in clusterings.items()
+    )
+    return _summarize(totals, trials, found, resample_count, len(sample))
 
 
-def alike(labels: Labels, others: Labels) -> float:
-    """The adjusted Rand index of two groupings of the same people (Hubert and Arabie 1985)."""
-    from sklearn import metrics  # when it is needed: two seconds of every command
+def _adjusted_rand_index(labels: Labels, others: Labels) -> float:
+    """Adjusted Rand index of two clusterings of the same people (Hubert and Arabie 1985)."""
+    from sklearn import metrics  # lazy: importing it takes two seconds
 
     return float(metrics.adjusted_rand_score(labels, others))
 
 
-def trial(places: NDArray[np.float64], sample: Labels, number: int, labels: Labels, agreed: list[float]) -> Trial:
+def _build_trial(
+    points: NDArray[np.float64], sample: Labels, number: int, labels: Labels, scores: list[float]
+) -> Trial:
     from sklearn import metrics
 
-    kept = labels[sample]
+    sample_labels = labels[sample]
     silhouette = None
-    if 2 <= len(set(kept.tolist())) < len(sample) and int(labels.max()) + 1 == number:
-        apart = scipy.spatial.distance.cdist(places[sample], places[sample])
-        silhouette = float(metrics.silhouette_score(apart, kept, metric="precomputed"))
-    holds = float(np.mean(np.array(agreed) >= HOLDS)) if silhouette is not None else 0.0
+    if 2 <= len(set(sample_labels.tolist())) < len(sample) and int(labels.max()) + 1 == number:
+        distances = scipy.spatial.distance.cdist(points[sample], points[sample])
+        silhouette = float(metrics.silhouette_score(distances, sample_labels, metric="precomputed"))
+    holds = float(np.mean(np.array(scores) >= MIN_RAND_INDEX)) if silhouette is not None else 0.0
     return Trial(number, silhouette, holds)
 
 
-def count(tally: Tally, labels: Labels, people: Labels, again: Labels) -> None:
-    """Adds one draw: `people` who were drawn, some more than once, and the groups that they are in `again`."""
-    groups = tally.members.shape[1]
-    table = np.zeros((groups, max(groups, int(again.max()) + 1)), np.int64)
-    np.add.at(table, (labels[people], again), 1)
-    mine, theirs = scipy.optimize.linear_sum_assignment(table, maximize=True)
-    match = dict(zip(theirs.tolist(), mine.tolist(), strict=True))
-    same = np.array([match.get(one, -1) for one in range(table.shape[1])])[again]
-    tally.drawn += np.bincount(people, minlength=len(tally.drawn)) > 0
+def _add_resample(totals: Accumulator, labels: Labels, people: Labels, new_labels: Labels) -> None:
+    """Add a resample: `people` may repeat, and `new_labels` gives their groups in it."""
+    groups = totals.members.shape[1]
+    table = np.zeros((groups, max(groups, int(new_labels.max()) + 1)), np.int64)
+    np.add.at(table, (labels[people], new_labels), 1)
+    map_groups, new_groups = scipy.optimize.linear_sum_assignment(table, maximize=True)
+    match = dict(zip(new_groups.tolist(), map_groups.tolist(), strict=True))
+    same = np.array([match.get(label, -1) for label in range(table.shape[1])])[new_labels]
+    totals.drawn += np.bincount(people, minlength=len(totals.drawn)) > 0
     for group in range(groups):
-        tally.members[np.unique(people[same == group]), group] += 1
-    both = table[mine, theirs]
-    either = table.sum(1)[mine] + table.sum(0)[theirs] - both
-    tally.sizes.append(np.bincount(same[same >= 0], minlength=groups))
-    tally.held.append(both >= DISSOLVED * np.maximum(either, 1))
+        totals.members[np.unique(people[same == group]), group] += 1
+    both = table[map_groups, new_groups]
+    either = table.sum(1)[map_groups] + table.sum(0)[new_groups] - both
+    totals.sizes.append(np.bincount(same[same >= 0], minlength=groups))
+    totals.held.append(both >= MIN_JACCARD * np.maximum(either, 1))
 
 
-def summed(tally: Tally, trials: tuple[Trial, ...], found: opinions.Map, turns: int, sample: int) -> Sureness:
+def _summarize(
+    totals: Accumulator, trials: tuple[Trial, ...], found: opinions.Map, resample_count: int, sample: int
+) -> BootstrapResult:
     if not found.count:
-        return Sureness(turns, trials, (), (), np.empty((len(found.people), 0)))
+        return BootstrapResult(resample_count, trials, (), (), np.empty((len(found.people), 0)))
     scale = len(found.people) / sample
-    low, high = np.percentile(np.array(tally.sizes) * scale, INTERVAL, axis=0)
+    low, high = np.percentile(np.array(totals.sizes) * scale, INTERVAL_PERCENTILES, axis=0)
     with np.errstate(invalid="ignore"):
-        shares = tally.members / np.where(tally.drawn, tally.drawn, np.nan)[:, None]
-    return Sureness(
-        draws=turns,
+        shares = totals.members / np.where(totals.drawn, totals.drawn, np.nan)[:, None]
+    return BootstrapResult(
+        draws=resample_count,
         trials=trials,
         sizes=tuple((round(float(a)), round(float(b))) for a, b in zip(low, high, strict=True)),
-        held=tuple(float(share) for share in np.mean(np.array(tally.held), axis=0)),
+        held=tuple(float(share) for share in np.mean(np.array(totals.held), axis=0)),
         shares=shares,
     )
 
 
-def consensus_interval(counts: Counts, statement: int, way: str, seed: int) -> tuple[float, float]:
-    """Where nine in ten of the draws put a group-informed consensus (see `bridges`), groups kept as they are: drawing
-    the people of a group again gives a binomial number of those who said it, of those who saw it."""
+def compute_consensus_interval(counts: Counts, statement: int, way: str, seed: int) -> tuple[float, float]:
+    """Return the 90% bootstrap interval of a group-informed consensus (see `bridges`), with groups held fixed.
+
+    Resampling a group is equivalent to a binomial draw among those who saw the statement.
+    """
     agreeing = (counts.agree if way == representative.AGREE else counts.disagree)[:, statement]
     seen = counts.seen[:, statement]
     rng = np.random.default_rng((seed, statement))
-    again = rng.binomial(seen, agreeing / np.maximum(seen, 1), (DRAWS, len(seen)))
-    low, high = np.percentile(np.prod(representative.smoothed(again, seen), axis=1), INTERVAL)
+    new_labels = rng.binomial(seen, agreeing / np.maximum(seen, 1), (BINOMIAL_DRAWS, len(seen)))
+    low, high = np.percentile(np.prod(representative.smooth_share(new_labels, seen), axis=1), INTERVAL_PERCENTILES)
     return float(low), float(high)

@@ -1,5 +1,4 @@
-"""The simple vote and the straw poll: counts, shares, quorum, majorities; consent, consensus and majority side by
-side."""
+"""Count simple votes and straw polls: shares, quorum, and verdicts by majority, consent and consensus."""
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
@@ -14,14 +13,14 @@ TWO_THIRDS = Fraction(2, 3)
 
 @dataclass(frozen=True)
 class Poll:
-    """What was answered. Shares go from 0 to 1; None where they would divide by nothing (nobody voted, no panel)."""
+    """Vote counts. Shares range from 0 to 1, and are None if the denominator is zero."""
 
     counts: dict[str, int]
     cast: int
     panel: int
     share_of_cast: dict[str, float | None]
     share_of_panel: dict[str, float | None]
-    leading: tuple[str, ...]  # more than one: tied; none: nobody voted
+    leading: tuple[str, ...]  # several if tied; empty without votes
 
 
 @dataclass(frozen=True)
@@ -33,7 +32,7 @@ class Quorum:
 
 @dataclass(frozen=True)
 class Verdict:
-    """`reason` is a code: adopted, too_few, tied, no_quorum, nobody_voted; or, of consent and consensus, objected,
+    """`reason` is adopted, too_few, tied, no_quorum or nobody_voted; for consent and consensus also objected or
     not_all."""
 
     met: bool
@@ -45,8 +44,8 @@ class Verdict:
 
 
 @dataclass(frozen=True)
-class Compared:
-    """The same votes by three rules: nobody says no, everybody says yes, more yes than no."""
+class Comparison:
+    """Verdicts on the same votes by consent, consensus and majority."""
 
     consent: Verdict
     consensus: Verdict
@@ -54,7 +53,7 @@ class Compared:
 
 
 def poll(votes: Iterable[str], options: Sequence[str], panel: int) -> Poll:
-    """Counts the votes, one option each. `panel`: how many were invited. An unknown option is a ValueError."""
+    """Count single-option votes; `panel` is the number invited. Raise ValueError for an unknown option."""
     counted = Counter(votes)
     if unknown := counted.keys() - set(options):
         raise ValueError(f"no such option: {sorted(unknown)}")
@@ -65,19 +64,19 @@ def poll(votes: Iterable[str], options: Sequence[str], panel: int) -> Poll:
         counts=counts,
         cast=cast,
         panel=panel,
-        share_of_cast=shares(counts, cast),
-        share_of_panel=shares(counts, panel),
+        share_of_cast=_compute_shares(counts, cast),
+        share_of_panel=_compute_shares(counts, panel),
         leading=tuple(option for option in options if best and counts[option] == best),
     )
 
 
-def shares(counts: dict[str, int], whole: int) -> dict[str, float | None]:
-    return {option: number / whole if whole else None for option, number in counts.items()}
+def _compute_shares(counts: dict[str, int], total: int) -> dict[str, float | None]:
+    return {option: number / total if total else None for option, number in counts.items()}
 
 
 def quorum(cast: int, panel: int, *, share: Fraction = Fraction(0), number: int = 0) -> Quorum:
-    """At least `share` of the panel (rounded up) and at least `number` people; abstentions are votes."""
-    needed = max(number, ceiling(share * panel))
+    """Require `share` of the panel (rounded up) and at least `number` votes; abstentions count."""
+    needed = max(number, _ceiling(share * panel))
     return Quorum(needed, cast, cast >= needed)
 
 
@@ -89,16 +88,15 @@ def decide(
     share: Fraction = TWO_THIRDS,
     quorate: Quorum | None = None,
 ) -> Verdict:
-    """Is a yes-or-no question adopted?
+    """Decide a yes/no question.
 
-    Simple: more yes than no. Absolute: more than half of the base. Qualified: at least `share` of the base. The base
-    is what was expressed (abstentions left out, the French custom), every vote cast, or the whole panel. As many yes
-    as no is `tied` and does not adopt, whatever the majority. Whole numbers and fractions throughout: two thirds of 9
-    is 6, exactly.
+    Simple: more yes than no. Absolute: more than half of the base. Qualified: at least `share` of the base. The base is
+    the votes expressed (without abstentions, as is French custom), all votes cast, or the whole panel. A tie never
+    adopts. Arithmetic is exact: two thirds of 9 is 6.
     """
     yes, no, abstain = (found.counts.get(option, 0) for option in (YES, NO, ABSTAIN))
-    whole = {EXPRESSED: yes + no, CAST: found.cast, PANEL: found.panel}[base]
-    needed = {SIMPLE: no + 1, ABSOLUTE: whole // 2 + 1, QUALIFIED: max(1, ceiling(share * whole))}[majority]
+    total = {EXPRESSED: yes + no, CAST: found.cast, PANEL: found.panel}[base]
+    needed = {SIMPLE: no + 1, ABSOLUTE: total // 2 + 1, QUALIFIED: max(1, _ceiling(share * total))}[majority]
     if not found.cast:
         reason = "nobody_voted"
     elif quorate and not quorate.met:
@@ -110,22 +108,22 @@ def decide(
     return Verdict(reason == "adopted", reason, yes, no, abstain, needed)
 
 
-def compare(found: Poll, *, quorate: Quorum | None = None) -> Compared:
-    """Consent: nobody says no (who abstains lets it pass). Consensus: every vote is a yes. Majority: more yes than no.
+def compare(found: Poll, *, quorate: Quorum | None = None) -> Comparison:
+    """Apply consent (no "no"; abstaining lets it pass), consensus (all "yes") and simple majority.
 
-    With no vote at all nothing is agreed, and silence is not consent; all abstaining is consent with nobody for it.
+    With no votes nothing is adopted: silence is not consent. If everybody abstains, consent passes.
     """
     majority = decide(found, quorate=quorate)
     yes, no, abstain = majority.yes, majority.no, majority.abstain
     closed = majority.reason if majority.reason in ("nobody_voted", "no_quorum") else ""
     consent = closed or ("objected" if no else "adopted")
     consensus = closed or ("adopted" if yes == found.cast else "objected" if no else "not_all")
-    return Compared(
+    return Comparison(
         consent=Verdict(consent == "adopted", consent, yes, no, abstain, 0),
         consensus=Verdict(consensus == "adopted", consensus, yes, no, abstain, found.cast),
         majority=majority,
     )
 
 
-def ceiling(number: Fraction) -> int:
+def _ceiling(number: Fraction) -> int:
     return -(-number.numerator // number.denominator)

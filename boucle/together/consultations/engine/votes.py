@@ -1,6 +1,6 @@
-"""Votes on statements: from the lines as they came in to what each participant said last, and to counts.
+"""Build the matrix of latest votes, and vote counts, from a log of votes on statements.
 
-A vote is 1 (agree), 0 (pass) or -1 (disagree); a pass is an answer, and is never taken for a statement not seen.
+A vote is 1 (agree), 0 (pass) or -1 (disagree); a pass is distinct from a statement not seen.
 """
 
 from collections.abc import Iterable, Sequence
@@ -10,14 +10,14 @@ from typing import Any, TypeAlias
 import numpy as np
 from numpy.typing import NDArray
 
-from boucle.together.consultations.engine import sentences
+from boucle.together.consultations.engine import errors
 
-AGREE, PASS, DISAGREE = WAYS = 1, 0, -1
+AGREE, PASS, DISAGREE = VOTE_VALUES = 1, 0, -1
 NOT_SEEN = -128
-LENGTHS = sentences.gettext_noop("Every vote has a participant, a statement, a value and a moment.")
-VALUE = sentences.gettext_noop("Vote %(number)s is “%(value)s”: a vote is 1, 0 or -1.")
-MOMENT = sentences.gettext_noop("The moment of vote %(number)s is no number.")
-SPREAD = 8  # ids this many times more spread than numerous are sorted rather than looked up in a table
+LENGTH_MISMATCH = errors.gettext_noop("Every vote has a participant, a statement, a value and a moment.")
+INVALID_VALUE = errors.gettext_noop("Vote %(number)s is “%(value)s”: a vote is 1, 0 or -1.")
+INVALID_TIMESTAMP = errors.gettext_noop("The moment of vote %(number)s is no number.")
+MAX_ID_SPARSITY = 8  # sparser ids are sorted rather than looked up in a table
 
 Id: TypeAlias = int | str
 Numbers: TypeAlias = Sequence[float] | NDArray[Any]
@@ -26,7 +26,7 @@ Ids: TypeAlias = Sequence[Id] | NDArray[np.integer[Any]]
 
 @dataclass(frozen=True)
 class Counts:
-    """How many agreed, disagreed, passed: int64 arrays of one shape, per statement or (group, statement)."""
+    """Agree, disagree and pass counts: int64 arrays by statement or by (group, statement)."""
 
     agree: NDArray[np.int64]
     disagree: NDArray[np.int64]
@@ -39,9 +39,9 @@ class Counts:
 
 @dataclass(frozen=True)
 class Votes:
-    """`matrix[participant, statement]`, int8, holds the last vote, or NOT_SEEN; `events` counts every vote ever cast.
+    """`matrix[participant, statement]` (int8) holds the latest vote or NOT_SEEN; `events` counts every vote cast.
 
-    Participants and statements stand in canonical order: numbers by size, then texts by their signs.
+    Ids are in canonical order: integers by value, then strings by code point.
     """
 
     participants: list[Id]
@@ -51,77 +51,81 @@ class Votes:
 
     @property
     def seen(self) -> NDArray[np.bool_]:
-        found: NDArray[np.bool_] = self.matrix != NOT_SEEN
-        return found
+        mask: NDArray[np.bool_] = self.matrix != NOT_SEEN
+        return mask
 
 
 def collect(participants: Ids, statements: Ids, values: Numbers, order: Numbers, *, asked: Iterable[Id] = ()) -> Votes:
-    """Four columns of one length, a line per vote: who, on what, 1/0/-1, when (any number that grows).
+    """Build Votes from four equal-length columns: participant, statement, value (1, 0, -1) and an increasing timestamp.
 
-    The order of the lines is of no consequence. Of two votes by one participant on one statement the later stands; of
-    two at the same moment, the greater value. `asked`: statements that may have no vote yet. Raises Refusal for columns
-    of unlike lengths, for any other value, and for a moment that is no number.
+    Row order does not matter. A participant's latest vote on a statement wins; at equal timestamps, the greater value.
+    `asked` adds statements that may have no votes. Raise TranslatableError for unequal lengths, an invalid value or a
+    non-finite timestamp.
     """
-    cast, moments = np.asarray(values), np.asarray(order)
-    if len({len(participants), len(statements), len(cast), len(moments)}) > 1:
-        raise sentences.Refusal(LENGTHS)
-    check(cast, moments)
+    cast, timestamps = np.asarray(values), np.asarray(order)
+    if len({len(participants), len(statements), len(cast), len(timestamps)}) > 1:
+        raise errors.TranslatableError(LENGTH_MISMATCH)
+    _validate_columns(cast, timestamps)
     cast = cast.astype(np.int8)
-    people, who = index(participants)
-    texts, what = index(statements, tuple(asked))
-    cells = who * len(texts) + what
-    matrix = last(cells, cast, moments, len(people) * len(texts)).reshape(len(people), len(texts))
-    return Votes(people, texts, matrix, every(what, cast, len(texts)))
+    participant_ids, row_indexes = factorize(participants)
+    statement_ids, column_indexes = factorize(statements, tuple(asked))
+    cells = row_indexes * len(statement_ids) + column_indexes
+    matrix = _select_latest(cells, cast, timestamps, len(participant_ids) * len(statement_ids)).reshape(
+        len(participant_ids), len(statement_ids)
+    )
+    return Votes(participant_ids, statement_ids, matrix, _count_events(column_indexes, cast, len(statement_ids)))
 
 
-def count(matrix: NDArray[np.int8]) -> Counts:
-    """Per statement, what the participants of these rows said last."""
+def count_latest(matrix: NDArray[np.int8]) -> Counts:
+    """Count these rows' latest votes per statement."""
     agree, disagree, passed = (np.count_nonzero(matrix == value, axis=0) for value in (AGREE, DISAGREE, PASS))
     return Counts(agree, disagree, passed)
 
 
-def check(values: NDArray[Any], moments: NDArray[Any]) -> None:
-    good = (values >= DISAGREE) & (values <= AGREE) if values.dtype.kind in "iu" else np.isin(values, WAYS)
-    if not good.all():
-        bad = int(np.argmin(good))
-        raise sentences.Refusal(VALUE, number=bad + 1, value=values[bad].item())
-    if moments.dtype.kind not in "iu" and not np.isfinite(moments).all():
-        raise sentences.Refusal(MOMENT, number=int(np.flatnonzero(~np.isfinite(moments))[0]) + 1)
+def _validate_columns(values: NDArray[Any], timestamps: NDArray[Any]) -> None:
+    is_valid = (values >= DISAGREE) & (values <= AGREE) if values.dtype.kind in "iu" else np.isin(values, VOTE_VALUES)
+    if not is_valid.all():
+        bad = int(np.argmin(is_valid))
+        raise errors.TranslatableError(INVALID_VALUE, number=bad + 1, value=values[bad].item())
+    if timestamps.dtype.kind not in "iu" and not np.isfinite(timestamps).all():
+        raise errors.TranslatableError(INVALID_TIMESTAMP, number=int(np.flatnonzero(~np.isfinite(timestamps))[0]) + 1)
 
 
-def index(ids: Ids, more: Sequence[Id] = ()) -> tuple[list[Id], NDArray[np.int64]]:
-    """The distinct ids of both in canonical order, and the place in it of each of the first."""
+def factorize(ids: Ids, more: Sequence[Id] = ()) -> tuple[list[Id], NDArray[np.int64]]:
+    """Return the distinct ids of both arguments in canonical order, and the index in it of each of `ids`."""
     array = np.asarray(ids)
     if len(ids) == 0 or more or array.dtype.kind not in "iu":
-        return named(ids, more)
+        return _factorize_generic(ids, more)
     low, high = int(array.min()), int(array.max())
-    if high - low > SPREAD * len(array) + 1000:
-        distinct, places = np.unique(array, return_inverse=True)
-        return list(distinct.tolist()), places.astype(np.int64)
+    if high - low > MAX_ID_SPARSITY * len(array) + 1000:
+        distinct, indexes = np.unique(array, return_inverse=True)
+        return list(distinct.tolist()), indexes.astype(np.int64)
     present = np.zeros(high - low + 1, bool)
     present[array - low] = True
     table = np.cumsum(present) - 1
     return list((np.flatnonzero(present) + low).tolist()), table[array - low]
 
 
-def named(ids: Ids, more: Sequence[Id]) -> tuple[list[Id], NDArray[np.int64]]:
-    each: list[Id] = ids.tolist() if isinstance(ids, np.ndarray) else list(ids)
-    distinct = sorted({*each, *more}, key=lambda one: (isinstance(one, str), one))
-    place = {one: number for number, one in enumerate(distinct)}
-    return distinct, np.fromiter(map(place.__getitem__, each), np.int64, len(each))
+def _factorize_generic(ids: Ids, more: Sequence[Id]) -> tuple[list[Id], NDArray[np.int64]]:
+    id_list: list[Id] = ids.tolist() if isinstance(ids, np.ndarray) else list(ids)
+    distinct = sorted({*id_list, *more}, key=lambda id_: (isinstance(id_, str), id_))
+    positions = {id_: number for number, id_ in enumerate(distinct)}
+    return distinct, np.fromiter(map(positions.__getitem__, id_list), np.int64, len(id_list))
 
 
-def last(cells: NDArray[np.int64], values: NDArray[np.int8], moments: NDArray[Any], size: int) -> NDArray[np.int8]:
-    """Per cell the vote that stands. Nothing is sorted: the latest moment per cell, then the greatest value at it."""
-    stands = np.full(size, NOT_SEEN, np.int8)
+def _select_latest(
+    cells: NDArray[np.int64], values: NDArray[np.int8], timestamps: NDArray[Any], size: int
+) -> NDArray[np.int8]:
+    """Return each cell's winning vote without sorting: the latest timestamp, then the greatest value."""
+    winning = np.full(size, NOT_SEEN, np.int8)
     if len(cells):
-        latest = np.full(size, moments.min())
-        np.maximum.at(latest, cells, moments)
-        final = moments == latest[cells]
-        np.maximum.at(stands, cells[final], values[final])
-    return stands
+        latest = np.full(size, timestamps.min())
+        np.maximum.at(latest, cells, timestamps)
+        final = timestamps == latest[cells]
+        np.maximum.at(winning, cells[final], values[final])
+    return winning
 
 
-def every(statements: NDArray[np.int64], values: NDArray[np.int8], size: int) -> Counts:
+def _count_events(statements: NDArray[np.int64], values: NDArray[np.int8], size: int) -> Counts:
     table = np.bincount(statements * 3 + (values + 1), minlength=size * 3).reshape(size, 3)
     return Counts(table[:, 2], table[:, 0], table[:, 1])

@@ -1,4 +1,4 @@
-"""The published columns of consultations and of statements, after the shared ones."""
+"""Open data columns of consultations and statements, appended to the shared ones."""
 
 from operator import attrgetter
 

@@ -1,14 +1,14 @@
-"""Tables of the consultations. Nothing here joins a voice to a panellist, unless the consultation says so."""
+"""Consultation models. Nothing links a participant to a panellist unless the consultation is not anonymous."""
 
-from boucle.together.consultations.models.asking import Asked, Item, Round
 from boucle.together.consultations.models.coding import Code, Coding, Quote
 from boucle.together.consultations.models.consent import Objection, Remark, Version
 from boucle.together.consultations.models.consultation import Coder, Consultation, Group, Statement
 from boucle.together.consultations.models.decision import Decision, Outcome
-from boucle.together.consultations.models.drawing import Draw
-from boucle.together.consultations.models.naming import GroupName
+from boucle.together.consultations.models.draws import Draw
+from boucle.together.consultations.models.group_names import GroupName
 from boucle.together.consultations.models.panel import Attendance, Panellist, PanelPass, Turnout
-from boucle.together.consultations.models.voices import Answer, Sheet, Shown, Voice, VoicePass, Vote
+from boucle.together.consultations.models.participants import Answer, Sheet, Shown, Voice, VoicePass, Vote
+from boucle.together.consultations.models.rounds import Asked, Item, Round
 
 __all__ = [
     "Answer",

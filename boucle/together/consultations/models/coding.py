@@ -1,16 +1,16 @@
-"""From open answers to items: codes, who saw them where, and the words that may be shown."""
+"""Qualitative coding of open answers: codes, their application by coders, and quotes."""
 
 from django.conf import settings
 from django.db import models
 
 from boucle.together.consultations.enums import Side
-from boucle.together.consultations.models.asking import Item
 from boucle.together.consultations.models.consultation import Consultation
-from boucle.together.consultations.models.voices import Answer
+from boucle.together.consultations.models.participants import Answer
+from boucle.together.consultations.models.rounds import Item
 
 
 class Code(models.Model):
-    """A line of the codebook."""
+    """A codebook entry."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="codes")
     label = models.CharField(max_length=120)
@@ -40,13 +40,13 @@ class Coding(models.Model):
 
 
 class Quote(models.Model):
-    """Words of an answer, made anonymous by the facilitator, shown by consent beside an item of a later round."""
+    """An excerpt anonymized by the facilitator and shown, with consent, next to an item of a later round."""
 
     answer = models.ForeignKey(Answer, models.CASCADE, related_name="quotes")
     item = models.ForeignKey(Item, models.CASCADE, related_name="quotes")
     side = models.CharField(max_length=7, choices=Side.choices, default=Side.FOR)
     text = models.CharField(max_length=600)
-    said = models.PositiveIntegerField(default=1)  # how many people said the same
+    said = models.PositiveIntegerField(default=1)  # people who expressed the same idea
 
     class Meta:
         ordering = ["-said", "id"]

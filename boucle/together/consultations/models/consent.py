@@ -1,18 +1,18 @@
-"""A proposal on its way to consent: its versions, what is asked and felt about it, what stands against it."""
+"""Consent process: versions of a proposal, remarks and objections."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from boucle.together.consultations.enums import Fate, RemarkType
+from boucle.together.consultations.enums import ObjectionOutcome, RemarkType
 from boucle.together.consultations.models.consultation import Consultation
-from boucle.together.consultations.models.voices import Voice
+from boucle.together.consultations.models.participants import Voice
 
 
 class Version(models.Model):
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="versions")
     number = models.PositiveSmallIntegerField()
     text = models.TextField(max_length=8000)  # Markdown
-    note = models.CharField(max_length=300, blank=True)  # what changed, and because of which objections
+    note = models.CharField(max_length=300, blank=True)  # what changed, and which objections caused it
     created_at = models.DateTimeField()
 
     class Meta:
@@ -24,7 +24,7 @@ class Version(models.Model):
 
 
 class Remark(models.Model):
-    """A question of clarification, with its answer, or a reaction, which nobody answers."""
+    """A clarifying question with its answer, or a reaction, which gets no answer."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="remarks")
     voice = models.ForeignKey(Voice, models.CASCADE, related_name="remarks")
@@ -40,14 +40,14 @@ class Remark(models.Model):
 
 
 class Objection(models.Model):
-    """Why the proposal would do harm, who says so, what would lift it, and what became of it."""
+    """An objection to a version: its reason, author, proposed amendment and resolution."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="objections")
     version = models.ForeignKey(Version, models.PROTECT, related_name="objections")
-    voice = models.ForeignKey(Voice, models.CASCADE, related_name="objections")  # its owner
+    voice = models.ForeignKey(Voice, models.CASCADE, related_name="objections")  # author
     reason = models.CharField(max_length=1000)
     amendment = models.CharField(max_length=2000, blank=True)
-    fate = models.CharField(max_length=10, choices=Fate.choices, default=Fate.RAISED)
+    fate = models.CharField(max_length=10, choices=ObjectionOutcome.choices, default=ObjectionOutcome.RAISED)
     resolution = models.CharField(max_length=1000, blank=True)
     resolved_in = models.ForeignKey(Version, models.PROTECT, null=True, blank=True, related_name="integrated")
 
@@ -55,7 +55,7 @@ class Objection(models.Model):
         ordering = ["id"]
         constraints = [
             models.CheckConstraint(
-                condition=models.Q(fate=Fate.RAISED) | ~models.Q(resolution=""),
+                condition=models.Q(fate=ObjectionOutcome.RAISED) | ~models.Q(resolution=""),
                 name="objection_resolved_said",
                 violation_error_message=_("Say how the objection was resolved."),
             )

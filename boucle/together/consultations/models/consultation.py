@@ -1,4 +1,4 @@
-"""What is asked, of whom, and by which rule; and the statements that people bring to it."""
+"""Consultations, their coders and stakeholder groups, and the statements submitted to them."""
 
 from django.conf import settings
 from django.db import models
@@ -8,28 +8,28 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.together.consultations.enums import Access, ConsentStep, Method, Stage
 
-LEAST_CELL = 3  # a group of two tells each of them what the other said
+MIN_CELL_SIZE = 3  # in a group of two, each can infer the other's answer
 
 
 class Consultation(models.Model):
-    """Title, text, territory, situation and nature are those of its contribution."""
+    """A consultation; its title, text, territory, situation and nature are on its contribution."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="consultation")
     method = models.CharField(max_length=8, choices=Method.choices)
     access = models.CharField(max_length=6, choices=Access.choices, default=Access.PANEL)
     stage = models.CharField(max_length=7, choices=Stage.choices, default=Stage.DRAFT)
     step = models.CharField(max_length=9, choices=ConsentStep.choices, blank=True)  # of a consent process
-    rule = models.JSONField(default=dict)  # see engine.delphi_rule and rules.sheet: written before the first round
+    rule = models.JSONField(default=dict)  # set before the first round; see engine.delphi_rule
     rule_hash = models.CharField(max_length=64, blank=True)  # SHA-256 of the rule as it was locked
     rule_locked_at = models.DateTimeField(null=True, blank=True)
-    is_anonymous = models.BooleanField(default=True)  # nobody can ever join a voice to a panellist; never undone
+    is_anonymous = models.BooleanField(default=True)  # participants can never be linked to panellists; irreversible
     is_hidden = models.BooleanField(default=True)  # results stay hidden until the close
-    is_fast = models.BooleanField(default=False)  # a crisis: one session and two short rounds
+    is_fast = models.BooleanField(default=False)  # crisis mode: one session and two short rounds
     minimum_cell = models.PositiveSmallIntegerField(default=5)  # people; smaller groups are hidden everywhere
-    quorum = models.PositiveIntegerField(null=True, blank=True)  # people who must take part
-    population = models.PositiveIntegerField(null=True, blank=True)  # whom it concerns, when not the territory's
-    seed = models.PositiveIntegerField(default=1)  # public, of every draw
-    is_open_to_statements = models.BooleanField(default=False)  # people may bring their own
+    quorum = models.PositiveIntegerField(null=True, blank=True)  # minimum number of participants
+    population = models.PositiveIntegerField(null=True, blank=True)  # people concerned, if not the whole territory
+    seed = models.PositiveIntegerField(default=1)  # public; seeds every random draw
+    is_open_to_statements = models.BooleanField(default=False)  # participants may submit their own
     facilitator = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
     opened_at = models.DateTimeField(null=True, blank=True)
     closes_at = models.DateTimeField(null=True, blank=True)
@@ -44,7 +44,7 @@ class Consultation(models.Model):
                 violation_error_message=_("A consultation has a known method, access and stage."),
             ),
             models.CheckConstraint(
-                condition=models.Q(minimum_cell__gte=LEAST_CELL),
+                condition=models.Q(minimum_cell__gte=MIN_CELL_SIZE),
                 name="consultation_cell_hides",
                 violation_error_message=_("Groups of fewer than three people are never shown."),
             ),
@@ -70,13 +70,12 @@ class Consultation(models.Model):
 
     @property
     def has_ended(self) -> bool:
-        """The hour at which the open round ends has passed: it takes no answers, though the worker has yet to close
-        it."""
+        """Whether the open round's deadline has passed: it accepts no answers even before the worker closes it."""
         return self.stage == Stage.OPEN and self.closes_at is not None and clock.now() >= self.closes_at
 
 
 class Coder(models.Model):
-    """Somebody who reads open answers beside the facilitator, and nothing else of the consultation."""
+    """A user who may code open answers, and see nothing else of the consultation."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="coders")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")
@@ -96,12 +95,12 @@ class Coder(models.Model):
 
 
 class Group(models.Model):
-    """A family of stakeholders: carers, rescue services, residents."""
+    """A stakeholder group, such as carers, rescue services or residents."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="groups")
     name = models.CharField(max_length=80)
     position = models.PositiveSmallIntegerField(default=0)
-    population = models.PositiveIntegerField(null=True, blank=True)  # of the census, to say who is missing
+    population = models.PositiveIntegerField(null=True, blank=True)  # from the census, to show who is under-represented
 
     class Meta:
         ordering = ["position", "id"]
@@ -112,7 +111,7 @@ class Group(models.Model):
 
 
 class Statement(models.Model):
-    """What somebody brings to a consultation: moderated like every contribution, then asked like every item."""
+    """A participant's statement: moderated as a contribution, then asked as an item."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="statement")
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="statements")

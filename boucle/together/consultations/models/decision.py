@@ -1,11 +1,11 @@
-"""What was decided: what is kept, what is not, and why."""
+"""A consultation's decision and each item's outcome."""
 
 from django.conf import settings
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from boucle.together.consultations.models.asking import Item
 from boucle.together.consultations.models.consultation import Consultation
+from boucle.together.consultations.models.rounds import Item
 
 
 class Decision(models.Model):
@@ -23,7 +23,7 @@ class Decision(models.Model):
 
 
 class Outcome(models.Model):
-    """Of one item: an idea that is not kept has its reason too."""
+    """Whether an item is adopted; a reason is required either way."""
 
     decision = models.ForeignKey(Decision, models.CASCADE, related_name="outcomes")
     item = models.OneToOneField(Item, models.CASCADE, related_name="outcome")

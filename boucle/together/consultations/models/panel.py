@@ -1,30 +1,31 @@
-"""Who was invited. No column here leads to what they say, unless the consultation keeps a key."""
+"""Invited people. No column leads to their answers unless the consultation stores a key."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.lifecycle.models import Contact
-from boucle.together.consultations.models.asking import Round
 from boucle.together.consultations.models.consultation import Consultation, Group
+from boucle.together.consultations.models.rounds import Round
 
 
 class Panellist(models.Model):
-    """One invitation. Names and addresses are in `Contact`; days, never hours: an hour would join them to a sheet.
+    """An invitation; the name and email are in `Contact`.
 
-    Where anonymity is set a day would tell in which round they came or stopped: the day of the invitation stands there.
+    Dates only, never times, which could link it to a ballot. In an anonymous consultation even a date would reveal the
+    round in which someone came or left, so the invitation date is stored instead.
     """
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="panel")
     group = models.ForeignKey(Group, models.PROTECT, null=True, blank=True, related_name="panel")
     contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="panellist")
-    code_hash = models.CharField(max_length=64, unique=True)  # of the first code; later ones are passes
-    key = models.UUIDField(null=True, blank=True, unique=True)  # of their voice; always empty where anonymity is set
+    code_hash = models.CharField(max_length=64, unique=True)  # first code; later ones are PanelPass rows
+    key = models.UUIDField(null=True, blank=True, unique=True)  # participant id; always null if anonymous
     invited_on = models.DateField(null=True, blank=True)
     came_on = models.DateField(null=True, blank=True)  # first opened the private link
-    reminded_on = models.DateField(null=True, blank=True)  # emptied at the close of the round where anonymity is set
-    left_on = models.DateField(null=True, blank=True)  # said that they stop, or was struck
-    has_said = models.BooleanField(default=False)  # something that may be counted, in some round
-    is_struck = models.BooleanField(default=False)  # by the facilitator, who sees it; who stops alone is not named
+    reminded_on = models.DateField(null=True, blank=True)  # cleared when the round closes, if anonymous
+    left_on = models.DateField(null=True, blank=True)  # opted out or was removed
+    has_said = models.BooleanField(default=False)  # gave a countable answer in some round
+    is_struck = models.BooleanField(default=False)  # removed by the facilitator; those who opt out are not identified
 
     class Meta:
         ordering = ["id"]
@@ -41,15 +42,15 @@ class Panellist(models.Model):
 
     @property
     def is_out(self) -> bool:
-        """Whether the facilitator may know that they left."""
+        """Whether they left, as far as the facilitator is allowed to know."""
         return self.is_struck if self.consultation.is_anonymous else self.left_on is not None
 
 
 class PanelPass(models.Model):
-    """A further code that opens the same invitation: each letter holds its own.
+    """An additional access code for an invitation; each email has its own.
 
-    Where anonymity is set others of the panel get a row at the same moment, of a code that nobody has: who lost a
-    letter or was reminded is not told by their number (see `sheets.voices`).
+    In an anonymous consultation other panellists get decoy rows at the same time, so that row counts do not reveal who
+    lost an email or was reminded (see `ballots.actions.participants`).
     """
 
     panellist = models.ForeignKey(Panellist, models.CASCADE, related_name="passes")
@@ -63,9 +64,9 @@ class PanelPass(models.Model):
 
 
 class Attendance(models.Model):
-    """That a panellist sent their sheet of a round; not when, not what.
+    """Records that a panellist submitted a ballot in a round, without its time or content.
 
-    Where anonymity is set the rows of a round last as long as it is open: its reminders need them, nothing after it.
+    In an anonymous consultation the rows only serve reminders, and are deleted when the round closes.
     """
 
     panellist = models.ForeignKey(Panellist, models.CASCADE, related_name="attendances")
@@ -86,8 +87,10 @@ class Attendance(models.Model):
 
 
 class Turnout(models.Model):
-    """What is left of the attendances of a closed round where anonymity is set: how many of a family of the panel sent
-    their sheet. Families too small to be told are counted together, without a group."""
+    """Ballots submitted per group, which replace attendances when an anonymous round closes.
+
+    Groups too small to show are pooled in a row without a group.
+    """
 
     round = models.ForeignKey(Round, models.CASCADE, related_name="turnouts")
     group = models.ForeignKey(Group, models.PROTECT, null=True, blank=True, related_name="+")

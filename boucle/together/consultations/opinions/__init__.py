@@ -1,1 +1,1 @@
-"""Opinion maps: votes on statements, the groups that they show, and their names."""
+"""Opinion maps: votes on statements, the resulting groups and their names."""

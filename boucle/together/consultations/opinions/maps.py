@@ -1,7 +1,7 @@
-"""The opinion map of a consultation: computed from its votes, kept until the next one is ready.
+"""Compute and cache a consultation's opinion map.
 
-A page shows the last map that is ready, and never waits for the next one unless there is none and the votes are few.
-The map is kept with the number of the last vote that it counts: nothing else moves it.
+Pages show the last cached map, and compute one inline only if the votes are few. The map records the id of the last
+vote it counts, to detect when it is stale.
 """
 
 import logging
@@ -14,27 +14,30 @@ import numpy as np
 from django.core.cache import cache
 from numpy.typing import NDArray
 
-from boucle.foundation.core import beside, clock
-from boucle.together.consultations.engine import bridges, naming, opinions, plane, representative, sureness
-from boucle.together.consultations.engine.votes import Counts, Votes, count
+from boucle.foundation.core import background, clock
+from boucle.together.consultations.engine import bridges, group_matching, opinions, pca, representative, sureness
+from boucle.together.consultations.engine.votes import Counts, Votes, count_latest
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation, Voice
-from boucle.together.consultations.opinions import votes as opinions_votes
-from boucle.together.consultations.queries import finding
+from boucle.together.consultations.opinions import queries
+from boucle.together.consultations.queries import lookups
 
-VERSION = 2  # of what is kept: a map kept by an older program is computed again
-FEW = 5_000  # votes: their map takes no longer than a page may
-LONGEST = 600  # seconds that a computation may take before another one may begin
-REST = 10  # times what the last one took, at least, before the next: votes come first
-SHORTEST_REST = 10  # seconds
-LEAST_GROUP = 3
-SETTLED = timedelta(minutes=1)  # after the close nothing is still on its way
+CACHE_VERSION = 2  # bump to discard maps cached by an older release
+MAX_INLINE_VOTES = 5_000  # fast enough to compute within a request
+LOCK_TIMEOUT_SECONDS = 600  # another computation may start after this
+COOLDOWN_FACTOR = 10  # times the last computation's duration: recording votes has priority
+MIN_COOLDOWN_SECONDS = 10
+MIN_GROUP_SIZE = 3
+SETTLE_DELAY = timedelta(minutes=1)  # after the close, no vote is still in flight
 
 
 @dataclass(frozen=True)
 class OpinionMap:
-    """A map with all that its page says. Columns of the arrays are those of `statements`, numbers of items; rows of
-    `participants`, pseudonyms. `counts` are by (group, statement), `totals` and `events` by statement."""
+    """Everything that the map's page shows.
+
+    Array columns follow `statements` (item numbers) and rows follow `participants` (pseudonyms). `counts` is by (group,
+    statement), `totals` and `events` by statement.
+    """
 
     last: int
     computed_at: datetime
@@ -42,19 +45,20 @@ class OpinionMap:
     cast: int
     participants: NDArray[np.int64]
     statements: list[int]
-    seen: NDArray[np.int64]  # statements that each participant voted on
-    places: NDArray[np.float64]  # of each participant
+    seen: NDArray[np.int64]  # statements voted on, per participant
+    places: NDArray[np.float64]  # per participant
     found: opinions.Map
     limits: opinions.Limits
     counts: Counts
     totals: Counts
     events: Counts
-    chosen: list[list[representative.Chosen]]
+    chosen: list[list[representative.RepresentativeStatement]]
     ties: list[bridges.Bridge]
-    intervals: list[tuple[float, float]]  # of the ties
-    shared: list[bridges.Shared]
+    intervals: list[tuple[float, float]]  # aligned with `ties`, the bridging statements
+    shared: list[bridges.MajorityStatement]
     sureness: sureness.Sureness
-    names: Mapping[int, naming.Name] = field(default_factory=dict)  # see `names`: never kept with the map
+    # See `group_names`; never cached with the map.
+    names: Mapping[int, group_matching.Name] = field(default_factory=dict)
 
     @property
     def people(self) -> int:
@@ -70,117 +74,121 @@ class OpinionMap:
         return [int(np.sum(self.found.labels == group)) for group in range(self.found.count)]
 
     @property
-    def loose(self) -> int:
-        """Participants who voted too little to have a place."""
+    def unplaced_count(self) -> int:
+        """Participants with too few votes to be on the map."""
         return self.people - len(self.found.people)
 
 
-def read_limits(consultation: Consultation) -> opinions.Limits:
-    """What the rule says; no group is ever under the smallest number of people that the consultation shows."""
-    rule, usual = consultation.rule, opinions.Limits()
+def _get_limits(consultation: Consultation) -> opinions.Limits:
+    """Return the rule's limits; the minimum group size is at least the consultation's minimum cell size."""
+    rule, defaults = consultation.rule, opinions.Limits()
     return opinions.Limits(
-        votes=rule.get("minimum_votes", usual.votes),
-        smallest=max(LEAST_GROUP, rule.get("minimum_group", LEAST_GROUP), consultation.minimum_cell),
-        resamples=rule.get("resamples", usual.resamples),
+        votes=rule.get("minimum_votes", defaults.votes),
+        smallest=max(MIN_GROUP_SIZE, rule.get("minimum_group", MIN_GROUP_SIZE), consultation.minimum_cell),
+        resamples=rule.get("resamples", defaults.resamples),
         seed=consultation.seed,
     )
 
 
 def compute_map(consultation: Consultation) -> OpinionMap:
-    began = time.monotonic()
-    lines = opinions_votes.read_votes(consultation.pk)
-    votes, limits = opinions_votes.build_votes(lines), read_limits(consultation)
+    started = time.monotonic()
+    vote_log = queries.load_votes(consultation.pk)
+    votes, limits = queries.build_votes(vote_log), _get_limits(consultation)
     opinion_map = opinions.chart(votes, limits)
     counts = representative.tally(votes.matrix, opinion_map.all_labels(len(votes.participants)), opinion_map.count)
-    totals = count(votes.matrix)
-    joined = bridges.bridges(counts)
+    totals = count_latest(votes.matrix)
+    bridging = bridges.bridges(counts)
     return OpinionMap(
-        last=lines.last,
+        last=vote_log.last,
         computed_at=clock.now(),
-        cast=len(lines.who),
+        cast=len(vote_log.participants),
         participants=np.array(votes.participants, np.int64),
         statements=[int(number) for number in votes.statements],
         seen=np.count_nonzero(votes.seen, axis=1),
-        places=plane.project(votes.matrix, opinion_map.axes),
+        places=pca.project(votes.matrix, opinion_map.axes),
         found=opinion_map,
         limits=limits,
         counts=counts,
         totals=totals,
         events=votes.events,
         chosen=representative.chosen(counts),
-        ties=joined,
-        intervals=[sureness.consensus_interval(counts, bridge.statement, bridge.way, limits.seed) for bridge in joined],
-        shared=find_shared_statements(votes, totals),
+        ties=bridging,
+        intervals=[
+            sureness.compute_consensus_interval(counts, bridge.statement, bridge.way, limits.seed)
+            for bridge in bridging
+        ],
+        shared=_find_shared_statements(votes, totals),
         sureness=sureness.measure(votes, opinion_map, limits),
-        seconds=time.monotonic() - began,
+        seconds=time.monotonic() - started,
     )
 
 
-def find_shared_statements(votes: Votes, totals: Counts) -> list[bridges.Shared]:
-    """What most of everybody says, for a map without groups."""
+def _find_shared_statements(votes: Votes, totals: Counts) -> list[bridges.MajorityStatement]:
+    """Return the majority statements, shown when the map has no groups."""
     if not votes.participants:
         return []
-    both = [*bridges.shared(totals), *bridges.shared(totals, representative.DISAGREE)]
-    return sorted(both, key=lambda shared_statement: (-shared_statement.rank, shared_statement.statement))
+    statements = [*bridges.shared(totals), *bridges.shared(totals, representative.DISAGREE)]
+    return sorted(statements, key=lambda shared_statement: (-shared_statement.rank, shared_statement.statement))
 
 
 def find_map(consultation: Consultation) -> OpinionMap | None:
-    """The last map that is ready. Where there is none, or the last vote has been cast and is not in it, and the votes
-    are few, it is computed here and now. None: not yet."""
-    kept = find_kept_map(consultation.pk)
-    if kept is not None and not (consultation.is_over and is_map_stale(consultation, kept)):
-        return kept
-    if opinions_votes.count_votes(consultation.pk) > FEW:
-        return kept
-    return refresh_map(consultation) or kept
+    """Return the cached map, or None if it is not ready.
+
+    With few votes, compute it inline if it is missing, or stale after the close.
+    """
+    cached = get_cached_map(consultation.pk)
+    if cached is not None and not (consultation.is_over and _is_map_stale(consultation, cached)):
+        return cached
+    if queries.count_votes(consultation.pk) > MAX_INLINE_VOTES:
+        return cached
+    return refresh_map(consultation) or cached
 
 
-def find_kept_map(consultation_id: int) -> OpinionMap | None:
-    kept_map = cache.get(make_map_key(consultation_id))
-    return kept_map if isinstance(kept_map, OpinionMap) else None
+def get_cached_map(consultation_id: int) -> OpinionMap | None:
+    cached = cache.get(build_cache_key(consultation_id))
+    return cached if isinstance(cached, OpinionMap) else None
 
 
-def is_map_kept(consultation_id: int) -> bool:
-    return cache.has_key(make_map_key(consultation_id))
+def _is_map_cached(consultation_id: int) -> bool:
+    return cache.has_key(build_cache_key(consultation_id))
 
 
-def is_map_stale(consultation: Consultation, kept: OpinionMap) -> bool:
-    """There are votes that it does not count, and the last computation has rested long enough, or the consultation is
-    over."""
-    if kept.limits != read_limits(consultation):
+def _is_map_stale(consultation: Consultation, cached: OpinionMap) -> bool:
+    """Return whether the limits changed, or there are new votes and the cooldown or the consultation has ended."""
+    if cached.limits != _get_limits(consultation):
         return True
     if consultation.closed_at is not None:
-        if kept.computed_at >= consultation.closed_at + SETTLED:
+        if cached.computed_at >= consultation.closed_at + SETTLE_DELAY:
             return False
-        # On PostgreSQL a vote may be seen after one that has a higher number: at the close they are counted too.
-        return kept.last != opinions_votes.find_last_vote(consultation.pk) or kept.cast != opinions_votes.count_votes(
+        # On PostgreSQL a vote can commit after one with a higher id, so compare the count too.
+        return cached.last != queries.get_last_vote_id(consultation.pk) or cached.cast != queries.count_votes(
             consultation.pk
         )
-    rest = max(SHORTEST_REST, REST * kept.seconds)
-    has_rested = (clock.now() - kept.computed_at).total_seconds() >= rest
-    return has_rested and kept.last != opinions_votes.find_last_vote(consultation.pk)
+    cooldown = max(MIN_COOLDOWN_SECONDS, COOLDOWN_FACTOR * cached.seconds)
+    has_cooled_down = (clock.now() - cached.computed_at).total_seconds() >= cooldown
+    return has_cooled_down and cached.last != queries.get_last_vote_id(consultation.pk)
 
 
 def refresh_map(consultation: Consultation) -> OpinionMap | None:
-    """Computes the map and keeps it. None when somebody else is at it: one at a time, whatever asks for it."""
-    mark = f"{make_map_key(consultation.pk)}:computing"
-    if not cache.add(mark, True, LONGEST):
+    """Compute and cache the map; return None if a computation is already running."""
+    lock_key = f"{build_cache_key(consultation.pk)}:computing"
+    if not cache.add(lock_key, True, LOCK_TIMEOUT_SECONDS):
         return None
     try:
         opinion_map = compute_map(consultation)
-        cache.set(make_map_key(consultation.pk), opinion_map, timeout=None)
+        cache.set(build_cache_key(consultation.pk), opinion_map, timeout=None)
     finally:
-        cache.delete(mark)
+        cache.delete(lock_key)
     return opinion_map
 
 
-def make_map_key(consultation_id: int) -> str:
-    return f"consultations:map:{VERSION}:{consultation_id}"
+def build_cache_key(consultation_id: int) -> str:
+    return f"consultations:map:{CACHE_VERSION}:{consultation_id}"
 
 
 @dataclass(frozen=True)
-class OwnPlace:
-    """Where the holder of a code is: `group` -1 for nowhere; `shares`: of the draws, by group."""
+class OwnPosition:
+    """A participant's position; `group` is -1 for none, and `shares` is the share of resamples in each group."""
 
     seen: int
     group: int
@@ -188,59 +196,59 @@ class OwnPlace:
     shares: list[float]
 
 
-def find_own_place(opinion_map: OpinionMap, voice: Voice) -> OwnPlace | None:
-    """None for somebody who has not voted when this map was computed."""
-    at = int(np.searchsorted(opinion_map.participants, opinions_votes.find_pseudonym(voice)))
-    if at == opinion_map.people or opinion_map.participants[at] != opinions_votes.find_pseudonym(voice):
+def find_own_position(opinion_map: OpinionMap, participant: Voice) -> OwnPosition | None:
+    """Return None if the participant had not voted when the map was computed."""
+    index = int(np.searchsorted(opinion_map.participants, queries.get_pseudonym(participant)))
+    if index == opinion_map.people or opinion_map.participants[index] != queries.get_pseudonym(participant):
         return None
-    row = np.flatnonzero(opinion_map.found.people == at)
+    row = np.flatnonzero(opinion_map.found.people == index)
     group = int(opinion_map.found.labels[row[0]]) if len(row) else -1
     shares = opinion_map.sureness.shares[row[0]].tolist() if len(row) and len(opinion_map.sureness.shares) else []
-    across, up = opinion_map.places[at]
-    return OwnPlace(
-        int(opinion_map.seen[at]), group, (float(across), float(up)), [] if np.isnan(shares).any() else shares
+    x, y = opinion_map.places[index]
+    return OwnPosition(
+        int(opinion_map.seen[index]), group, (float(x), float(y)), [] if np.isnan(shares).any() else shares
     )
 
 
 def compute_consensus(opinion_map: OpinionMap) -> NDArray[np.float64]:
-    """Group-informed, by statement; without groups, everybody is one."""
+    """Return the group-informed consensus by statement; without groups, everybody counts as one."""
     counts = (
         opinion_map.counts
         if opinion_map.found.count
-        else Counts(*(part[None] for part in split_counts(opinion_map.totals)))
+        else Counts(*(part[None] for part in _unpack_counts(opinion_map.totals)))
     )
-    return bridges.consensus(counts)
+    return bridges.compute_consensus(counts)
 
 
-def split_counts(counts: Counts) -> tuple[NDArray[np.int64], ...]:
+def _unpack_counts(counts: Counts) -> tuple[NDArray[np.int64], ...]:
     return counts.agree, counts.disagree, counts.passed
 
 
 logger = logging.getLogger("boucle.work")
-LONG_OVER = timedelta(hours=1)
-NAME = "opinion-maps"
+RECHECK_PERIOD = timedelta(hours=1)
+THREAD_NAME = "opinion-maps"
 
 
-def start_maps() -> int:
-    """Begins to compute the maps that are late, unless a computation runs; returns how many are late."""
-    if beside.is_busy(NAME) or not (consultations := list_late_maps()):
+def start_map_refresh() -> int:
+    """Start a thread to refresh outdated maps unless one is running; return how many it will handle."""
+    if background.is_running(THREAD_NAME) or not (consultations := list_outdated_maps()):
         return 0
-    beside.start(NAME, lambda: refresh_maps(consultations))
+    background.start(THREAD_NAME, lambda: refresh_maps(consultations))
     return len(consultations)
 
 
-def list_late_maps() -> list[Consultation]:
-    consultations = finding.select_consultations().filter(method=Method.OPINIONS).exclude(stage=Stage.DRAFT)
-    return [consultation for consultation in consultations if is_map_late(consultation)]
+def list_outdated_maps() -> list[Consultation]:
+    consultations = lookups.select_consultations().filter(method=Method.OPINIONS).exclude(stage=Stage.DRAFT)
+    return [consultation for consultation in consultations if _needs_refresh(consultation)]
 
 
-def is_map_late(consultation: Consultation) -> bool:
-    """Of one that has been over for a while, only whether its map is still kept."""
+def _needs_refresh(consultation: Consultation) -> bool:
+    """Long after the close, only check that the map is still cached."""
 
-    if consultation.closed_at is not None and clock.now() > consultation.closed_at + LONG_OVER:
-        return not is_map_kept(consultation.pk)
-    kept = find_kept_map(consultation.pk)
-    return kept is None or is_map_stale(consultation, kept)
+    if consultation.closed_at is not None and clock.now() > consultation.closed_at + RECHECK_PERIOD:
+        return not _is_map_cached(consultation.pk)
+    cached = get_cached_map(consultation.pk)
+    return cached is None or _is_map_stale(consultation, cached)
 
 
 def refresh_maps(consultations: list[Consultation]) -> None:
@@ -248,5 +256,5 @@ def refresh_maps(consultations: list[Consultation]) -> None:
     for consultation in consultations:
         try:
             refresh_map(consultation)
-        except Exception as error:  # a map that fails is tried again at the next turn; the others go on
+        except Exception as error:  # retried at the next run; other maps continue
             logger.warning("map failed", extra={"error": type(error).__name__})

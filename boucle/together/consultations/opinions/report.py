@@ -1,4 +1,4 @@
-"""The report of an opinion map, from the same map as its page."""
+"""Report of an opinion map, built from the same map as its page."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -8,94 +8,92 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.together.consultations.models import Consultation, Item
-from boucle.together.consultations.opinions import maps as opinions_maps
-from boucle.together.consultations.opinions import names as opinions_names
-from boucle.together.consultations.opinions import pictures
-from boucle.together.consultations.opinions import words as opinions_words
+from boucle.together.consultations.opinions import charts, group_names, labels, maps
+from boucle.together.consultations.opinions.charts import StatementChart
 from boucle.together.consultations.opinions.maps import OpinionMap
-from boucle.together.consultations.opinions.pictures import StatementStacks
-from boucle.together.consultations.queries import public
-from boucle.together.consultations.queries import words_of_numbers as words
+from boucle.together.consultations.queries import formatting, public
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Checklist, Line, Report, Section, Table
 
 
 @dataclass(frozen=True)
-class DrawnMap:
-    """A map, and the statements by their numbers."""
+class MapData:
+    """A consultation's map and its items by number."""
 
-    row: Consultation
-    found: opinions_maps.OpinionMap
+    consultation: Consultation
+    opinion_map: maps.OpinionMap
     items: dict[int, Item]
 
 
-def write_opinions_report(consultation: Consultation) -> Report:
-    """Raises NotReady while the map is being computed beside."""
-    part = public.describe_participation(consultation)
-    mapped = read_drawn_map(consultation) if part.taking >= consultation.minimum_cell else None
-    opinion_map = mapped.found if mapped is not None else None
-    return report.make_report(
+def build_opinions_report(consultation: Consultation) -> Report:
+    """Raise NotReadyError while the map is being computed in the background."""
+    turnout = public.get_public_turnout(consultation)
+    data = _load_map_data(consultation) if turnout.taking >= consultation.minimum_cell else None
+    opinion_map = data.opinion_map if data is not None else None
+    return report.build_report(
         consultation,
-        tuple(write_sections(consultation, part, mapped)),
-        write_checklist(consultation, part, opinion_map),
+        tuple(_build_sections(consultation, turnout, data)),
+        _build_checklist(consultation, turnout, opinion_map),
     )
 
 
-def read_drawn_map(consultation: Consultation) -> DrawnMap:
-    opinion_map = opinions_maps.find_map(consultation)
+def _load_map_data(consultation: Consultation) -> MapData:
+    opinion_map = maps.find_map(consultation)
     if opinion_map is None:
-        raise report.NotReady
-    return DrawnMap(
+        raise report.NotReadyError
+    return MapData(
         consultation,
-        opinions_names.name_groups(consultation, opinion_map),
+        group_names.with_group_names(consultation, opinion_map),
         {item.number: item for item in consultation.items.all()},
     )
 
 
-def write_sections(
-    consultation: Consultation, part: public.PublicTurnout, mapped: DrawnMap | None
+def _build_sections(
+    consultation: Consultation, turnout: public.PublicTurnout, data: MapData | None
 ) -> Iterator[Section]:
-    yield from sections.write_beginning(consultation)
-    yield sections.write_participation(consultation, part, opinions_words.say_sample(consultation, part))
-    if mapped is None:
-        yield Section(_("What came out"), sections.say_too_few())
+    yield from sections.build_intro_sections(consultation)
+    yield sections.build_turnout_section(consultation, turnout, labels.describe_sample(consultation, turnout))
+    if data is None:
+        yield Section(_("What came out"), sections.get_too_few_note())
     else:
-        yield write_outcome(mapped)
-        yield from write_groups(mapped) if mapped.found.found.count else write_everybody(mapped)
-        yield write_sureness(mapped)
-        statements = sections.copy_table(pictures.make_statements_table(mapped.found, mapped.items))
+        yield _build_outcome_section(data)
+        yield from _build_group_sections(data) if data.opinion_map.found.count else _build_majority_sections(data)
+        yield _build_stability_section(data)
+        statements = sections.to_report_table(charts.build_statements_table(data.opinion_map, data.items))
         yield Section(_("All the statements"), (), statements)
-    yield from sections.write_decision_section(consultation)
-    if mapped is not None:
-        yield explain_recompute(mapped)
+    yield from sections.build_decision_section(consultation)
+    if data is not None:
+        yield _build_recompute_section(data)
 
 
-def write_outcome(mapped: DrawnMap) -> Section:
-    opinion_map = mapped.found
-    ties = pictures.draw_joining_statements(opinion_map, mapped.items)
+def _build_outcome_section(data: MapData) -> Section:
+    opinion_map = data.opinion_map
+    bridging = charts.draw_bridging_statements(opinion_map, data.items)
     sentences = (
-        opinions_words.summarise_map(opinion_map, ties),
-        opinions_words.say_map_figures(mapped.row, opinion_map),
+        labels.summarize_map(opinion_map, bridging),
+        labels.format_map_counts(data.consultation, opinion_map),
     )
-    outside = opinion_map.people - sum(opinion_map.sizes)
-    table = sections.copy_table(pictures.make_groups_table(opinion_map, outside)) if opinion_map.found.count else None
-    return Section(_("What came out"), (*sections.say_provisional(mapped.row), *sentences), table)
+    ungrouped = opinion_map.people - sum(opinion_map.sizes)
+    table = (
+        sections.to_report_table(charts.build_groups_table(opinion_map, ungrouped)) if opinion_map.found.count else None
+    )
+    return Section(_("What came out"), (*sections.get_provisional_note(data.consultation), *sentences), table)
 
 
-def write_groups(mapped: DrawnMap) -> Iterator[Section]:
-    """What joins the groups, then what each shares by itself."""
-    joining = pictures.make_joining_table(mapped.found, mapped.items)
+def _build_group_sections(data: MapData) -> Iterator[Section]:
+    """Yield the bridging statements, then each group's distinguishing ones."""
+    bridging_table = charts.build_bridging_table(data.opinion_map, data.items)
     none = _("No statement has most of every group on the same side. Whoever knows one may bring it.")
     yield Section(
         _("What joins the groups"),
-        () if joining else (none,),
-        sections.copy_table(joining) if joining else None,
+        () if bridging_table else (none,),
+        sections.to_report_table(bridging_table) if bridging_table else None,
     )
     head = (_("Group"), _("Statement"), _("In the group"), _("The others"))
     rows = tuple(
-        (camp.name, quote_statement(statement), *list_labels(statement))
-        for camp in pictures.draw_group_portraits(mapped.found, mapped.items)
-        for statement in camp.said
+        (profile.name, _quote_statement(statement), *_list_labels(statement))
+        for profile in charts.draw_group_profiles(data.opinion_map, data.items)
+        for statement in profile.said
     )
     nothing = () if rows else (_("No statement sets it apart with enough certainty."),)
     caption = _("The two statements that set each group apart the most.")
@@ -104,58 +102,60 @@ def write_groups(mapped: DrawnMap) -> Iterator[Section]:
     )
 
 
-def write_everybody(mapped: DrawnMap) -> Iterator[Section]:
-    """What most of everybody says, where there are no groups."""
+def _build_majority_sections(data: MapData) -> Iterator[Section]:
+    """Yield the majority statements of a map without groups."""
     rows = tuple(
-        (quote_statement(statement), *list_labels(statement))
-        for statement in pictures.draw_shared_statements(mapped.found, mapped.items)
+        (_quote_statement(statement), *_list_labels(statement))
+        for statement in charts.draw_shared_statements(data.opinion_map, data.items)
     )
-    sentence = _("Statements on which most of everybody stand on the same side.")
+    message = _("Statements on which most of everybody stand on the same side.")
     none = _("No statement has most people on the same side yet.")
     table = Table("", (_("Statement"), _("Everybody")), rows) if rows else None
-    yield Section(_("What most people share"), (sentence if rows else none,), table)
+    yield Section(_("What most people share"), (message if rows else none,), table)
 
 
-def quote_statement(statement: StatementStacks) -> str:
+def _quote_statement(statement: StatementChart) -> str:
     return _("“%(text)s”") % {"text": statement.text}
 
 
-def list_labels(statement: StatementStacks) -> tuple[str, ...]:
+def _list_labels(statement: StatementChart) -> tuple[str, ...]:
     return tuple(stack.label for stack in statement.picture.rows)
 
 
-def write_sureness(mapped: DrawnMap) -> Section:
-    sure = pictures.draw_sureness(mapped.found)
-    cautions = opinions_words.list_cautions(mapped.found)
-    if sure is None:
-        sentence = _("Nobody was drawn again by lot: how steady groups would be is not known.")
-        return Section(_("How sure it is"), (sentence, *cautions))
+def _build_stability_section(data: MapData) -> Section:
+    stability = charts.draw_stability(data.opinion_map)
+    cautions = labels.list_caveats(data.opinion_map)
+    if stability is None:
+        message = _("Nobody was drawn again by lot: how steady groups would be is not known.")
+        return Section(_("How sure it is"), (message, *cautions))
     return Section(
-        _("How sure it is"), (f"{sure.headline}. {sure.reading}", *cautions), sections.copy_table(sure.table)
+        _("How sure it is"),
+        (f"{stability.headline}. {stability.reading}", *cautions),
+        sections.to_report_table(stability.table),
     )
 
 
-def explain_recompute(mapped: DrawnMap) -> Section:
-    sentence = _("The votes without names, the program and the seed give the same map on your computer, to the point.")
+def _build_recompute_section(data: MapData) -> Section:
+    message = _("The votes without names, the program and the seed give the same map on your computer, to the point.")
     files = (
         (_("Last votes, CSV"), "votes_csv"),
         (_("All votes, CSV"), "all_votes_csv"),
         (_("Statements, with both counts, CSV"), "statements_csv"),
         (_("The map, JSON"), "map_json"),
     )
-    return sections.write_recompute_section(
-        mapped.row, files, sentence, command=opinions_words.write_map_command(mapped.row, mapped.found)
+    return sections.build_recompute_section(
+        data.consultation, files, message, command=labels.build_recompute_command(data.consultation, data.opinion_map)
     )
 
 
-def write_checklist(
-    consultation: Consultation, part: public.PublicTurnout, opinion_map: OpinionMap | None
+def _build_checklist(
+    consultation: Consultation, turnout: public.PublicTurnout, opinion_map: OpinionMap | None
 ) -> Checklist:
-    """`opinion_map` is None where too few voted."""
-    return Checklist(say_source(), tuple(list_lines(consultation, part, opinion_map)))
+    """`opinion_map` is None if too few people voted."""
+    return Checklist(_get_checklist_source(), tuple(_list_checklist_lines(consultation, turnout, opinion_map)))
 
 
-def say_source() -> str:
+def _get_checklist_source() -> str:
     return _(
         "We know of no reporting standard for opinion maps. In our own words, after what the makers of Polis say of "
         "their method (Small et al., Recerca 26, 2021). What the platform knows is filled in; what it cannot know is "
@@ -163,76 +163,80 @@ def say_source() -> str:
     )
 
 
-def list_lines(
-    consultation: Consultation, part: public.PublicTurnout, opinion_map: OpinionMap | None
+def _list_checklist_lines(
+    consultation: Consultation, turnout: public.PublicTurnout, opinion_map: OpinionMap | None
 ) -> Iterator[Line]:
     yield from checklist.list_first_lines(consultation)
-    yield from list_statement_lines(consultation)
-    yield from checklist.list_people_lines(consultation, part)
-    yield Line(_("Who came, against who lives there"), opinions_words.say_sample(consultation, part))
-    yield checklist.make_dates_line(consultation)
-    yield checklist.make_rule_line(consultation)
+    yield from _list_statement_lines(consultation)
+    yield from checklist.list_people_lines(consultation, turnout)
+    yield Line(_("Who came, against who lives there"), labels.describe_sample(consultation, turnout))
+    yield checklist.build_dates_line(consultation)
+    yield checklist.build_rule_line(consultation)
     if opinion_map is not None:
-        yield from list_count_lines(consultation, opinion_map)
-    yield from list_computation_lines()
+        yield from _list_count_lines(consultation, opinion_map)
+    yield from _list_computation_lines()
     if opinion_map is not None:
-        yield from list_group_lines(opinion_map)
-    yield from checklist.list_hiding_lines(consultation)
-    yield checklist.make_departures_line()
+        yield from _list_group_lines(opinion_map)
+    yield from checklist.list_suppression_lines(consultation)
+    yield checklist.build_protocol_deviations_line()
     yield from checklist.list_last_lines(_("Votes without names, statements, and the command with its seed."))
 
 
-def list_statement_lines(consultation: Consultation) -> Iterator[Line]:
-    """Where they come from, and how they were moderated."""
+def _list_statement_lines(consultation: Consultation) -> Iterator[Line]:
+    """Yield the lines on the origin and moderation of statements."""
     yield Line(_("Who wrote the first statements, and what they left out"), "")
-    brought = consultation.statements.count()
+    submitted = consultation.statements.count()
     asked = consultation.items.filter(source__isnull=False).count()
-    sentence = ngettext(
+    message = ngettext(
         "Participants could bring their own: %(count)s was brought, %(asked)s were asked of everybody.",
         "Participants could bring their own: %(count)s were brought, %(asked)s were asked of everybody.",
-        brought,
-    ) % {"count": words.say_whole(brought), "asked": words.say_whole(asked)}
+        submitted,
+    ) % {"count": formatting.format_integer(submitted), "asked": formatting.format_integer(asked)}
     closed = _("Participants could not bring their own.")
     yield Line(
-        _("Statements that participants brought"), sentence if consultation.is_open_to_statements or brought else closed
+        _("Statements that participants brought"),
+        message if consultation.is_open_to_statements or submitted else closed,
     )
     yield Line(_("Who moderated statements, and by which policy"), "")
-    aside = words.say_whole(consultation.items.filter(is_withdrawn=True).count())
-    yield Line(_("Statements set aside by moderation"), aside)
+    withdrawn = formatting.format_integer(consultation.items.filter(is_withdrawn=True).count())
+    yield Line(_("Statements set aside by moderation"), withdrawn)
     order = _("One at a time: new ones and those that divide come more often, and everybody may see them all.")
     yield Line(_("In which order statements were shown"), order)
 
 
-def list_count_lines(consultation: Consultation, opinion_map: OpinionMap) -> Iterator[Line]:
-    yield Line(_("How many people, statements and votes"), opinions_words.say_map_figures(consultation, opinion_map))
+def _list_count_lines(consultation: Consultation, opinion_map: OpinionMap) -> Iterator[Line]:
+    yield Line(_("How many people, statements and votes"), labels.format_map_counts(consultation, opinion_map))
     values = {
-        "last": words.say_whole(float(np.sum(opinion_map.totals.seen))),
-        "cast": words.say_whole(opinion_map.cast),
+        "last": formatting.format_integer(float(np.sum(opinion_map.totals.seen))),
+        "cast": formatting.format_integer(opinion_map.cast),
     }
     both = _("%(last)s last votes, which count, of %(cast)s cast: changing one's mind is allowed.") % values
     yield Line(_("Both counts: last votes, and every vote"), both)
-    placed = {"placed": words.say_whole(len(opinion_map.found.people)), "people": words.say_whole(opinion_map.people)}
+    placed = {
+        "placed": formatting.format_integer(len(opinion_map.found.people)),
+        "people": formatting.format_integer(opinion_map.people),
+    }
     yield Line(_("Who has a place on the map"), _("%(placed)s of %(people)s people.") % placed)
 
 
-def list_computation_lines() -> Iterator[Line]:
-    sentence = _(
+def _list_computation_lines() -> Iterator[Line]:
+    message = _(
         "Principal components of the last votes, a vote not seen taking the mean of its statement; k-means for each "
         "number of groups, compared by silhouette; what each group says by a two-proportion test; what joins them by "
         "the product of smoothed shares."
     )
-    yield Line(_("How the map is computed"), sentence)
+    yield Line(_("How the map is computed"), message)
 
 
-def list_group_lines(opinion_map: OpinionMap) -> Iterator[Line]:
-    kept = (
-        opinions_words.say_ways(opinion_map.found.count)
+def _list_group_lines(opinion_map: OpinionMap) -> Iterator[Line]:
+    summary = (
+        labels.describe_group_count(opinion_map.found.count)
         if opinion_map.found.count
-        else opinions_words.explain_no_groups(opinion_map)
+        else labels.explain_no_groups(opinion_map)
     )
-    yield Line(_("How many groups, and whether “none” could be the answer"), kept)
-    sure = pictures.draw_sureness(opinion_map)
-    yield Line(_("Stability of the groups"), f"{sure.headline}. {sure.reading}" if sure else "")
+    yield Line(_("How many groups, and whether “none” could be the answer"), summary)
+    stability = charts.draw_stability(opinion_map)
+    yield Line(_("Stability of the groups"), f"{stability.headline}. {stability.reading}" if stability else "")
     drawn = _("Seed %(seed)s; the order of the votes changes nothing.") % {"seed": opinion_map.limits.seed}
     yield Line(_("What was left to chance"), drawn)
-    yield Line(_("The smallest group that may be shown"), pictures.say_people(opinion_map.limits.smallest))
+    yield Line(_("The smallest group that may be shown"), charts.format_people_count(opinion_map.limits.smallest))

@@ -1,1 +1,1 @@
-"""The panel: who is invited, by mail or on paper, who came, who stopped."""
+"""The panel: invitations by email or on paper, turnout and dropouts."""

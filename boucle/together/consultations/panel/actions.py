@@ -1,4 +1,4 @@
-"""The panel: invited by mail or on paper, reminded when late, replaced when gone."""
+"""Invite, remind and remove panellists."""
 
 from dataclasses import dataclass
 
@@ -7,24 +7,24 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import Purpose
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
+from boucle.together.consultations.ballots import codes, validators
+from boucle.together.consultations.ballots.actions import attendance, participants
 from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.models import Consultation, Group, Panellist, Round
-from boucle.together.consultations.panel import letters
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.queries import finding
-from boucle.together.consultations.sheets import attendance, checks, codes
-from boucle.together.consultations.sheets import voices as sheets_voices
+from boucle.together.consultations.panel import emails
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.setup.actions import consultation as setup_consultation
 
 
 @dataclass(frozen=True)
 class Invitation:
-    """`code` is known now and never again: it is in the letter, or printed."""
+    """A panellist with their access code, which is available only now, to be emailed or printed."""
 
     panellist: Panellist
     code: str
@@ -35,56 +35,56 @@ class Invitation:
 def invite_person(
     *, consultation: Consultation, user: User, details: ContactDetails, group: Group | None = None
 ) -> Invitation:
-    """Invites somebody; the same address again changes nothing, nor, without one, the same name in the same group.
+    """Invite someone, unless their email (or, without one, their name in that group) is already on the panel.
 
-    Their mail leaves at once where a round is open, else when the next one opens.
-
-    Raises NotPossible without a name or an address, or when the consultation is closed.
+    The email is sent at once if a round is open, else when the next opens. Raise NotAllowedError without a name or
+    email, or after the close.
     """
     rules.check_facilitate(consultation, user)
     rules.check_running(consultation)
     if not details:
-        raise NotPossible(_("Give a name, or an e-mail address."))
-    panellist = find_panellist(consultation, details, group)
+        raise NotAllowedError(_("Give a name, or an e-mail address."))
+    panellist = _find_panellist(consultation, details, group)
     if panellist is not None:
         return Invitation(panellist, "", False)
-    return enrol_panellist(consultation, details, group)
+    return _create_panellist(consultation, details, group)
 
 
-def enrol_panellist(consultation: Consultation, details: ContactDetails, group: Group | None) -> Invitation:
-    code = codes.make_code()
-    contact = lifecycle.save_contact(contribution=consultation.contribution, purpose=Purpose.PANEL, details=details)
-    made = Panellist.objects.create(
+def _create_panellist(consultation: Consultation, details: ContactDetails, group: Group | None) -> Invitation:
+    code = codes.generate_code()
+    contact = lifecycle_actions.save_contact(
+        contribution=consultation.contribution, purpose=Purpose.PANEL, details=details
+    )
+    panellist = Panellist.objects.create(
         consultation=consultation,
         group=group,
         contact=contact,
-        code_hash=codes.panel_print(code),
+        code_hash=codes.hash_for_panellist(code),
         invited_on=clock.today(),
     )
-    letters.write_invitation(made, code, finding.find_open_round(consultation))
-    return Invitation(made, code, True)
+    emails.send_invitation(panellist, code, lookups.find_open_round(consultation))
+    return Invitation(panellist, code, True)
 
 
 @transaction.atomic
 def sign_up(*, consultation: Consultation, email: str, group: Group | None = None) -> None:
-    """Somebody gives their address to take part, and gets their code by mail: one voice for each address.
+    """Email an access code to someone who signs up; a known address gets a new link to the same invitation.
 
-    An address that is there already gets a new link to the same place. Raises NotPossible where people are invited, and
-    while no round is open: the letter would lead to nothing to do.
+    Raise NotAllowedError unless sign-up by email is enabled and a round is open.
     """
-    locked = preparing_actions.lock_unopened(consultation)
+    locked = setup_consultation.lock_consultation(consultation)
     if locked.access != Access.MAIL:
-        raise NotPossible(_("This consultation is for the people who were invited: type your code."))
-    checks.check_open_round(finding.find_open_round(locked))
+        raise NotAllowedError(_("This consultation is for the people who were invited: type your code."))
+    validators.check_open_round(lookups.find_open_round(locked))
     details = ContactDetails(email=email)
-    panellist = find_panellist(locked, details, group)
+    panellist = _find_panellist(locked, details, group)
     if panellist is None:
-        enrol_panellist(locked, details, group)
+        _create_panellist(locked, details, group)
     elif panellist.left_on is None:
-        letters.send_new_link(panellist)
+        emails.send_new_link(panellist)
 
 
-def find_panellist(consultation: Consultation, details: ContactDetails, group: Group | None) -> Panellist | None:
+def _find_panellist(consultation: Consultation, details: ContactDetails, group: Group | None) -> Panellist | None:
     if details.email:
         return consultation.panel.filter(contact__email__iexact=details.email).first()
     if not details.name:
@@ -93,52 +93,53 @@ def find_panellist(consultation: Consultation, details: ContactDetails, group: G
 
 
 @transaction.atomic
-def remind_late(*, round: Round, user: User) -> int:  # noqa: A002  # the model's name
-    """Writes to those who have not sent this round, and to nobody else; once a day at most. Returns how many.
+def remind_nonrespondents(*, round: Round, user: User) -> int:  # noqa: A002  # the model's name
+    """Email those who have not answered this round (or consent step), at most once a day; return how many.
 
-    In a consent process: to those who have said nothing at this step. Raises NotPossible where nothing is asked."""
+    Raise NotAllowedError if nothing is being asked.
+    """
     rules.check_facilitate(round.consultation, user)
-    checks.check_open_round(round)
-    if not consent_rules.asks_people(round.consultation):
-        raise NotPossible(_("Nothing is asked of people at this step: remind them at the next one."))
+    validators.check_open_round(round)
+    if not consent_rules.expects_responses(round.consultation):
+        raise NotAllowedError(_("Nothing is asked of people at this step: remind them at the next one."))
     today = clock.today()
-    late = [
+    nonrespondents = [
         panellist
-        for panellist in finding.select_late(round)
+        for panellist in lookups.select_nonrespondents(round)
         if panellist.reminded_on != today and panellist.contact and panellist.contact.email
     ]
-    for panellist in late:
+    for panellist in nonrespondents:
         panellist.reminded_on = today
         panellist.save(update_fields=["reminded_on"])
-    letters.write_reminders(late, round)
-    return len(late)
+    emails.send_reminders(nonrespondents, round)
+    return len(nonrespondents)
 
 
 @transaction.atomic
 def renew_code(*, panellist: Panellist, user: User) -> Invitation:
-    """Another code for somebody who lost theirs, by mail where there is an address; the former ones go on opening.
+    """Issue another access code, by email if possible; earlier codes remain valid.
 
-    It is the same for everybody, so that it tells nothing of who has answered.
+    It behaves the same for everybody, so it does not reveal who has answered.
     """
     rules.check_facilitate(panellist.consultation, user)
     rules.check_running(panellist.consultation)
-    code = sheets_voices.give_codes([panellist])[panellist.pk]
+    code = participants.issue_codes([panellist])[panellist.pk]
     if panellist.left_on is None and panellist.consultation.opened_at is not None:
-        letters.replace_code(panellist, code, mark=f"renewed:{codes.panel_print(code)[:16]}")
+        emails.send_code(panellist, code, dedupe_key=f"renewed:{codes.hash_for_panellist(code)[:16]}")
     return Invitation(panellist, code, False)
 
 
 @transaction.atomic
-def stop_taking_part(*, panellist: Panellist) -> None:
-    """They stop: no more letters. What they sent stays, without a name."""
-    panellist.left_on = panellist.left_on or attendance.find_noted_day(panellist)
+def opt_out(*, panellist: Panellist) -> None:
+    """Stop emailing a panellist. Their answers remain, anonymously."""
+    panellist.left_on = panellist.left_on or attendance.get_date_to_record(panellist)
     panellist.save(update_fields=["left_on"])
 
 
 @transaction.atomic
-def strike_panellist(*, panellist: Panellist, user: User) -> None:
-    """The facilitator takes somebody off the panel, to replace them: the same, and it is shown by their name."""
+def remove_panellist(*, panellist: Panellist, user: User) -> None:
+    """Remove a panellist on the facilitator's behalf; unlike opting out, this shows next to their name."""
     rules.check_facilitate(panellist.consultation, user)
-    stop_taking_part(panellist=panellist)
+    opt_out(panellist=panellist)
     panellist.is_struck = True
     panellist.save(update_fields=["is_struck"])

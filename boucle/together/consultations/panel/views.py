@@ -1,4 +1,4 @@
-"""The panel: its groups, its people, one invited or many, those who are late, those who stop."""
+"""Manage the panel: groups, invitations, imports, reminders and removals."""
 
 import io
 from typing import Any
@@ -14,26 +14,25 @@ from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Group, Panellist
-from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.consultations.panel import letters, lists, turnout
-from boucle.together.consultations.preparing import actions as preparing_actions
-from boucle.together.consultations.queries import finding
-from boucle.together.consultations.views.facilitate import frame
+from boucle.together.consultations.panel import actions, emails, imports, turnout
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.views.facilitate import layout
 
-LARGEST_FILE = 2_000_000  # bytes
-SHEETS = ".xlsx,.xls,.ods,.csv,.tsv,.txt"
-LARGEST_SEED = 2**31 - 1  # of the column
+MAX_FILE_BYTES = 2_000_000
+ACCEPTED_EXTENSIONS = ".xlsx,.xls,.ods,.csv,.tsv,.txt"
+MAX_SEED = 2**31 - 1  # limit of the database column
 
 
 class GroupField(forms.ModelChoiceField):  # type: ignore[type-arg]  # no type argument at run time
-    """A family of stakeholders of one consultation, or none."""
+    """Optional choice of one of a consultation's stakeholder groups."""
 
     def __init__(self, **options: Any) -> None:
         none = pgettext_lazy("group", "none")
@@ -61,12 +60,12 @@ class InviteForm(forms.Form):
             self.add_error("name", _("Give a name, or an e-mail address."))
         return data
 
-    def details(self) -> ContactDetails:
+    def build_contact_details(self) -> ContactDetails:
         return ContactDetails(name=self.cleaned_data["name"], email=self.cleaned_data["email"])
 
 
-class ListForm(forms.Form):
-    """Pasted, or in a file."""
+class ImportPeopleForm(forms.Form):
+    """A list of people, pasted or uploaded."""
 
     text = forms.CharField(
         label=gettext_lazy("Paste the list"),
@@ -78,14 +77,14 @@ class ListForm(forms.Form):
     file = forms.FileField(
         label=gettext_lazy("or choose a file: spreadsheet or CSV"),
         required=False,
-        widget=forms.FileInput(attrs={"accept": SHEETS}),
+        widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
     )
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or self.cleaned_data
         if not self.errors and not (data.get("text", "").strip() or data.get("file")):
             self.add_error("text", _("Paste a list, or choose a file."))
-        if data.get("file") and data["file"].size > LARGEST_FILE:
+        if data.get("file") and data["file"].size > MAX_FILE_BYTES:
             self.add_error("file", _("This file weighs more than 2 MB: cut it in two."))
         return data
 
@@ -101,18 +100,18 @@ class DrawForm(forms.Form):
     pool = forms.FileField(
         label=gettext_lazy("Who can be drawn (pool.csv)"),
         help_text=gettext_lazy("Columns: id, then one for each category; name and email to invite."),
-        widget=forms.FileInput(attrs={"accept": SHEETS}),
+        widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
     )
     quotas = forms.FileField(
         label=gettext_lazy("The quotas (quotas.csv)"),
         help_text=gettext_lazy("Columns: category, value, min, max."),
-        widget=forms.FileInput(attrs={"accept": SHEETS}),
+        widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
     )
     seed = forms.IntegerField(
         label=gettext_lazy("Public seed"),
         help_text=gettext_lazy("A number that nobody here chose: a lottery result, a date announced beforehand."),
         min_value=0,
-        max_value=LARGEST_SEED,
+        max_value=MAX_SEED,
     )
     size = forms.IntegerField(
         label=gettext_lazy("People to draw"),
@@ -123,137 +122,153 @@ class DrawForm(forms.Form):
     )
 
     def clean_pool(self) -> Any:
-        return check_file_size(self.cleaned_data["pool"])
+        return _check_file_size(self.cleaned_data["pool"])
 
     def clean_quotas(self) -> Any:
-        return check_file_size(self.cleaned_data["quotas"])
+        return _check_file_size(self.cleaned_data["quotas"])
 
 
-def check_file_size(file: Any) -> Any:
-    if file.size > LARGEST_FILE:
+def _check_file_size(file: Any) -> Any:
+    if file.size > MAX_FILE_BYTES:
         raise ValidationError(_("This file weighs more than 2 MB: cut it in two."))
     return file
 
 
-SHOWN = 500
+MAX_LISTED = 500
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@frame.for_facilitator
-def show_panel(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Everybody who is invited, and the form that invites one more."""
-    consultation, user = frame.find_facilitated(request, reference)
-    form = InviteForm(attempts.typed(request), consultation=consultation, initial={"group": request.GET.get("group")})
-    made: list[panel_actions.Invitation] = []
-    if attempts.attempt(form, lambda: made.append(invite_typed_person(consultation, user, form))):
-        return show_invited(request, consultation, made[0])
-    return render_panel(request, consultation, user, form=form)
+@layout.private_login_required
+def panel_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """List the panel and invite one more person."""
+    consultation, user = layout.get_facilitated(request, reference)
+    form = InviteForm(
+        form_actions.get_post_data(request), consultation=consultation, initial={"group": request.GET.get("group")}
+    )
+    invitation: list[actions.Invitation] = []
+    if form_actions.run_form_action(form, lambda: invitation.append(_invite_from_form(consultation, user, form))):
+        return _redirect_after_invite(request, consultation, invitation[0])
+    return _render_panel(request, consultation, user, form=form)
 
 
-def invite_typed_person(consultation: Consultation, user: Any, form: InviteForm) -> panel_actions.Invitation:
-    return panel_actions.invite_person(
-        consultation=consultation, user=user, details=form.details(), group=form.cleaned_data["group"]
+def _invite_from_form(consultation: Consultation, user: Any, form: InviteForm) -> actions.Invitation:
+    return actions.invite_person(
+        consultation=consultation, user=user, details=form.build_contact_details(), group=form.cleaned_data["group"]
     )
 
 
-def show_invited(request: HttpRequest, consultation: Consultation, made: panel_actions.Invitation) -> HttpResponse:
-    """Whoever has no address is led to their letter."""
-    name = str(made.panellist.contact.name or made.panellist.contact.email) if made.panellist.contact else ""
-    if not made.is_new:
+def _redirect_after_invite(
+    request: HttpRequest, consultation: Consultation, invitation: actions.Invitation
+) -> HttpResponse:
+    """Report the result; for someone without an email, redirect to their letter."""
+    name = (
+        str(invitation.panellist.contact.name or invitation.panellist.contact.email)
+        if invitation.panellist.contact
+        else ""
+    )
+    if not invitation.is_new:
         messages.warning(request, _("%(name)s is invited already: nothing was sent.") % {"name": name})
-    elif made.panellist.contact and made.panellist.contact.email:
-        sentence = _("%(name)s is invited: the mail leaves when the next round opens.")
+    elif invitation.panellist.contact and invitation.panellist.contact.email:
+        message = _("%(name)s is invited: the mail leaves when the next round opens.")
         if consultation.stage == Stage.OPEN:
-            sentence = _("%(name)s is invited: the email is queued.")
-        messages.success(request, sentence % {"name": name})
+            message = _("%(name)s is invited: the email is queued.")
+        messages.success(request, message % {"name": name})
     else:
         messages.success(request, _("%(name)s is invited. Print the letter now.") % {"name": name})
-        return redirect(find_letters_page(consultation, [made.panellist]))
-    return frame.return_to("panel", consultation)
+        return redirect(_get_letters_url(consultation, [invitation.panellist]))
+    return layout.redirect_to_route("panel", consultation)
 
 
-def find_letters_page(consultation: Consultation, people: list[Panellist]) -> str:
-    address = reverse("consultations:letters", args=[consultation.contribution.reference])
-    return address + "?who=" + ",".join(str(panellist.pk) for panellist in people[:SHOWN])
+def _get_letters_url(consultation: Consultation, people: list[Panellist]) -> str:
+    url = reverse("consultations:letters", args=[consultation.contribution.reference])
+    return url + "?who=" + ",".join(str(panellist.pk) for panellist in people[:MAX_LISTED])
 
 
-def render_panel(request: HttpRequest, consultation: Consultation, user: User, **forms: Any) -> HttpResponse:
-    """Names and addresses are on it: that they were read is noted."""
-    here = finding.find_last_round(consultation)
-    people = list(turnout.list_panel(consultation, here)[:SHOWN])
-    lifecycle.note_reading(contacts=[panellist.contact for panellist in people if panellist.contact], reader=user)
-    is_wrong = any(form.is_bound for form in forms.values())
+def _render_panel(request: HttpRequest, consultation: Consultation, user: User, **forms: Any) -> HttpResponse:
+    """Render the panel, logging the access to names and emails."""
+    round_ = lookups.find_last_round(consultation)
+    people = list(turnout.list_panel(consultation, round_)[:MAX_LISTED])
+    lifecycle_actions.log_contact_access(
+        contacts=[panellist.contact for panellist in people if panellist.contact], reader=user
+    )
+    has_errors = any(form.is_bound for form in forms.values())
     context = {
         "form": InviteForm(consultation=consultation),
-        "list_form": ListForm(),
+        "list_form": ImportPeopleForm(),
         "group_form": GroupForm(),
         **forms,
-        "here": here,
-        "people": turnout.describe_turnout(consultation, here),
+        "here": round_,
+        "people": turnout.get_display_turnout(consultation, round_),
         "panel": people,
-        "deliveries": letters.list_deliveries(consultation, people),
-        "late": turnout.say_late_count(consultation),
-        "can_remind": can_remind(consultation),
-        "letters": turnout.on_paper(consultation).count(),
+        "deliveries": emails.list_deliveries(consultation, people),
+        "late": turnout.format_nonrespondent_count(consultation),
+        "can_remind": _can_remind(consultation),
+        "letters": turnout.list_letter_recipients(consultation).count(),
     }
-    return frame.render_desk_page(request, consultation, "panel", context, status=frame.REFUSED if is_wrong else 200)
+    return layout.render_page(
+        request, consultation, "panel", context, status=layout.HTTP_UNPROCESSABLE if has_errors else 200
+    )
 
 
-def can_remind(consultation: Consultation) -> bool:
-    """Whether somebody has an address and did not send the open round; where anonymity is set, whether one is open."""
-    here = finding.find_open_round(consultation) if consent_rules.asks_people(consultation) else None
-    if here is None or consultation.is_anonymous:
-        return here is not None and consultation.panel.exists()
-    return finding.select_late(here).exclude(contact=None).exclude(contact__email="").exists()
+def _can_remind(consultation: Consultation) -> bool:
+    """Return whether someone with an email has not answered the open round; if anonymous, whether a round is open."""
+    round_ = lookups.find_open_round(consultation) if consent_rules.expects_responses(consultation) else None
+    if round_ is None or consultation.is_anonymous:
+        return round_ is not None and consultation.panel.exists()
+    return lookups.select_nonrespondents(round_).exclude(contact=None).exclude(contact__email="").exists()
 
 
 @require_POST
-@frame.for_facilitator
+@layout.private_login_required
 def add_group(request: HttpRequest, reference: str) -> HttpResponseBase:
-    consultation, user = frame.find_facilitated(request, reference)
+    """Add a stakeholder group."""
+    consultation, user = layout.get_facilitated(request, reference)
     form = GroupForm(request.POST)
-    if attempts.attempt(
-        form, lambda: preparing_actions.add_group(consultation=consultation, user=user, **form.cleaned_data)
+    if form_actions.run_form_action(
+        form, lambda: setup_consultation.add_group(consultation=consultation, user=user, **form.cleaned_data)
     ):
         messages.success(request, _("The group is there."))
-        return frame.return_to("panel", consultation)
-    return render_panel(request, consultation, user, group_form=form)
+        return layout.redirect_to_route("panel", consultation)
+    return _render_panel(request, consultation, user, group_form=form)
 
 
 @require_POST
-@frame.for_facilitator
+@layout.private_login_required
 def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """A list, pasted or in a file: each row is invited, there already, or set aside with its reason."""
-    consultation, user = frame.find_facilitated(request, reference)
-    form = ListForm(request.POST, request.FILES)
-    taken: list[lists.InvitedRow] = []
-    if not (form.is_valid() and attempts.attempt(form, lambda: taken.extend(take_list(consultation, user, form)))):
-        return render_panel(request, consultation, user, list_form=form)
-    fresh = [row.panellist for row in taken if row.is_new and row.panellist]
-    paper = [panellist for panellist in fresh if not (panellist.contact and panellist.contact.email)]
+    """Invite a pasted or uploaded list of people. Each row is reported as invited, duplicate or invalid."""
+    consultation, user = layout.get_facilitated(request, reference)
+    form = ImportPeopleForm(request.POST, request.FILES)
+    results: list[imports.InvitedRow] = []
+    if not (
+        form.is_valid()
+        and form_actions.run_form_action(form, lambda: results.extend(_import_from_form(consultation, user, form)))
+    ):
+        return _render_panel(request, consultation, user, list_form=form)
+    invited = [row.panellist for row in results if row.is_new and row.panellist]
+    paper = [panellist for panellist in invited if not (panellist.contact and panellist.contact.email)]
     context = {
-        "taken": taken,
-        "fresh": len(fresh),
-        "doubles": sum(1 for row in taken if row.panellist and not row.is_new),
-        "wrong": sum(1 for row in taken if row.person.problem),
+        "taken": results,
+        "fresh": len(invited),
+        "doubles": sum(1 for row in results if row.panellist and not row.is_new),
+        "wrong": sum(1 for row in results if row.person.problem),
         "paper": len(paper),
-        "letters_url": find_letters_page(consultation, paper) if paper else "",
+        "letters_url": _get_letters_url(consultation, paper) if paper else "",
     }
-    return frame.render_desk_page(request, consultation, "report", context)
+    return layout.render_page(request, consultation, "report", context)
 
 
-def take_list(consultation: Consultation, user: Any, form: ListForm) -> list[lists.InvitedRow]:
-    """Raises NotPossible for a file that is no list."""
+def _import_from_form(consultation: Consultation, user: Any, form: ImportPeopleForm) -> list[imports.InvitedRow]:
+    """Raise NotAllowedError if the list cannot be parsed."""
     file = form.cleaned_data["file"]
-    source = io.BytesIO(file.read()) if file else lists.read_pasted(form.cleaned_data["text"])
+    source = io.BytesIO(file.read()) if file else imports.text_to_file(form.cleaned_data["text"])
     try:
-        people = lists.read_people(source)
-    except lists.UnreadableList as error:
-        raise NotPossible(str(error)) from error
-    return lists.invite_many(consultation=consultation, user=user, people=people)
+        people = imports.parse_people(source)
+    except imports.InvalidListError as error:
+        raise NotAllowedError(str(error)) from error
+    return imports.invite_many(consultation=consultation, user=user, people=people)
 
 
-def find_panel_member(consultation: Consultation, number: int) -> Panellist:
+def _get_panellist_or_404(consultation: Consultation, number: int) -> Panellist:
     panellist = turnout.list_panel(consultation, None).filter(pk=number).first()
     if panellist is None:
         raise Http404
@@ -261,47 +276,48 @@ def find_panel_member(consultation: Consultation, number: int) -> Panellist:
 
 
 @require_POST
-@frame.for_facilitator
+@layout.private_login_required
 def remove_panellist(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
-    consultation, user = frame.find_facilitated(request, reference)
-    somebody = find_panel_member(consultation, number)
-    sentence = _("They receive no letter any more. What they sent stays.")
-    attempts.act(request, sentence, lambda: panel_actions.strike_panellist(panellist=somebody, user=user))
-    return frame.return_to("panel", consultation)
+    """Remove a person from the panel; their answers remain."""
+    consultation, user = layout.get_facilitated(request, reference)
+    panellist = _get_panellist_or_404(consultation, number)
+    message = _("They receive no letter any more. What they sent stays.")
+    form_actions.run_with_message(request, message, lambda: actions.remove_panellist(panellist=panellist, user=user))
+    return layout.redirect_to_route("panel", consultation)
 
 
 @require_POST
-@frame.for_facilitator
+@layout.private_login_required
 def renew_panellist_code(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
-    """Another code: by mail, or on a letter to be printed now."""
-    consultation, user = frame.find_facilitated(request, reference)
-    somebody = find_panel_member(consultation, number)
-    if not (somebody.contact and somebody.contact.email):
-        return redirect(find_letters_page(consultation, [somebody]))
-    sentence = _("An email with another link is queued. Earlier links still work.")
+    """Email a panellist a new access code, or redirect to print their letter."""
+    consultation, user = layout.get_facilitated(request, reference)
+    panellist = _get_panellist_or_404(consultation, number)
+    if not (panellist.contact and panellist.contact.email):
+        return redirect(_get_letters_url(consultation, [panellist]))
+    message = _("An email with another link is queued. Earlier links still work.")
     if consultation.opened_at is None:
-        sentence = _("Another link leaves when the first round opens.")
-    attempts.act(request, sentence, lambda: panel_actions.renew_code(panellist=somebody, user=user))
-    return frame.return_to("panel", consultation)
+        message = _("Another link leaves when the first round opens.")
+    form_actions.run_with_message(request, message, lambda: actions.renew_code(panellist=panellist, user=user))
+    return layout.redirect_to_route("panel", consultation)
 
 
 @require_POST
-@frame.for_facilitator
+@layout.private_login_required
 def remind_panel(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Those who have not answered, and nobody else; once a day."""
-    consultation, user = frame.find_facilitated(request, reference)
-    here = finding.find_open_round(consultation)
-    if here is None:
+    """Remind those who have not answered the open round, at most once a day."""
+    consultation, user = layout.get_facilitated(request, reference)
+    round_ = lookups.find_open_round(consultation)
+    if round_ is None:
         messages.error(request, _("No round is open: nobody is late."))
-        return frame.return_to("panel", consultation)
+        return layout.redirect_to_route("panel", consultation)
     try:
-        count = panel_actions.remind_late(round=here, user=user)
-    except NotPossible as refusal:
-        messages.error(request, str(refusal))
-        return frame.return_to("panel", consultation)
+        count = actions.remind_nonrespondents(round=round_, user=user)
+    except NotAllowedError as error:
+        messages.error(request, str(error))
+        return layout.redirect_to_route("panel", consultation)
     if consultation.is_anonymous:
         messages.success(request, _("Reminders are queued for those who have not answered. Nobody sees who they are."))
-        return frame.return_to("panel", consultation)
-    sentence = ngettext("%(count)s reminder is queued.", "%(count)s reminders are queued.", count) % {"count": count}
-    messages.success(request, sentence if count else _("Everybody was reminded today already, or has answered."))
-    return frame.return_to("panel", consultation)
+        return layout.redirect_to_route("panel", consultation)
+    message = ngettext("%(count)s reminder is queued.", "%(count)s reminders are queued.", count) % {"count": count}
+    messages.success(request, message if count else _("Everybody was reminded today already, or has answered."))
+    return layout.redirect_to_route("panel", consultation)

@@ -1,1 +1,1 @@
-"""What pages and actions read: never a voice beside a panellist."""
+"""Consultation queries; none returns a participant together with a panellist."""

@@ -1,1 +1,1 @@
-"""What the results of all methods share: the report, its checklist, its files."""
+"""Results code shared by all methods: the report, its checklist and downloads."""

@@ -1,7 +1,6 @@
-"""The report of a consultation: what was asked, of whom, by which rule, what came of it, how sure it is; then the
-checklist of the method. One content, as a page, as a PDF and as JSON.
+"""A consultation's report and method checklist, rendered as a page, PDF or JSON.
 
-The PDF is set by Typst from a template of this package, with its own fonts: nothing is fetched.
+Typst builds the PDF from this package's template and bundled fonts, without network access.
 """
 
 from dataclasses import asdict, dataclass
@@ -16,20 +15,20 @@ from django.utils.timezone import localtime
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock
-from boucle.foundation.documents import engine as documents
-from boucle.foundation.documents import exports as paper
+from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.documents import exports as documents_exports
 from boucle.together.consultations.models import Consultation
 
 TEMPLATE = Path(__file__).parents[1] / "templates" / "consultations" / "report.typ"
 
 
-class NotReady(Exception):
-    """What it would say is being computed, and is there in a moment."""
+class NotReadyError(Exception):
+    """The results are still being computed."""
 
 
 @dataclass(frozen=True)
 class Table:
-    """The first column names the row."""
+    """A table whose first column holds the row headers."""
 
     caption: str
     head: tuple[str, ...]
@@ -37,13 +36,13 @@ class Table:
 
     @property
     def labelled(self) -> list[list[tuple[str, str]]]:
-        """Each cell with the name of its column, for a page that is narrow."""
+        """Rows of (column name, cell) pairs, for narrow screens."""
         return [list(zip(self.head, row, strict=True)) for row in self.rows]
 
 
 @dataclass(frozen=True)
 class File:
-    """What anybody takes away to count again; `path` is its address on this site."""
+    """A downloadable data file; `path` is its URL on this site."""
 
     name: str
     path: str
@@ -60,7 +59,7 @@ class Section:
 
 @dataclass(frozen=True)
 class Line:
-    """A line of the checklist; `said` is empty where the data does not hold the answer."""
+    """A checklist line; `said` is empty if the data does not hold the answer."""
 
     topic: str
     said: str
@@ -68,7 +67,7 @@ class Line:
 
 @dataclass(frozen=True)
 class Checklist:
-    """`source`: what it was made after."""
+    """A method checklist; `source` names the standard that it follows."""
 
     source: str
     lines: tuple[Line, ...]
@@ -90,12 +89,12 @@ class Report:
         return sum(bool(line.said) for line in self.checklist)
 
 
-def make_report(consultation: Consultation, sections: tuple[Section, ...], checklist: Checklist) -> Report:
+def build_report(consultation: Consultation, sections: tuple[Section, ...], checklist: Checklist) -> Report:
     return Report(
         title=consultation.contribution.title,
         place=consultation.contribution.territory.name,
         method=capfirst(consultation.get_method_display()),
-        made_on=say_report_date(),
+        made_on=_format_today(),
         reference=consultation.contribution.reference,
         sections=sections,
         checklist_source=checklist.source,
@@ -103,45 +102,42 @@ def make_report(consultation: Consultation, sections: tuple[Section, ...], check
     )
 
 
-def gather_report_words() -> dict[str, str]:
-    """What the PDF says around the content."""
+def _get_pdf_labels() -> dict[str, str]:
     return {
         "language": (translation.get_language() or "fr")[:2],
         "origin": settings.ORIGIN,
         "checklist": _("Checklist of the method"),
         "topic": _("What a report should say"),
         "said": _("What the data say"),
-        "unsaid": say_missing(),
+        "unsaid": get_missing_label(),
     }
 
 
-def say_missing() -> str:
+def get_missing_label() -> str:
     return _("Not in the data: whoever facilitates has to say it.")
 
 
-def export_report(report: Report) -> dict[str, Any]:
+def serialize_report(report: Report) -> dict[str, Any]:
     return asdict(report)
 
 
-def print_report(report: Report) -> bytes:
-    """Whole, as bytes."""
-    return paper.pdf(TEMPLATE, {"report": asdict(report), "words": gather_report_words()})
+def render_pdf(report: Report) -> bytes:
+    return documents_exports.render_pdf(TEMPLATE, {"report": asdict(report), "words": _get_pdf_labels()})
 
 
-def say_report_day(moment: Any) -> str:
-    """A moment's day in words; a dash for none."""
-    return date_format(localtime(moment), "j F Y") if moment else "–"
+def format_date(timestamp: Any) -> str:
+    """Format a datetime's local date; a dash for None."""
+    return date_format(localtime(timestamp), "j F Y") if timestamp else "–"
 
 
-def say_report_date() -> str:
-    return say_report_day(clock.now())
+def _format_today() -> str:
+    return format_date(clock.now())
 
 
 def strip_markdown(text: str) -> str:
-    """Markdown as words."""
-    return documents.plain(text)
+    return documents_engine.to_plain_text(text)
 
 
 def split_paragraphs(text: str) -> tuple[str, ...]:
-    """Markdown as words, paragraph by paragraph."""
-    return tuple(said for part in text.split("\n\n") if (said := strip_markdown(part)))
+    """Split Markdown into plain-text paragraphs."""
+    return tuple(paragraph for part in text.split("\n\n") if (paragraph := strip_markdown(part)))

@@ -1,1 +1,1 @@
-"""Rounds: planned, opened, closed, and what a facilitator does next."""
+"""Plan, open and close rounds, and suggest the facilitator's next step."""

@@ -1,4 +1,4 @@
-"""Rounds: planned, opened, given more time, closed; then the close of the whole."""
+"""Plan, open, extend and close rounds, and close the consultation."""
 
 from collections.abc import Iterable
 from datetime import timedelta
@@ -13,40 +13,40 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import By
-from boucle.foundation.lifecycle.views import attempts
-from boucle.together.consultations.delphi import verdicts as delphi_verdicts
+from boucle.foundation.lifecycle.rules import Principal
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.delphi import verdicts
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Item, Round
 from boucle.together.consultations.panel import turnout
-from boucle.together.consultations.preparing import rule_words
-from boucle.together.consultations.results import files
-from boucle.together.consultations.rounds import actions as rounds_actions
-from boucle.together.consultations.rounds import next_step, schedule
-from boucle.together.consultations.views.facilitate import frame
+from boucle.together.consultations.results import access
+from boucle.together.consultations.rounds import next_step
+from boucle.together.consultations.rounds.actions import rounds, schedule
+from boucle.together.consultations.setup import rule_text
+from boucle.together.consultations.views.facilitate import layout
 
 
-class MomentField(forms.DateTimeField):
-    """A day and an hour, as browsers send them; shown where the platform lives."""
+class LocalDateTimeField(forms.DateTimeField):
+    """Optional `datetime-local` input, in the platform's time zone."""
 
     def __init__(self, **options: Any) -> None:
         widget = forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M")
         super().__init__(required=False, widget=widget, **options)
 
 
-class EndForm(forms.Form):
-    closes_at = MomentField(
+class DeadlineForm(forms.Form):
+    closes_at = LocalDateTimeField(
         label=gettext_lazy("Takes answers until"), help_text=gettext_lazy("Empty: until you close it.")
     )
 
     def clean_closes_at(self) -> Any:
-        moment = self.cleaned_data["closes_at"]
-        if moment is not None and moment <= clock.now():
+        deadline = self.cleaned_data["closes_at"]
+        if deadline is not None and deadline <= clock.now():
             raise ValidationError(_("This end is already past: choose a later one."))
-        return moment
+        return deadline
 
 
-class RoundForm(EndForm):
+class RoundForm(DeadlineForm):
     items = forms.MultipleChoiceField(label=gettext_lazy("What it asks"), widget=forms.CheckboxSelectMultiple)
     introduction = forms.CharField(
         label=gettext_lazy("What people read first"),
@@ -54,7 +54,7 @@ class RoundForm(EndForm):
         required=False,
         widget=forms.Textarea(attrs={"rows": 4}),
     )
-    opens_at = MomentField(
+    opens_at = LocalDateTimeField(
         label=gettext_lazy("Opens by itself on"), help_text=gettext_lazy("Empty: when you press the button.")
     )
     field_order = ("items", "introduction", "opens_at", "closes_at")
@@ -74,7 +74,7 @@ class RoundForm(EndForm):
             self.add_error("closes_at", _("A round ends after it begins."))
         return data
 
-    def fields_of_round(self) -> dict[str, Any]:
+    def round_fields(self) -> dict[str, Any]:
         data = self.cleaned_data
         chosen = set(data["items"])
         return {
@@ -85,7 +85,7 @@ class RoundForm(EndForm):
         }
 
 
-def fill_round_form(round_: Round) -> dict[str, Any]:
+def _build_initial(round_: Round) -> dict[str, Any]:
     asked = [str(pk) for pk in round_.asked.values_list("item", flat=True)]
     return {
         "items": asked,
@@ -95,69 +95,75 @@ def fill_round_form(round_: Round) -> dict[str, Any]:
     }
 
 
-USUAL, FAST = timedelta(days=14), timedelta(hours=24)  # of a round
+DEFAULT_DURATION, FAST_DURATION = timedelta(days=14), timedelta(hours=24)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@frame.for_facilitator
-def show_rounds(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Those that were; the one that is open; the next one, in a form."""
-    consultation, user = frame.find_facilitated(request, reference)
-    there = list(consultation.rounds.all())
-    planned = next((consultation_round for consultation_round in there if consultation_round.opened_at is None), None)
-    form = make_plan_form(consultation, there, planned, attempts.typed(request))
-    if attempts.attempt(form, lambda: plan_typed_round(consultation, user, planned, form)):
-        frame.say_saved(request)
-        return frame.return_to("rounds", consultation)
-    return render_rounds(request, consultation, there, form)
+@layout.private_login_required
+def round_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """List a consultation's rounds and plan the next one."""
+    consultation, user = layout.get_facilitated(request, reference)
+    all_rounds = list(consultation.rounds.all())
+    planned = next(
+        (consultation_round for consultation_round in all_rounds if consultation_round.opened_at is None), None
+    )
+    form = _build_round_form(consultation, all_rounds, planned, form_actions.get_post_data(request))
+    if form_actions.run_form_action(form, lambda: _save_round_from_form(consultation, user, planned, form)):
+        layout.flash_saved(request)
+        return layout.redirect_to_route("rounds", consultation)
+    return _render_rounds(request, consultation, all_rounds, form)
 
 
-def make_plan_form(consultation: Consultation, there: list[Round], planned: Round | None, data: Any) -> RoundForm:
+def _build_round_form(
+    consultation: Consultation, all_rounds: list[Round], planned: Round | None, data: Any
+) -> RoundForm:
     items = consultation.items.filter(is_withdrawn=False).order_by("number")
     if planned is not None:
-        return RoundForm(data, items=items, initial=fill_round_form(planned))
-    proposed = [str(item.pk) for item in next_step.list_proposed_items(consultation, there)]
-    return RoundForm(data, items=items, initial={"items": proposed, "closes_at": usual_end(consultation)})
+        return RoundForm(data, items=items, initial=_build_initial(planned))
+    proposed = [str(item.pk) for item in next_step.list_default_items(consultation, all_rounds)]
+    return RoundForm(data, items=items, initial={"items": proposed, "closes_at": _get_default_deadline(consultation)})
 
 
-def usual_end(consultation: Consultation) -> Any:
-    """Two weeks, or a day in a crisis, at six in the evening."""
-    end = timezone.localtime(clock.now() + (FAST if consultation.is_fast else USUAL))
+def _get_default_deadline(consultation: Consultation) -> Any:
+    """Return 18:00 in two weeks, or the next day in crisis mode."""
+    end = timezone.localtime(clock.now() + (FAST_DURATION if consultation.is_fast else DEFAULT_DURATION))
     return end.replace(hour=18, minute=0, second=0, microsecond=0)
 
 
-def plan_typed_round(consultation: Consultation, user: Any, planned: Round | None, form: RoundForm) -> None:
+def _save_round_from_form(consultation: Consultation, user: Any, planned: Round | None, form: RoundForm) -> None:
     if planned is None:
-        rounds_actions.plan_round(consultation=consultation, user=user, **form.fields_of_round())
+        rounds.plan_round(consultation=consultation, user=user, **form.round_fields())
     else:
-        schedule.change_round(round=planned, user=user, **form.fields_of_round())
+        schedule.update_round(round=planned, user=user, **form.round_fields())
 
 
-def render_rounds(
-    request: HttpRequest, consultation: Consultation, there: list[Round], form: RoundForm, **more: Any
+def _render_rounds(
+    request: HttpRequest, consultation: Consultation, all_rounds: list[Round], form: RoundForm, **extra: Any
 ) -> HttpResponse:
-    here = next((consultation_round for consultation_round in there if consultation_round.is_open), None)
+    current_round = next((consultation_round for consultation_round in all_rounds if consultation_round.is_open), None)
     context = {
-        "rounds": [consultation_round for consultation_round in there if consultation_round.opened_at is not None],
+        "rounds": [consultation_round for consultation_round in all_rounds if consultation_round.opened_at is not None],
         "planned": next(
-            (consultation_round for consultation_round in there if consultation_round.opened_at is None), None
+            (consultation_round for consultation_round in all_rounds if consultation_round.opened_at is None), None
         ),
-        "here": here,
+        "here": current_round,
         "form": form,
-        "end_form": EndForm(initial={"closes_at": here.closes_at if here else None}),
-        "people": turnout.describe_turnout(consultation, here) if here else None,
-        "on_paper": turnout.on_paper(consultation).count() if here else 0,
-        "sentences": rule_words.write_rule_sentences(consultation) if consultation.rule_locked_at is None else [],
-        "has_results": files.may_read(consultation, request) and files.has_closed(consultation),
-        "stopped": delphi_verdicts.explain_stop(consultation) if here is None and not consultation.is_over else "",
+        "end_form": DeadlineForm(initial={"closes_at": current_round.closes_at if current_round else None}),
+        "people": turnout.get_display_turnout(consultation, current_round) if current_round else None,
+        "on_paper": turnout.list_letter_recipients(consultation).count() if current_round else 0,
+        "sentences": rule_text.describe_rule(consultation) if consultation.rule_locked_at is None else [],
+        "has_results": access.can_read_results(consultation, request) and access.has_closed_round(consultation),
+        "stopped": verdicts.get_stop_reason(consultation) if current_round is None and not consultation.is_over else "",
         "can_plan": consultation.stage in (Stage.DRAFT, Stage.BETWEEN, Stage.OPEN),
-        **more,
+        **extra,
     }
-    is_wrong = form.is_bound or any(getattr(one, "is_bound", False) for one in more.values())
-    return frame.render_desk_page(request, consultation, "rounds", context, status=frame.REFUSED if is_wrong else 200)
+    has_errors = form.is_bound or any(getattr(value, "is_bound", False) for value in extra.values())
+    return layout.render_page(
+        request, consultation, "rounds", context, status=layout.HTTP_UNPROCESSABLE if has_errors else 200
+    )
 
 
-def find_round(consultation: Consultation, number: int) -> Round:
+def _get_round_or_404(consultation: Consultation, number: int) -> Round:
     consultation_round = consultation.rounds.filter(number=number).first()
     if consultation_round is None:
         raise Http404
@@ -165,51 +171,55 @@ def find_round(consultation: Consultation, number: int) -> Round:
 
 
 @require_POST
-@frame.for_facilitator
-def open_page(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
-    consultation, user = frame.find_facilitated(request, reference)
-    round_ = find_round(consultation, number)
-    sentence = _("Round %(number)s is open.") % {"number": number}
-    attempts.act(request, sentence, lambda: rounds_actions.open_round(round=round_, by=By(user=user)))
-    return frame.return_to("rounds", consultation)
+@layout.private_login_required
+def open_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Open a planned round."""
+    consultation, user = layout.get_facilitated(request, reference)
+    round_ = _get_round_or_404(consultation, number)
+    message = _("Round %(number)s is open.") % {"number": number}
+    form_actions.run_with_message(request, message, lambda: rounds.open_round(round=round_, by=Principal(user=user)))
+    return layout.redirect_to_route("rounds", consultation)
 
 
 @require_POST
-@frame.for_facilitator
-def extend_page(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
-    """Another end for the round that is open."""
-    consultation, user = frame.find_facilitated(request, reference)
-    round_ = find_round(consultation, number)
-    form = EndForm(request.POST)
-    if attempts.attempt(form, lambda: schedule.extend(round=round_, user=user, **form.cleaned_data)):
-        frame.say_saved(request)
-        return frame.return_to("rounds", consultation)
-    there = list(consultation.rounds.all())
-    return render_rounds(request, consultation, there, make_plan_form(consultation, there, None, None), end_form=form)
+@layout.private_login_required
+def extend_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Change the open round's deadline."""
+    consultation, user = layout.get_facilitated(request, reference)
+    round_ = _get_round_or_404(consultation, number)
+    form = DeadlineForm(request.POST)
+    if form_actions.run_form_action(form, lambda: schedule.extend_round(round=round_, user=user, **form.cleaned_data)):
+        layout.flash_saved(request)
+        return layout.redirect_to_route("rounds", consultation)
+    all_rounds = list(consultation.rounds.all())
+    return _render_rounds(
+        request, consultation, all_rounds, _build_round_form(consultation, all_rounds, None, None), end_form=form
+    )
 
 
 @require_POST
-@frame.for_facilitator
-def close_round_page(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
-    consultation, user = frame.find_facilitated(request, reference)
-    round_ = find_round(consultation, number)
-    sentence = _("Round %(number)s is closed: it takes no more answers.") % {"number": number}
-    attempts.act(request, sentence, lambda: rounds_actions.close_round(round=round_, by=By(user=user)))
-    return frame.return_to("rounds", consultation)
+@layout.private_login_required
+def close_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Close the open round."""
+    consultation, user = layout.get_facilitated(request, reference)
+    round_ = _get_round_or_404(consultation, number)
+    message = _("Round %(number)s is closed: it takes no more answers.") % {"number": number}
+    form_actions.run_with_message(request, message, lambda: rounds.close_round(round=round_, by=Principal(user=user)))
+    return layout.redirect_to_route("rounds", consultation)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@frame.for_facilitator
-def close_page(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Asks once more, because it cannot be undone; then the results are public."""
-    consultation, user = frame.find_facilitated(request, reference)
+@layout.private_login_required
+def close_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Close the consultation and publish its results. Asks for confirmation, as it cannot be undone."""
+    consultation, user = layout.get_facilitated(request, reference)
     if request.method == "POST":
-        sentence = _("The consultation is closed: its results are public.")
-        done = attempts.act(
-            request, sentence, lambda: rounds_actions.close_consultation(consultation=consultation, by=By(user=user))
+        message = _("The consultation is closed: its results are public.")
+        done = form_actions.run_with_message(
+            request, message, lambda: rounds.close_consultation(consultation=consultation, by=Principal(user=user))
         )
-        return frame.return_to("facilitate" if done else "rounds", consultation)
+        return layout.redirect_to_route("facilitate" if done else "rounds", consultation)
     last = consultation.rounds.filter(opened_at__isnull=False).last()
-    return frame.render_desk_page(
-        request, consultation, "close", {"people": turnout.describe_turnout(consultation, last), "here": last}
+    return layout.render_page(
+        request, consultation, "close", {"people": turnout.get_display_turnout(consultation, last), "here": last}
     )

@@ -1,28 +1,28 @@
-"""Who may do what to a consultation, and which answers are answers."""
+"""Permissions and rate limits of consultations."""
 
-from boucle.together.consultations.rules.network import may_bring, may_join
-from boucle.together.consultations.rules.who import (
+from boucle.together.consultations.rules.permissions import (
     can_code,
     can_facilitate,
-    check_can_change,
+    check_accepts_votes,
+    check_can_name_groups,
     check_code,
     check_facilitate,
-    check_naming,
     check_not_stopped,
+    check_rule_unlocked,
     check_running,
-    check_voting,
 )
+from boucle.together.consultations.rules.rate_limits import can_join, can_submit_statement
 
 __all__ = [
     "can_code",
     "can_facilitate",
-    "check_can_change",
+    "can_join",
+    "can_submit_statement",
+    "check_accepts_votes",
+    "check_can_name_groups",
     "check_code",
     "check_facilitate",
-    "check_naming",
     "check_not_stopped",
+    "check_rule_unlocked",
     "check_running",
-    "check_voting",
-    "may_bring",
-    "may_join",
 ]

@@ -1,4 +1,4 @@
-"""Routes, by who walks them."""
+"""Consultation routes, grouped by audience."""
 
 from boucle.together.consultations.urls import coding, consent, facilitate, participate, public, results
 

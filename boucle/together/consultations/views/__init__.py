@@ -1,1 +1,1 @@
-"""Pages of the consultations."""
+"""Consultation pages."""

@@ -1,26 +1,26 @@
-"""The consultations of a territory."""
+"""Public list of a territory's consultations."""
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from boucle.foundation.core import ready
-from boucle.foundation.situations import queries as situations
-from boucle.foundation.situations.views import standing
-from boucle.together.consultations.queries import finding, public
+from boucle.foundation.core import page_cache
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.views import layout
+from boucle.together.consultations.queries import lookups, public
 
-MOST = 200
+MAX_LISTED = 200
 
 
 @require_safe
-def show_consultations(request: HttpRequest, slug: str) -> HttpResponse:
-    """Running ones first, then those that are over, newest first."""
-    place = standing.open_territory(slug)
-    standing.stand(request, place, situations.current(place))
-    consultations = public.list_with_rounds(finding.list_public(place), MOST)
+def consultation_list(request: HttpRequest, slug: str) -> HttpResponse:
+    """List a territory's running and closed consultations."""
+    territory = layout.get_open_territory_or_404(slug)
+    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
+    consultations = public.list_with_open_rounds(lookups.list_public(territory), MAX_LISTED)
     running, over = (
         [consultation for consultation in consultations if not consultation.is_over],
         [consultation for consultation in consultations if consultation.is_over],
     )
-    context = {"place": place, "running": running, "over": over}
-    return ready.public(render(request, "consultations/list.html", context), place)
+    context = {"place": territory, "running": running, "over": over}
+    return page_cache.mark_public(render(request, "consultations/list.html", context), territory)

@@ -1,1 +1,1 @@
-"""Votes and straw polls: counts, quorum, verdict."""
+"""Votes and straw polls: counts, quorum and verdict."""

@@ -1,106 +1,110 @@
-"""The report of a vote or a straw poll, from the same counts as its page."""
+"""Report of a vote or straw poll, built from the same counts as its page."""
 
 from collections.abc import Iterator
 
 from django.utils.translation import gettext as _
 
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.queries import public
-from boucle.together.consultations.queries import words_of_numbers as words
+from boucle.together.consultations.queries import formatting, public
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Checklist, Line, Report, Section, Table
-from boucle.together.consultations.results.sections import say_turnout
-from boucle.together.consultations.vote import pictures as vote_pictures
-from boucle.together.consultations.vote import results as vote_results
-from boucle.together.consultations.vote.pictures import VoteStory
+from boucle.together.consultations.results.sections import describe_turnout
+from boucle.together.consultations.vote import charts, results
+from boucle.together.consultations.vote.charts import VoteSummary
 
 
-def write_vote_report(consultation: Consultation) -> Report:
-    """Without figures where so few voted that any figure would be somebody's vote."""
-    cast = vote_results.list_cast_votes(consultation)
-    is_few = len(cast) < consultation.minimum_cell
-    stories = (
+def build_vote_report(consultation: Consultation) -> Report:
+    """Build the report, without counts if they would reveal someone's vote."""
+    cast = results.list_cast_votes(consultation)
+    too_few = len(cast) < consultation.minimum_cell
+    summaries = (
         []
-        if is_few
-        else [
-            vote_pictures.tell_vote(consultation, result) for result in vote_results.compute_votes(consultation, cast)
-        ]
+        if too_few
+        else [charts.summarize_vote(consultation, result) for result in results.compute_results(consultation, cast)]
     )
-    part = public.describe_participation(consultation)
-    paper = sum(cast_vote.is_paper for cast_vote in cast)
-    return report.make_report(
+    turnout = public.get_public_turnout(consultation)
+    paper_count = sum(cast_vote.is_paper for cast_vote in cast)
+    return report.build_report(
         consultation,
-        tuple(write_sections(consultation, part, stories, is_few)),
-        write_checklist(consultation, part, stories, paper),
+        tuple(_build_sections(consultation, turnout, summaries, too_few)),
+        _build_checklist(consultation, turnout, summaries, paper_count),
     )
 
 
-def write_sections(
-    consultation: Consultation, part: public.PublicTurnout, stories: list[VoteStory], is_few: bool
+def _build_sections(
+    consultation: Consultation, turnout: public.PublicTurnout, summaries: list[VoteSummary], too_few: bool
 ) -> Iterator[Section]:
-    yield from sections.write_beginning(consultation)
-    yield sections.write_participation(consultation, part)
-    if is_few:
-        yield Section(_("What came out"), sections.say_too_few())
-    elif not stories:
+    yield from sections.build_intro_sections(consultation)
+    yield sections.build_turnout_section(consultation, turnout)
+    if too_few:
+        yield Section(_("What came out"), sections.get_too_few_note())
+    elif not summaries:
         yield Section(_("What came out"), (_("Nothing was put to the vote."),))
-    for story in stories:
-        yield from write_question(consultation, story)
-    if stories:
-        yield Section(_("How sure it is"), (sections.say_count_is_whole(), *sections.say_receipts(consultation)))
-    yield from sections.write_decision_section(consultation)
-    if not is_few:
-        yield explain_recompute(consultation)
+    for summary in summaries:
+        yield from _build_question_sections(consultation, summary)
+    if summaries:
+        yield Section(_("How sure it is"), (sections.get_full_count_note(), *sections.get_receipts_note(consultation)))
+    yield from sections.build_decision_section(consultation)
+    if not too_few:
+        yield _build_recompute_section(consultation)
 
 
-def write_question(consultation: Consultation, story: VoteStory) -> Iterator[Section]:
-    """The count, the quorum and the verdict; the same votes by other rules; the families."""
+def _build_question_sections(consultation: Consultation, summary: VoteSummary) -> Iterator[Section]:
+    """Yield a question's verdict, its comparison under other rules, and its counts by group."""
     sentences = (
-        *report.split_paragraphs(story.detail),
-        *sections.say_provisional(consultation),
-        f"{story.verdict}. {story.why}",
+        *report.split_paragraphs(summary.detail),
+        *sections.get_provisional_note(consultation),
+        f"{summary.verdict}. {summary.why}",
     )
-    table = sections.copy_table(story.figure.table)
-    yield Section(write_title(story, story.text), (*sentences, story.quorum) if story.quorum else sentences, table)
-    if story.rules:
+    table = sections.to_report_table(summary.figure.table)
+    yield Section(
+        _format_title(summary, summary.text), (*sentences, summary.quorum) if summary.quorum else sentences, table
+    )
+    if summary.rules:
         head = (_("Rule"), _("Result"), _("Why"))
         rows = tuple(
-            (name_rule(rule_verdict), say_passing(rule_verdict.passes), rule_verdict.why)
-            for rule_verdict in story.rules
+            (_get_rule_label(rule_verdict), _format_passes(rule_verdict.passes), rule_verdict.why)
+            for rule_verdict in summary.rules
         )
-        yield Section(write_title(story, _("The same votes by three rules")), (), Table("", head, rows))
-    if story.families is not None:
-        yield Section(write_title(story, _("Votes, family by family")), (), sections.copy_table(story.families))
+        yield Section(_format_title(summary, _("The same votes by three rules")), (), Table("", head, rows))
+    if summary.groups_table is not None:
+        yield Section(
+            _format_title(summary, _("Votes, family by family")), (), sections.to_report_table(summary.groups_table)
+        )
 
 
-def write_title(story: VoteStory, title: str) -> str:
-    return f"{story.number}. {title}"
+def _format_title(summary: VoteSummary, title: str) -> str:
+    return f"{summary.number}. {title}"
 
 
-def name_rule(rule_verdict: vote_pictures.RuleVerdict) -> str:
-    return _("%(rule)s (the rule written)") % {"rule": rule_verdict.name} if rule_verdict.counts else rule_verdict.name
+def _get_rule_label(rule_verdict: charts.RuleVerdict) -> str:
+    return (
+        _("%(rule)s (the rule written)") % {"rule": rule_verdict.name} if rule_verdict.is_binding else rule_verdict.name
+    )
 
 
-def say_passing(passes: bool) -> str:
+def _format_passes(passes: bool) -> str:
     return _("It passes") if passes else _("It does not pass")
 
 
-def explain_recompute(consultation: Consultation) -> Section:
-    sentence = _(
+def _build_recompute_section(consultation: Consultation) -> Section:
+    text = _(
         "One line of the file is one ballot, one column is one question: 1 is yes, 0 neither, -1 no; of a choice, the "
         "places of what was chosen, from 0. Add each column up in any spreadsheet: the totals are those of this report."
     )
-    return sections.write_recompute_section(consultation, ((_("Ballots, CSV"), "ballots_csv"),), sentence)
+    return sections.build_recompute_section(consultation, ((_("Ballots, CSV"), "ballots_csv"),), text)
 
 
-def write_checklist(
-    consultation: Consultation, part: public.PublicTurnout, stories: list[VoteStory], paper: int
+def _build_checklist(
+    consultation: Consultation, turnout: public.PublicTurnout, summaries: list[VoteSummary], paper_count: int
 ) -> Checklist:
-    """`stories` is empty where too few voted; `paper`: ballots that came on paper."""
-    return Checklist(say_source(), tuple(list_lines(consultation, part, stories, paper)))
+    """`summaries` is empty if too few voted; `paper_count` is the number of paper ballots."""
+    return Checklist(
+        _get_checklist_source(), tuple(_list_checklist_lines(consultation, turnout, summaries, paper_count))
+    )
 
 
-def say_source() -> str:
+def _get_checklist_source() -> str:
     return _(
         "We know of no reporting standard for such votes. In our own words, after the questions that any count has to "
         "answer: who may vote, how secret it is, what decides. What the platform knows is filled in; what it cannot "
@@ -108,37 +112,37 @@ def say_source() -> str:
     )
 
 
-def list_lines(
-    consultation: Consultation, part: public.PublicTurnout, stories: list[VoteStory], paper: int
+def _list_checklist_lines(
+    consultation: Consultation, turnout: public.PublicTurnout, summaries: list[VoteSummary], paper_count: int
 ) -> Iterator[Line]:
     yield from checklist.list_first_lines(consultation)
     yield Line(_("Who wrote the question, and what was read before voting"), "")
-    yield from checklist.list_people_lines(consultation, part)
-    yield checklist.make_dates_line(consultation)
-    yield from list_secrecy_lines(part, paper)
-    yield from list_rule_lines(consultation, part)
-    for story in stories:
-        verdict = f"{_('“%(text)s”') % {'text': story.text}} {story.verdict}. {story.why}"
-        yield Line(_("Result, question %(number)s") % {"number": story.number}, f"{verdict} {story.quorum}".strip())
-    yield from checklist.list_hiding_lines(consultation)
-    yield checklist.make_departures_line()
+    yield from checklist.list_people_lines(consultation, turnout)
+    yield checklist.build_dates_line(consultation)
+    yield from _list_secrecy_lines(turnout, paper_count)
+    yield from _list_rule_lines(consultation, turnout)
+    for summary in summaries:
+        verdict = f"{_('“%(text)s”') % {'text': summary.text}} {summary.verdict}. {summary.why}"
+        yield Line(_("Result, question %(number)s") % {"number": summary.number}, f"{verdict} {summary.quorum}".strip())
+    yield from checklist.list_suppression_lines(consultation)
+    yield checklist.build_protocol_deviations_line()
     yield from checklist.list_last_lines(_("Ballots without names, the rule, and the list of receipts."))
 
 
-def list_secrecy_lines(part: public.PublicTurnout, paper: int) -> Iterator[Line]:
-    yield Line(_("Turnout"), say_turnout(part))
+def _list_secrecy_lines(turnout: public.PublicTurnout, paper_count: int) -> Iterator[Line]:
+    yield Line(_("Turnout"), describe_turnout(turnout))
     yield Line(_("One person, one ballot"), _("One code, one ballot; it can be changed until the close."))
     receipt = _("Each sheet has a receipt, listed at the close: it proves that a sheet was counted, not what it holds.")
     yield Line(_("Receipt"), receipt)
-    typed = _("%(count)s typed in by whoever facilitates.") % {"count": words.say_whole(paper)}
-    yield Line(_("Ballots on paper"), typed if paper else _("No ballot on paper."))
+    entered = _("%(count)s typed in by whoever facilitates.") % {"count": formatting.format_integer(paper_count)}
+    yield Line(_("Ballots on paper"), entered if paper_count else _("No ballot on paper."))
     yield Line(_("Who watched the count"), "")
 
 
-def list_rule_lines(consultation: Consultation, part: public.PublicTurnout) -> Iterator[Line]:
-    yield checklist.make_rule_line(consultation)
-    needed = vote_results.check_quorum(consultation, part.taking, vote_results.count_electorate(consultation)).needed
-    quorum = _("%(count)s people must vote; whoever abstains counts.") % {"count": words.say_whole(needed)}
+def _list_rule_lines(consultation: Consultation, turnout: public.PublicTurnout) -> Iterator[Line]:
+    yield checklist.build_rule_line(consultation)
+    needed = results.compute_quorum(consultation, turnout.taking, results.count_electorate(consultation)).needed
+    quorum = _("%(count)s people must vote; whoever abstains counts.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), quorum if needed else _("No quorum."))
     abstention = _("Whoever says neither yes nor no counts for the quorum, and not for the majority.")
     yield Line(_("Abstention"), abstention)

@@ -1,4 +1,4 @@
-"""The simple vote and the straw poll: what was answered, whether enough people came, what the rule makes of it."""
+"""Compute the results of a vote or straw poll: counts, quorum and verdict."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -9,18 +9,18 @@ from typing import Any
 from boucle.together.consultations.engine import tally
 from boucle.together.consultations.enums import AGREE, DISAGREE, Access, ItemType
 from boucle.together.consultations.models import Answer, Consultation, Item, Sheet
-from boucle.together.consultations.queries import cells, finding
+from boucle.together.consultations.queries import lookups, small_cells
 
-ANSWERS = {AGREE: tally.YES, DISAGREE: tally.NO, 0: tally.ABSTAIN, None: tally.ABSTAIN}
-STANDS = (tally.YES, tally.NO, tally.ABSTAIN)
+ANSWER_BY_VALUE = {AGREE: tally.YES, DISAGREE: tally.NO, 0: tally.ABSTAIN, None: tally.ABSTAIN}
+ANSWER_KEYS = (tally.YES, tally.NO, tally.ABSTAIN)
 BLANK = "blank"
 MAJORITIES = {"simple": tally.SIMPLE, "absolute": tally.ABSOLUTE, "two-thirds": tally.QUALIFIED}
-SHARES = {"absolute": Fraction(1, 2), "two-thirds": Fraction(2, 3)}
+MAJORITY_SHARES = {"absolute": Fraction(1, 2), "two-thirds": Fraction(2, 3)}
 
 
 @dataclass(frozen=True)
 class CastVote:
-    """One sent sheet: what it says by number of item."""
+    """A submitted ballot, with its answers by item number."""
 
     is_paper: bool
     group_id: int | None
@@ -28,20 +28,20 @@ class CastVote:
 
 
 @dataclass(frozen=True)
-class StandResult:
-    """A proposal: yes, no, or neither; the verdict of the rule, and what two other rules would say."""
+class ProposalResult:
+    """Result of a yes/no proposal: the rule's verdict, and those of consent, consensus and simple majority."""
 
     item: Item
     poll: tally.Poll
     quorum: tally.Quorum
     verdict: tally.Verdict
-    compared: tally.Compared
-    families: dict[int | None, Counter[str] | None]
+    compared: tally.Comparison
+    by_group: dict[int | None, Counter[str] | None]
 
 
 @dataclass(frozen=True)
 class ChoiceResult:
-    """A question with answers to choose among: how many chose each, of how many people; `blank`: chose none of them."""
+    """Result of a choice: votes per option out of `people` voters, of whom `blank` chose none."""
 
     item: Item
     text: str
@@ -51,89 +51,91 @@ class ChoiceResult:
     blank: int
     quorum: tally.Quorum
     leading: list[int]
-    is_chosen: bool  # one alone, with what the rule asks for
-    families: dict[int | None, Counter[str] | None]
+    is_chosen: bool  # a single leader that meets the rule
+    by_group: dict[int | None, Counter[str] | None]
 
 
 def list_cast_votes(consultation: Consultation) -> list[CastVote]:
-    """Of the last round that somebody answered, in the order of what they say."""
-    round_ = finding.find_counted_round(consultation)
+    """Return the ballots of the last answered round, sorted by content."""
+    round_ = lookups.find_counted_round(consultation)
     if round_ is None:
         return []
     answers = Answer.objects.filter(sheet__round=round_, sheet__is_sent=True, item__is_withdrawn=False)
-    sheet_answers: dict[Any, dict[int, Any]] = {}
-    for sheet, number, value in answers.order_by("item__number").values_list("sheet_id", "item__number", "value"):
-        sheet_answers.setdefault(sheet, {})[number] = value
+    answers_by_ballot: dict[Any, dict[int, Any]] = {}
+    for ballot_id, number, value in answers.order_by("item__number").values_list("sheet_id", "item__number", "value"):
+        answers_by_ballot.setdefault(ballot_id, {})[number] = value
     sent = Sheet.objects.filter(round=round_, is_sent=True).values_list("pk", "voice__is_paper", "voice__group_id")
-    cast = [CastVote(is_paper, group, sheet_answers.get(pk, {})) for pk, is_paper, group in sent]
+    cast = [CastVote(is_paper, group, answers_by_ballot.get(pk, {})) for pk, is_paper, group in sent]
     return sorted(
         cast,
         key=lambda cast_vote: (str(sorted(cast_vote.answers.items())), cast_vote.is_paper, cast_vote.group_id or 0),
     )
 
 
-def compute_votes(consultation: Consultation, cast: list[CastVote]) -> list[StandResult | ChoiceResult]:
-    """In the order in which things were asked; open questions are no votes."""
-    round_ = finding.find_counted_round(consultation)
+def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[ProposalResult | ChoiceResult]:
+    """Return the results in question order, ignoring open questions."""
+    round_ = lookups.find_counted_round(consultation)
     if round_ is None:
         return []
     panel = count_electorate(consultation)
-    results: list[StandResult | ChoiceResult] = []
-    for item in finding.list_round_items(round_):
+    results: list[ProposalResult | ChoiceResult] = []
+    for item in lookups.list_round_items(round_):
         if item.type in (ItemType.PROPOSAL, ItemType.STATEMENT):
-            results.append(count_stand(consultation, item, cast, panel))
+            results.append(_count_proposal(consultation, item, cast, panel))
         elif item.type == ItemType.CHOICE:
-            results.append(count_choice(consultation, item, cast, panel))
-    options = [item for item in finding.list_round_items(round_) if item.type == ItemType.OPTION]
-    return [*results, count_ballot(consultation, options, cast, panel)] if options else results
+            results.append(_count_choice(consultation, item, cast, panel))
+    options = [item for item in lookups.list_round_items(round_) if item.type == ItemType.OPTION]
+    return [*results, _count_rival_options(consultation, options, cast, panel)] if options else results
 
 
 def count_electorate(consultation: Consultation) -> int:
-    """Of whom a quorum is a share: those invited, or those whom it concerns."""
+    """Return the base of the quorum: the people invited, or else the population concerned."""
     if consultation.access == Access.PANEL:
         return consultation.panel.filter(invited_on__isnull=False).count()
     return consultation.population or consultation.contribution.territory.population or 0
 
 
-def check_quorum(consultation: Consultation, people: int, panel: int) -> tally.Quorum:
+def compute_quorum(consultation: Consultation, people: int, panel: int) -> tally.Quorum:
     share = Fraction(consultation.rule.get("quorum_share") or 0, 100)
     return tally.quorum(people, panel, share=share, number=consultation.quorum or 0)
 
 
-def count_stand(consultation: Consultation, item: Item, cast: list[CastVote], panel: int) -> StandResult:
+def _count_proposal(consultation: Consultation, item: Item, cast: list[CastVote], panel: int) -> ProposalResult:
     group_answers = [
-        (cast_vote.group_id, ANSWERS[cast_vote.answers[item.number]])
+        (cast_vote.group_id, ANSWER_BY_VALUE[cast_vote.answers[item.number]])
         for cast_vote in cast
         if item.number in cast_vote.answers
     ]
-    poll = tally.poll([answer for _group, answer in group_answers], STANDS, panel)
-    quorum = check_quorum(consultation, poll.cast, panel)
+    poll = tally.poll([answer for _group, answer in group_answers], ANSWER_KEYS, panel)
+    quorum = compute_quorum(consultation, poll.cast, panel)
     verdict = tally.decide(poll, majority=MAJORITIES[consultation.rule.get("majority", "simple")], quorate=quorum)
-    families = count_by_family(consultation, [(group, [answer]) for group, answer in group_answers])
-    return StandResult(item, poll, quorum, verdict, tally.compare(poll, quorate=quorum), families)
+    by_group = _count_by_group(consultation, [(group, [answer]) for group, answer in group_answers])
+    return ProposalResult(item, poll, quorum, verdict, tally.compare(poll, quorate=quorum), by_group)
 
 
-def count_choice(consultation: Consultation, item: Item, cast: list[CastVote], panel: int) -> ChoiceResult:
+def _count_choice(consultation: Consultation, item: Item, cast: list[CastVote], panel: int) -> ChoiceResult:
     options = [str(name) for name in item.settings.get("options", [])]
     group_answers = [
-        (cast_vote.group_id, read_chosen(cast_vote.answers[item.number]))
+        (cast_vote.group_id, _get_chosen_indexes(cast_vote.answers[item.number]))
         for cast_vote in cast
         if item.number in cast_vote.answers
     ]
-    return count_options(consultation, item, item.text, options, group_answers, panel)
+    return _count_options(consultation, item, item.text, options, group_answers, panel)
 
 
-def count_ballot(consultation: Consultation, items: list[Item], cast: list[CastVote], panel: int) -> ChoiceResult:
-    """Options that stand on one ballot are rivals: of all of them together, one wins, or none."""
+def _count_rival_options(
+    consultation: Consultation, items: list[Item], cast: list[CastVote], panel: int
+) -> ChoiceResult:
+    """Count a ballot's options as a single choice, which one of them at most can win."""
     group_answers = [
-        (cast_vote.group_id, [at for at, item in enumerate(items) if cast_vote.answers.get(item.number)])
+        (cast_vote.group_id, [index for index, item in enumerate(items) if cast_vote.answers.get(item.number)])
         for cast_vote in cast
     ]
     options = [item.text for item in items]
-    return count_options(consultation, items[0], consultation.contribution.title, options, group_answers, panel)
+    return _count_options(consultation, items[0], consultation.contribution.title, options, group_answers, panel)
 
 
-def count_options(
+def _count_options(
     consultation: Consultation,
     item: Item,
     text: str,
@@ -141,13 +143,13 @@ def count_options(
     group_answers: list[tuple[int | None, list[int]]],
     panel: int,
 ) -> ChoiceResult:
-    tallied = Counter(at for _group, places in group_answers for at in places)
-    counts = [tallied[at] for at in range(len(options))]
-    quorum = check_quorum(consultation, len(group_answers), panel)
-    most = max(counts, default=0)
-    leading = [at for at, count in enumerate(counts) if most and count == most]
-    families = count_by_family(
-        consultation, [(group, [str(at) for at in places] or [BLANK]) for group, places in group_answers]
+    tallied = Counter(index for _group, chosen in group_answers for index in chosen)
+    counts = [tallied[index] for index in range(len(options))]
+    quorum = compute_quorum(consultation, len(group_answers), panel)
+    top_count = max(counts, default=0)
+    leading = [index for index, count in enumerate(counts) if top_count and count == top_count]
+    by_group = _count_by_group(
+        consultation, [(group, [str(index) for index in chosen] or [BLANK]) for group, chosen in group_answers]
     )
     return ChoiceResult(
         item=item,
@@ -155,42 +157,45 @@ def count_options(
         options=options,
         counts=counts,
         people=len(group_answers),
-        blank=sum(1 for _group, places in group_answers if not places),
+        blank=sum(1 for _group, chosen in group_answers if not chosen),
         quorum=quorum,
         leading=leading,
-        is_chosen=quorum.met and len(leading) == 1 and reaches_majority(consultation, most, group_answers),
-        families=families,
+        is_chosen=quorum.met and len(leading) == 1 and _reaches_majority(consultation, top_count, group_answers),
+        by_group=by_group,
     )
 
 
-def read_chosen(value: Any) -> list[int]:
-    """Places of the options that an answer takes."""
-    return [int(at) for at in value] if isinstance(value, list) else []
+def _get_chosen_indexes(value: Any) -> list[int]:
+    return [int(index) for index in value] if isinstance(value, list) else []
 
 
-def reaches_majority(consultation: Consultation, most: int, group_answers: list[tuple[int | None, list[int]]]) -> bool:
-    """More than half, or two thirds, of those who chose something; with a simple majority the first one is enough."""
+def _reaches_majority(
+    consultation: Consultation, top_count: int, group_answers: list[tuple[int | None, list[int]]]
+) -> bool:
+    """Check the rule's majority among non-blank ballots; for a simple majority, leading is enough."""
     majority = consultation.rule.get("majority", "simple")
-    expressed = sum(1 for _group, places in group_answers if places)
-    if majority not in SHARES:
+    expressed = sum(1 for _group, chosen in group_answers if chosen)
+    if majority not in MAJORITY_SHARES:
         return True
-    return most > SHARES[majority] * expressed if majority == "absolute" else most >= SHARES[majority] * expressed
+    return (
+        top_count > MAJORITY_SHARES[majority] * expressed
+        if majority == "absolute"
+        else top_count >= MAJORITY_SHARES[majority] * expressed
+    )
 
 
-def count_by_family(
+def _count_by_group(
     consultation: Consultation, group_answers: Iterable[tuple[int | None, list[str]]]
 ) -> dict[int | None, Counter[str] | None]:
-    """Answers of each family, None where it is too small; nothing where nobody is in a family."""
+    """Count answers by group, None for a hidden group; empty if nobody has a group."""
     rows = list(group_answers)
     sizes = Counter(group for group, _answers in rows)
     if not set(sizes) - {None}:
         return {}
-    shown_groups = cells.find_shown_groups(sizes, consultation.minimum_cell)
-    found: dict[int | None, Counter[str] | None] = {
-        group: Counter() if group in shown_groups else None for group in sizes
-    }
+    visible = small_cells.select_visible_groups(sizes, consultation.minimum_cell)
+    counts: dict[int | None, Counter[str] | None] = {group: Counter() if group in visible else None for group in sizes}
     for group, answers in rows:
-        counter = found[group]
+        counter = counts[group]
         if counter is not None:
             counter.update(answers)
-    return found
+    return counts

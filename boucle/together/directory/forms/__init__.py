@@ -1,1 +1,1 @@
-"""Forms of the directory: to present oneself, to ask somebody."""
+"""Directory forms: an actor's profile, and requests to other actors."""

@@ -1,4 +1,4 @@
-"""The one form that writes an actor, and the pages around it: to present oneself, to correct."""
+"""Forms to submit and revise an actor."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -8,23 +8,23 @@ from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
 
 from boucle.foundation.actors.enums import Role, Side
-from boucle.foundation.core.fields import LineField, LinkField, MailField, PhoneField, TextField
+from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField, URLField
 from boucle.foundation.guard.forms import GuardedForm
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import RevisionForm
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories.forms import AddressChoice, PlaceForm
+from boucle.foundation.territories.forms import AddressChoiceForm, PlaceForm
 from boucle.foundation.territories.models import Territory
 
 PERSON, ORGANISATION = "person", "organisation"
-PLAIN = ("title", "text", "role", "knows", "seeks", "offers", "link", "address")
-AGREED = ("agrees", "is_shared")
-SIDES = {side: f"{side.value}_themes" for side in Side}
+PLAIN_FIELDS = ("title", "text", "role", "knows", "seeks", "offers", "link", "address")
+CONSENT_FIELDS = ("agrees", "is_shared")
+THEME_FIELD_BY_SIDE = {side: f"{side.value}_themes" for side in Side}
 
 
 class ThemesField(forms.MultipleChoiceField):
-    """Shows the widest themes, takes every one of `known`: an import may be more precise."""
+    """Offer the top-level themes but accept any in `known`: imports may be more specific."""
 
     widget = forms.CheckboxSelectMultiple
     known: frozenset[str] = frozenset()
@@ -33,14 +33,14 @@ class ThemesField(forms.MultipleChoiceField):
         return str(value) in self.known
 
 
-def words_field(label: Any, hint: Any) -> LineField:
+def _build_description_field(label: Any, hint: Any) -> LineField:
     return LineField(
         label=label, help_text=hint, required=False, max_length=600, widget=forms.Textarea(attrs={"rows": 2})
     )
 
 
-class ShownForm(PlaceForm):
-    """What is shown of an actor, without what they agreed to."""
+class ProfileForm(PlaceForm):
+    """An actor's public fields, without the consent boxes."""
 
     who = forms.ChoiceField(
         label=gettext_lazy("You present"),
@@ -66,73 +66,75 @@ class ShownForm(PlaceForm):
         widget=forms.Textarea(attrs={"rows": 4}),
         error_messages={"required": gettext_lazy("Say in a few words who you are.")},
     )
-    knows = words_field(gettext_lazy("What you know"), gettext_lazy("What others may ask you about."))
+    knows = _build_description_field(gettext_lazy("What you know"), gettext_lazy("What others may ask you about."))
     knows_themes = ThemesField(label=gettext_lazy("On which themes do you know something?"), required=False)
-    seeks = words_field(
+    seeks = _build_description_field(
         gettext_lazy("What you seek"), gettext_lazy("A question, a place to study, data, hands, somebody to talk to.")
     )
     seeks_themes = ThemesField(label=gettext_lazy("On which themes do you seek?"), required=False)
-    offers = words_field(
+    offers = _build_description_field(
         gettext_lazy("What you offer"), gettext_lazy("A place to study, a measure, a training, a room, your time.")
     )
     offers_themes = ThemesField(label=gettext_lazy("On which themes do you offer something?"), required=False)
-    link = LinkField(label=gettext_lazy("Web page, shown"), required=False, max_length=300)
+    link = URLField(label=gettext_lazy("Web page, shown"), required=False, max_length=300)
     language = forms.CharField(required=False, max_length=5, widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, territory: Territory, situation: Situation | None = None, **options: Any) -> None:
         super().__init__(*args, **options)
         self.home = self.place = territory
         self.situation = situation
-        tree = situations.theme_tree()
-        shown = [(branch.theme.slug, branch.theme.name) for branch in tree]
-        names = names_of(tree)
-        for name in SIDES.values():
+        tree = situations_queries.get_theme_tree()
+        top_level = [(branch.theme.slug, branch.theme.name) for branch in tree]
+        names = _get_theme_names(tree)
+        for name in THEME_FIELD_BY_SIDE.values():
             field = self.fields[name]
             assert isinstance(field, ThemesField)
-            kept = [(slug, names[slug]) for slug in self.initial.get(name) or () if slug in names.keys() - dict(shown)]
-            field.choices, field.known = [*shown, *kept], frozenset(names)
+            selected = [
+                (slug, names[slug]) for slug in self.initial.get(name) or () if slug in names.keys() - dict(top_level)
+            ]
+            field.choices, field.known = [*top_level, *selected], frozenset(names)
             field.error_messages["invalid_choice"] = _("A theme is unknown here: choose among those of the list.")
 
     def clean(self) -> dict[str, Any]:
-        typed: dict[str, Any] = super().clean() or self.cleaned_data
-        typed["lat"], typed["lon"] = self.settle_place()
-        if typed.get("who") == PERSON:
-            self.check_person(typed)
-        if not self.errors and not any(typed.get(name) for name in (*Side.values, *SIDES.values())):
+        form_data: dict[str, Any] = super().clean() or self.cleaned_data
+        form_data["lat"], form_data["lon"] = self.resolve_place()
+        if form_data.get("who") == PERSON:
+            self.check_person(form_data)
+        if not self.errors and not any(form_data.get(name) for name in (*Side.values, *THEME_FIELD_BY_SIDE.values())):
             self.add_error("knows", _("Say at least one thing that you know, seek or offer: people find you by it."))
-        return typed
+        return form_data
 
-    def check_person(self, typed: dict[str, Any]) -> None:
-        """Nobody's home is on a map."""
-        if typed.get("address") or typed.get("lat") is not None:
-            name = "address" if typed.get("address") else "point"
+    def check_person(self, form_data: dict[str, Any]) -> None:
+        """Reject an address for a person: homes never appear on the map."""
+        if form_data.get("address") or form_data.get("lat") is not None:
+            name = "address" if form_data.get("address") else "point"
             self.add_error(name, _("A person is shown by their commune only. Empty this, or present an organisation."))
 
     def content(self) -> dict[str, Any]:
-        """The public content, as JSON values; for `lifecycle.propose` and `revise`."""
-        typed = self.cleaned_data
+        """Return the public content as JSON values, for the lifecycle actions."""
+        form_data = self.cleaned_data
         return {
-            **{name: typed[name] for name in PLAIN},
-            **{name: sorted(typed[name]) for name in SIDES.values()},
-            "is_person": typed["who"] == PERSON,
-            "lat": typed["lat"],
-            "lon": typed["lon"],
+            **{name: form_data[name] for name in PLAIN_FIELDS},
+            **{name: sorted(form_data[name]) for name in THEME_FIELD_BY_SIDE.values()},
+            "is_person": form_data["who"] == PERSON,
+            "lat": form_data["lat"],
+            "lon": form_data["lon"],
             "theme": "",
             "territory": self.place.code,
-            "language": typed["language"] or (get_language() or "fr")[:2],
+            "language": form_data["language"] or (get_language() or "fr")[:2],
         }
 
 
-def names_of(branches: Iterable[situations.Branch]) -> dict[str, str]:
-    """Every theme of some branches, by slug."""
-    found: dict[str, str] = {}
+def _get_theme_names(branches: Iterable[situations_queries.Branch]) -> dict[str, str]:
+    """Return the names of all themes in these branches, by slug."""
+    names: dict[str, str] = {}
     for branch in branches:
-        found |= {branch.theme.slug: branch.theme.name, **names_of(branch.children)}
-    return found
+        names |= {branch.theme.slug: branch.theme.name, **_get_theme_names(branch.children)}
+    return names
 
 
-def fill_actor_form(content: dict[str, Any], territory: Territory) -> dict[str, Any]:
-    """The form's fields for a content already kept."""
+def build_initial(content: dict[str, Any], territory: Territory) -> dict[str, Any]:
+    """Convert stored content to initial form data."""
     point = f"{content['lat']}, {content['lon']}" if content.get("lat") is not None else ""
     return {
         **{name: value for name, value in content.items() if name not in {"lat", "lon", "theme", "is_person"}},
@@ -142,8 +144,8 @@ def fill_actor_form(content: dict[str, Any], territory: Territory) -> dict[str, 
     }
 
 
-class ActorForm(ShownForm):
-    """With what they agree to."""
+class ActorForm(ProfileForm):
+    """An actor's public fields and consents."""
 
     agrees = forms.BooleanField(
         label=gettext_lazy(
@@ -156,18 +158,18 @@ class ActorForm(ShownForm):
         label=gettext_lazy("I agree, besides, that it leaves as open data, which anybody may copy."), required=False
     )
 
-    def check_person(self, typed: dict[str, Any]) -> None:
-        """Nobody is shown who has not said so, besides."""
-        super().check_person(typed)
-        if not typed.get("agrees"):
+    def check_person(self, form_data: dict[str, Any]) -> None:
+        """Also require a person's consent."""
+        super().check_person(form_data)
+        if not form_data.get("agrees"):
             self.add_error("agrees", _("A person is shown only if they agree: tick this box."))
 
     def content(self) -> dict[str, Any]:
-        return super().content() | {name: bool(self.cleaned_data[name]) for name in AGREED}
+        return super().content() | {name: bool(self.cleaned_data[name]) for name in CONSENT_FIELDS}
 
 
-class PresentForm(AddressChoice, ActorForm, GuardedForm):
-    email = MailField(
+class SubmitActorForm(AddressChoiceForm, ActorForm, GuardedForm):
+    email = EmailField(
         label=gettext_lazy("Your e-mail, kept private"),
         help_text=gettext_lazy("To be told what becomes of it, and to be introduced to others. Never shown."),
         required=False,
@@ -180,14 +182,14 @@ class PresentForm(AddressChoice, ActorForm, GuardedForm):
     )
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean()
-        if not typed.get("agrees") and "agrees" not in self.errors:
+        form_data = super().clean()
+        if not form_data.get("agrees") and "agrees" not in self.errors:
             self.add_error("agrees", _("Tick this box: without your agreement nothing is shown."))
-        return typed
+        return form_data
 
-    def contact(self) -> lifecycle.ContactDetails:
-        return lifecycle.ContactDetails(email=self.cleaned_data["email"], phone=self.cleaned_data["phone"])
+    def contact(self) -> lifecycle_actions.ContactDetails:
+        return lifecycle_actions.ContactDetails(email=self.cleaned_data["email"], phone=self.cleaned_data["phone"])
 
 
-class ReviseForm(AddressChoice, RevisionForm, ShownForm):
-    """Corrects what is shown; what was agreed to has buttons of its own, at once."""
+class ReviseForm(AddressChoiceForm, RevisionForm, ProfileForm):
+    """Revise the public fields; consent has its own buttons, with immediate effect."""

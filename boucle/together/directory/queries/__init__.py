@@ -1,1 +1,1 @@
-"""Reads of the directory: its list, an actor's page, the picture of who works with whom."""
+"""Directory queries: the list, actors' pages and the network chart."""

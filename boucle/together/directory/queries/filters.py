@@ -1,4 +1,4 @@
-"""Filters of the list that only actors have, by name of URL parameter."""
+"""Actor-specific list filters, by query parameter."""
 
 from collections.abc import Callable
 from functools import partial
@@ -10,29 +10,29 @@ from boucle.foundation.actors.enums import Role, Side
 from boucle.foundation.actors.models import Subject
 
 Rows = QuerySet[Any]
-SHARED = "donnees"
+OPEN_DATA_PARAM = "donnees"
 
 
-def role(rows: Rows, value: str) -> Rows:
+def _filter_by_role(rows: Rows, value: str) -> Rows:
     """`role=researcher`."""
     return rows.filter(actor__role=value) if value in Role.values else rows
 
 
-def on(side: Side, rows: Rows, value: str) -> Rows:
-    """`sait=eau`, `cherche=eau`, `offre=eau`: those who know, seek or offer something of a theme."""
+def _filter_by_theme(side: Side, rows: Rows, value: str) -> Rows:
+    """`sait=eau`, `cherche=eau`, `offre=eau`: actors who know, seek or offer something on a theme."""
     return rows.filter(Exists(Subject.objects.filter(actor=OuterRef("pk"), side=side, theme__slug=value)))
 
 
-def filter_shared(rows: Rows, value: str) -> Rows:
-    """`donnees=1`: those who agreed to leave as open data; a person whose agreement is gone never does."""
+def _filter_shared(rows: Rows, value: str) -> Rows:
+    """`donnees=1`: actors who consented to open data; never a person who withdrew consent."""
     agreed = Q(actor__is_person=False) | Q(actor__agreed_at__isnull=False)
     return rows.filter(agreed, actor__is_shared=True) if value == "1" else rows
 
 
 FILTERS: dict[str, Callable[[Rows, str], Rows]] = {
-    "role": role,
-    "sait": partial(on, Side.KNOWS),
-    "cherche": partial(on, Side.SEEKS),
-    "offre": partial(on, Side.OFFERS),
-    SHARED: filter_shared,
+    "role": _filter_by_role,
+    "sait": partial(_filter_by_theme, Side.KNOWS),
+    "cherche": partial(_filter_by_theme, Side.SEEKS),
+    "offre": partial(_filter_by_theme, Side.OFFERS),
+    OPEN_DATA_PARAM: _filter_shared,
 }

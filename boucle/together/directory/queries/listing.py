@@ -1,4 +1,4 @@
-"""What the list of a territory's actors says: its rows, its filters."""
+"""Rows and filters of a territory's list of actors."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -7,71 +7,73 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.commons.maps.queries import drawing
-from boucle.commons.search.lists import filters, paging, projection
+from boucle.commons.maps.queries import static_map
+from boucle.commons.search.lists import filters, pagination, projection
 from boucle.foundation.actors.enums import Role, Side
 from boucle.foundation.actors.models import Subject
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations import queries as situations_queries
 
-SIDES = {"sait": Side.KNOWS, "cherche": Side.SEEKS, "offre": Side.OFFERS}
+SIDE_BY_PARAM = {"sait": Side.KNOWS, "cherche": Side.SEEKS, "offre": Side.OFFERS}
 
 
 @dataclass(frozen=True)
-class Shown:
-    """A row of the list with its number; `said`: what they know, seek and offer, with the themes of each."""
+class ActorRow:
+    """A numbered list row, with what the actor knows, seeks and offers."""
 
     number: int
     row: projection.ListRow
-    said: list["Said"]
+    said: list["SideSummary"]
 
 
 @dataclass(frozen=True)
-class Said:
+class SideSummary:
     side: Side
     label: Any
     words: str
     themes: list[str]
 
 
-def list_shown_actors(rows: Sequence[projection.ListRow], start: int = 1) -> list[Shown]:
-    """One query for the themes of all rows."""
-    themes = themes_of([row.id for row in rows])
+def build_actor_rows(rows: Sequence[projection.ListRow], start: int = 1) -> list[ActorRow]:
+    """Build the rows, loading all their themes in one query."""
+    themes = get_theme_names([row.id for row in rows])
     return [
-        Shown(number, row, list_said_sides(row.own, themes.get(row.id, {}))) for number, row in enumerate(rows, start)
+        ActorRow(number, row, list_side_summaries(row.own, themes.get(row.id, {})))
+        for number, row in enumerate(rows, start)
     ]
 
 
-def say_pin(number: int, title: str) -> str:
+def _format_pin_label(number: int, title: str) -> str:
     return _("Actor %(number)s: %(title)s") % {"number": number, "title": title}
 
 
-def say_group(count: int) -> str:
+def _format_cluster_label(count: int) -> str:
     return ngettext("%(count)s actor: zoom in", "%(count)s actors: zoom in", count) % {"count": count}
 
 
-SAYINGS = drawing.Sayings(say_pin, say_group)
+MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
 
 
-def themes_of(ids: Iterable[int]) -> dict[int, dict[str, list[str]]]:
-    """Names of themes by actor and side, in the order of the tree."""
-    found: dict[int, dict[str, list[str]]] = {}
+def get_theme_names(ids: Iterable[int]) -> dict[int, dict[str, list[str]]]:
+    """Return theme names by actor and side, in tree order."""
+    names: dict[int, dict[str, list[str]]] = {}
     subjects = (
         Subject.objects.filter(actor__in=list(ids)).select_related("theme").order_by("theme__rank", "theme__slug")
     )
     for subject in subjects:
-        found.setdefault(subject.actor_id, {}).setdefault(subject.side, []).append(subject.theme.name)
-    return found
+        names.setdefault(subject.actor_id, {}).setdefault(subject.side, []).append(subject.theme.name)
+    return names
 
 
-def list_said_sides(actor: Any, themes: dict[str, list[str]]) -> list[Said]:
-    """The sides of which something is said."""
+def list_side_summaries(actor: Any, themes: dict[str, list[str]]) -> list[SideSummary]:
+    """Return the sides that have a text or themes."""
     labels = {Side.KNOWS: _("Knows"), Side.SEEKS: _("Seeks"), Side.OFFERS: _("Offers")}
-    each = [Said(side, labels[side], getattr(actor, side.value), themes.get(side, [])) for side in Side]
-    return [one for one in each if one.words or one.themes]
+    summaries = [SideSummary(side, labels[side], getattr(actor, side.value), themes.get(side, [])) for side in Side]
+    return [summary for summary in summaries if summary.words or summary.themes]
 
 
-def list_filter_fields(search_filter: filters.Filter) -> dict[str, list[paging.Choice]]:
-    """The selects of the page; one query for the themes."""
-    offered = [(theme.slug, theme.name) for theme in situations.widest_themes()]
-    sides = {name: paging.list_choices(search_filter.extra(name), _("any theme"), offered) for name in SIDES}
-    return {"role": paging.list_choices(search_filter.extra("role"), _("Everybody"), Role.choices), **sides}
+def get_filter_choices(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:
+    offered = [(theme.slug, theme.name) for theme in situations_queries.list_root_themes()]
+    sides = {
+        name: pagination.list_choices(search_filter.extra(name), _("any theme"), offered) for name in SIDE_BY_PARAM
+    }
+    return {"role": pagination.list_choices(search_filter.extra("role"), _("Everybody"), Role.choices), **sides}

@@ -1,74 +1,80 @@
-"""What an actor's private page shows: what is said of them, their ties, whom they could meet, questions on the way."""
+"""Data of an actor's private page: profile, ties, meeting requests and suggestions."""
 
 from dataclasses import dataclass
 from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
-from boucle.commons.search.lists import paging, projection, reading
-from boucle.foundation.actors.enums import Answer
+from boucle.commons.search.lists import pagination, parser, projection
+from boucle.foundation.actors.enums import RequestStatus
 from boucle.foundation.actors.models import Actor, Meeting, Tie
-from boucle.foundation.actors.queries import asking, finding, suggestions
+from boucle.foundation.actors.queries import lookups, requests, suggestions
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory
-from boucle.together.directory.queries import pages
-from boucle.together.directory.queries.listing import Said
+from boucle.together.directory.queries import detail
+from boucle.together.directory.queries.listing import SideSummary
 
-COMING_BACK = frozenset({State.WITHDRAWN, State.ARCHIVED})
-# No and silence are told alike: nobody has to explain.
-WORDS = {
-    Answer.ASKED: _("waits for an answer"),
-    Answer.ACCEPTED: _("you both said yes"),
-    Answer.DECLINED: _("nothing came of it"),
-    Answer.EXPIRED: _("nothing came of it"),
-    Answer.ENDED: _("ended"),
+RESTORABLE_STATES = frozenset({State.WITHDRAWN, State.ARCHIVED})
+# Declined and expired requests look the same, so that nobody has to justify declining.
+STATUS_LABELS = {
+    RequestStatus.ASKED: _("waits for an answer"),
+    RequestStatus.ACCEPTED: _("you both said yes"),
+    RequestStatus.DECLINED: _("nothing came of it"),
+    RequestStatus.EXPIRED: _("nothing came of it"),
+    RequestStatus.ENDED: _("ended"),
 }
 
 
 @dataclass(frozen=True)
-class Question:
-    """A question between them and somebody, with where it stands in words."""
+class RequestSummary:
+    """A tie or meeting request between the actor and another, with its status label."""
 
     row: Any
     other: Actor
     is_mine: bool
     words: Any  # lazy
-    waits: bool
+    is_pending: bool
 
 
 @dataclass(frozen=True)
-class Shown:
-    said: list[Said]
-    ties: list[Question]
-    meetings: list[Question]
+class PrivatePage:
+    said: list[SideSummary]
+    ties: list[RequestSummary]
+    meetings: list[RequestSummary]
     suggestions: list[suggestions.Suggestion]
-    has_address: bool
+    has_email: bool
 
 
-def gather_private_page(actor: Actor) -> Shown:
-    """As many queries whatever the number of actors."""
+def get_private_page(actor: Actor) -> PrivatePage:
+    """Load the page's data in a constant number of queries."""
     is_public = actor.contribution.is_public
-    return Shown(
-        pages.said_of(actor),
-        [question(tie, actor) for tie in asking.of(Tie, actor) if tie.answer in {Answer.ASKED, Answer.ACCEPTED}],
-        [question(meeting, actor) for meeting in asking.of(Meeting, actor)],
-        suggestions.suggested(actor) if is_public else [],
-        bool(finding.find_actor_email(actor)),
+    return PrivatePage(
+        detail.list_sides(actor),
+        [
+            _summarize_request(tie, actor)
+            for tie in requests.list_requests(Tie, actor)
+            if tie.answer in {RequestStatus.ASKED, RequestStatus.ACCEPTED}
+        ],
+        [_summarize_request(meeting, actor) for meeting in requests.list_requests(Meeting, actor)],
+        suggestions.list_suggestions(actor) if is_public else [],
+        bool(lookups.find_actor_email(actor)),
     )
 
 
-def question(row: Any, actor: Actor) -> Question:
+def _summarize_request(row: Any, actor: Actor) -> RequestSummary:
     is_mine = row.asker_id == actor.pk
-    answer = Answer(row.answer)
-    return Question(row, row.asked if is_mine else row.asker, is_mine, WORDS[answer], answer == Answer.ASKED)
+    answer = RequestStatus(row.answer)
+    return RequestSummary(
+        row, row.asked if is_mine else row.asker, is_mine, STATUS_LABELS[answer], answer == RequestStatus.ASKED
+    )
 
 
-def find_others(actor: Actor, place: Territory, q: str) -> list[projection.ListRow]:
-    """Others of the directory whom some words find; none without words."""
-    search_filter, _sentences = reading.read_filter({"q": q}, place, "actor")
-    return [row for row in paging.list_page(search_filter).rows if row.id != actor.pk] if q else []
+def search_other_actors(actor: Actor, territory: Territory, q: str) -> list[projection.ListRow]:
+    """Search the directory, excluding the actor; empty without a query."""
+    search_filter, _errors = parser.parse_filter({"q": q}, territory, "actor")
+    return [row for row in pagination.get_page(search_filter).rows if row.id != actor.pk] if q else []
 
 
-def reasons(actor: Actor, other: Actor) -> list[str]:
-    """Why these two should meet, in sentences for the first; none when nothing says so."""
-    return suggestions.between(actor, other)
+def list_match_reasons(actor: Actor, other: Actor) -> list[str]:
+    """Return why the two should meet, addressed to the first."""
+    return suggestions.explain_match(actor, other)

@@ -1,1 +1,1 @@
-"""Pages of the directory."""
+"""Directory pages."""

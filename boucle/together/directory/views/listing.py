@@ -1,4 +1,4 @@
-"""The directory of a territory: its list and the map equal to it, and the same rows in other formats."""
+"""A territory's directory as a list, a map and exports."""
 
 from typing import Any
 
@@ -7,53 +7,59 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
-from boucle.commons.maps import views as maps
-from boucle.commons.maps.queries import drawing
+from boucle.commons.maps import views as maps_views
+from boucle.commons.maps.queries import static_map
 from boucle.commons.opendata import exports
-from boucle.commons.search.counts import searches
-from boucle.commons.search.lists import filters, paging, reading
-from boucle.foundation.guard import rules as guard
-from boucle.foundation.situations.views import standing
+from boucle.commons.search.counts import actions as counts_actions
+from boucle.commons.search.lists import filters, pagination, parser
+from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.situations.views import layout
 from boucle.together.directory.queries import listing
 
 KIND = "actor"
-MAP = maps.Routes("directory:clusters", "directory:actor", "directory:card")
-TAKE_AWAY = (("csv", gettext_lazy("CSV (spreadsheet)")), ("json", gettext_lazy("JSON")))
+MAP_ROUTES = maps_views.MapRoutes("directory:clusters", "directory:actor", "directory:card")
+EXPORT_FORMATS = (("csv", gettext_lazy("CSV (spreadsheet)")), ("json", gettext_lazy("JSON")))
 
 
 @require_safe
-def listing_page(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """The actors of a territory; with `format`, those of them who agreed to leave as open data, in the same order."""
-    place = standing.enter_territory(request, slug)
-    search_filter, sentences = reading.read_filter(request.GET, place, KIND)
-    form = exports.wanted(request)
-    if form:
-        return exports.respond(request, search_filter, form)
-    page = paging.list_page(search_filter)
+def actor_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's actors. With `format`, export those who consented to open data, in the same order."""
+    territory = layout.enter_territory(request, slug)
+    search_filter, errors = parser.parse_filter(request.GET, territory, KIND)
+    export_format = exports.parse_format(request)
+    if export_format:
+        return exports.export_response(request, search_filter, export_format)
+    page = pagination.get_page(search_filter)
     if search_filter.q and not page.ids:
-        searches.note_empty_search(territory=place, q=search_filter.q, address=guard.find_client_address(request))
-    known = {
-        "place": place,
-        "sentences": sentences,
-        **context(search_filter, page, paging.number_page(page, request.GET)),
+        counts_actions.record_empty_search(
+            territory=territory, q=search_filter.q, address=guard_rules.get_client_ip(request)
+        )
+    context = {
+        "place": territory,
+        "sentences": errors,
+        **_build_context(search_filter, page, pagination.number_page(page, request.GET)),
     }
-    return standing.share_page(request, standing.render_page(request, "directory/list.html", known))
+    return layout.cache_if_anonymous(request, layout.render_page(request, "directory/list.html", context))
 
 
-def context(search_filter: filters.Filter, page: paging.ListPage, numbered: paging.NumberedPage) -> dict[str, Any]:
+def _build_context(
+    search_filter: filters.Filter, page: pagination.ListPage, numbered: pagination.NumberedPage
+) -> dict[str, Any]:
     return {
         "asked": search_filter,
         "page": page,
-        "rows": listing.list_shown_actors(page.rows, numbered.first),
+        "rows": listing.build_actor_rows(page.rows, numbered.first),
         "first": numbered.first,
-        "map": drawing.of_page(page, listing.SAYINGS, numbered.first, by_commune=True) if page.rows else None,
-        "moving": maps.describe_map(search_filter, MAP),
-        "fields": listing.list_filter_fields(search_filter),
+        "map": static_map.build_list_map(page, listing.MAP_LABELS, numbered.first, by_commune=True)
+        if page.rows
+        else None,
+        "moving": maps_views.build_map_config(search_filter, MAP_ROUTES),
+        "fields": listing.get_filter_choices(search_filter),
         "heading": _("“%(words)s”") % {"words": search_filter.q} if search_filter.q else _("Who does what"),
         "next": numbered.next,
         "previous": numbered.previous,
-        "formats": exports.links(search_filter, TAKE_AWAY, for_people=True),
-        "alternates": exports.links(search_filter, TAKE_AWAY, for_people=False),
+        "formats": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=True),
+        "alternates": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=False),
         "candidates": [
             (candidate, search_filter.to_query(ou=candidate.territory.code)) for candidate in search_filter.candidates
         ],
@@ -61,6 +67,8 @@ def context(search_filter: filters.Filter, page: paging.ListPage, numbered: pagi
 
 
 @require_safe
-def clusters(request: HttpRequest, slug: str) -> HttpResponse:
-    """The actors in a box of the map, in groups or alone: `z`, `box` and the list's own parameters."""
-    return maps.answer_clusters(request, standing.open_territory(slug), KIND, MAP, by_commune=True)
+def actor_clusters(request: HttpRequest, slug: str) -> HttpResponse:
+    """Return the actors in a map box, clustered. Takes `z`, `box` and the list's filters."""
+    return maps_views.build_clusters_response(
+        request, layout.get_open_territory_or_404(slug), KIND, MAP_ROUTES, by_commune=True
+    )

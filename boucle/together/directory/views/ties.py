@@ -1,4 +1,4 @@
-"""Saying with whom one works: the other one confirms by the link of a letter."""
+"""Declare and end ties; the other actor confirms through an emailed link."""
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
@@ -8,59 +8,59 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.foundation.actors import actions
-from boucle.foundation.actors.actions import tie as actions_tie
+from boucle.foundation.actors.actions import ties
 from boucle.foundation.actors.models import Actor, Tie
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle import rules
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations.views import standing
-from boucle.together.directory.forms.asking import TieForm
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.together.directory.forms.requests import TieRequestForm
 from boucle.together.directory.queries import private
-from boucle.together.directory.views import frames
-from boucle.together.directory.views.following import private_page
-from boucle.together.directory.views.questions import asking
+from boucle.together.directory.views import base
+from boucle.together.directory.views.decorators import with_other_actor
+from boucle.together.directory.views.private import with_private_actor
 
-LONGEST = 120
+MAX_QUERY_LENGTH = 120
 
 
-def answer_path(secret: str) -> str:
+def _get_answer_path(secret: str) -> str:
     return reverse("directory:answer_tie", args=[secret])
 
 
 @require_safe
-@private_page
-def find_partner(request: HttpRequest, actor: Actor, by: rules.By, secret: str) -> HttpResponseBase:
-    """Somebody of the directory around them, by name or by words."""
-    q = text.clean_line(request.GET.get("q", ""))[:LONGEST]
-    rows = private.find_others(actor, standing.find_place(request), q)
-    return standing.render_page(request, "directory/follow/find.html", {"q": q, "rows": rows, "secret": secret})
+@with_private_actor
+def search_partners(request: HttpRequest, actor: Actor, by: rules.Principal, secret: str) -> HttpResponseBase:
+    """Search the directory for a partner, by name or keywords."""
+    q = text.clean_line(request.GET.get("q", ""))[:MAX_QUERY_LENGTH]
+    rows = private.search_other_actors(actor, layout.get_request_territory(request), q)
+    return layout.render_page(request, "directory/follow/find.html", {"q": q, "rows": rows, "secret": secret})
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@asking
-def ask_to_confirm(request: HttpRequest, actor: Actor, other: Actor, by: rules.By, secret: str) -> HttpResponseBase:
-    """Asks somebody to confirm that the two work together."""
-    visitor, typed = frames.sender(request)
-    form = TieForm(typed, visitor=visitor)
+@with_other_actor
+def request_tie(request: HttpRequest, actor: Actor, other: Actor, by: rules.Principal, secret: str) -> HttpResponseBase:
+    """Ask another actor to confirm a working relationship."""
+    visitor, form_data = base.count_submission(request)
+    form = TieRequestForm(form_data, visitor=visitor)
 
     def send() -> None:
-        actions_tie.ask_tie(asker=actor, asked=other, by=by, answer=answer_path, theme=form.chosen)
+        ties.request_tie(asker=actor, asked=other, by=by, answer=_get_answer_path, theme=form.selected_theme)
 
-    if form.is_bound and attempts.attempt(form, send):
-        sentence = _("%(name)s will be asked to confirm. Nothing is shown before.")
-        messages.success(request, sentence % {"name": other.contribution.title})
+    if form.is_bound and form_actions.run_form_action(form, send):
+        message = _("%(name)s will be asked to confirm. Nothing is shown before.")
+        messages.success(request, message % {"name": other.contribution.title})
         return redirect("directory:follow", secret)
-    context = {"form": form, "other": other, "secret": secret, "must_prove": visitor.is_warm}
-    return standing.render_page(request, "directory/follow/tie.html", context, status=attempts.status_of(form))
+    context = {"form": form, "other": other, "secret": secret, "must_prove": visitor.is_busy}
+    return layout.render_page(request, "directory/follow/tie.html", context, status=form_actions.get_form_status(form))
 
 
 @require_POST
-@private_page
-def end(request: HttpRequest, actor: Actor, by: rules.By, secret: str, tie: int) -> HttpResponseBase:
-    """No longer shown, or no longer asked."""
+@with_private_actor
+def end_tie(request: HttpRequest, actor: Actor, by: rules.Principal, secret: str, tie: int) -> HttpResponseBase:
+    """End a tie, or cancel its request."""
     row = Tie.objects.filter(pk=tie).first()
     if row is not None:
-        attempts.act(
+        form_actions.run_with_message(
             request, _("Done: this tie is no longer shown."), lambda: actions.end_tie(tie=row, actor=actor, by=by)
         )
     return redirect("directory:follow", secret)

@@ -1,1 +1,1 @@
-"""Cards: written, moved, grouped, marked; project sheets."""
+"""Create, move, group and vote on cards; project sheets."""

@@ -1,4 +1,4 @@
-"""What whoever facilitates does with the cards: paper, moves, groups, hands, project sheets."""
+"""Facilitator's card actions: paper entry, moves, groups, show of hands and project sheets."""
 
 from datetime import datetime, time
 from typing import Any
@@ -15,95 +15,107 @@ from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core.fields import MailField
-from boucle.foundation.lifecycle.views import attempts
-from boucle.together.workshops.cards import actions, becoming, marks, projects
-from boucle.together.workshops.enums import Way
-from boucle.together.workshops.formats.projects import LONGEST_LINE, SHEET_LINES
-from boucle.together.workshops.forms import read_typed_number
+from boucle.foundation.core.fields import EmailField
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.workshops.cards.actions import cards as cards_actions
+from boucle.together.workshops.cards.actions import conversion, marks, projects
+from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.formats.projects import MAX_FIELD_LENGTH, PROJECT_FIELDS
+from boucle.together.workshops.forms import get_post_int
 from boucle.together.workshops.models import Card, Workshop
-from boucle.together.workshops.steps.board import read_board
-from boucle.together.workshops.steps.views import find_facilitated, find_shown_step, for_button, for_facilitator
+from boucle.together.workshops.steps.board import load_board
+from boucle.together.workshops.steps.views import (
+    facilitator_action,
+    get_facilitated,
+    get_posted_step,
+    private_login_required,
+)
 
 
-def find_cards(workshop: Workshop, numbers: list[str]) -> list[Card]:
-    wanted = [int(number) for number in numbers if number.isascii() and number.isdigit() and len(number) < 16]
-    return list(Card.objects.select_related("step__workshop").filter(step__workshop=workshop, pk__in=wanted))
+def _list_cards_by_id(workshop: Workshop, numbers: list[str]) -> list[Card]:
+    card_ids = [int(number) for number in numbers if number.isascii() and number.isdigit() and len(number) < 16]
+    return list(Card.objects.select_related("step__workshop").filter(step__workshop=workshop, pk__in=card_ids))
 
 
-def find_card(request: HttpRequest, workshop: Workshop) -> Card:
-    cards = find_cards(workshop, [request.POST.get("card", "")])
+def _get_posted_card(request: HttpRequest, workshop: Workshop) -> Card:
+    cards = _list_cards_by_id(workshop, [request.POST.get("card", "")])
     if not cards:
         raise Http404
     return cards[0]
 
 
-def read_key(request: HttpRequest) -> UUID | None:
+def get_form_key(request: HttpRequest) -> UUID | None:
     try:
         return UUID(request.POST.get("form_key", ""))
     except ValueError:
         return None
 
 
-@for_button
-def write_from_paper(request: HttpRequest, workshop: Workshop, user: User) -> str:
-    step = find_shown_step(request, workshop)
-    lane = read_typed_number(request, "lane")
-    number = actions.write_from_paper(
-        step=step, user=user, text=request.POST.get("text", ""), lane=lane, form_key=read_key(request)
+@facilitator_action
+def add_paper_cards(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """Add cards transcribed from paper, one per line."""
+    step = get_posted_step(request, workshop)
+    lane = get_post_int(request, "lane")
+    number = cards_actions.create_cards_from_paper(
+        step=step, user=user, text=request.POST.get("text", ""), lane=lane, form_key=get_form_key(request)
     )
     return ngettext("%(number)d card is on the board.", "%(number)d cards are on the board.", number) % {
         "number": number
     }
 
 
-@for_button
+@facilitator_action
 def move_card(request: HttpRequest, workshop: Workshop, user: User) -> None:
-    card = find_card(request, workshop)
-    seen_lane = read_typed_number(request, "seen_lane", card.lane)  # dragged: where the page still showed it
-    actions.move_card(card=card, user=user, lane=read_typed_number(request, "lane"), seen_lane=seen_lane)
+    """Move a card to another column."""
+    card = _get_posted_card(request, workshop)
+    seen_lane = get_post_int(request, "seen_lane", card.lane)  # the column in which the page showed it
+    cards_actions.move_card(card=card, user=user, lane=get_post_int(request, "lane"), seen_lane=seen_lane)
 
 
-@for_button
+@facilitator_action
 def set_aside(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """Take a card off the board, or put it back."""
     is_aside = request.POST.get("back") is None
-    actions.set_aside(
-        card=find_card(request, workshop), user=user, reason=request.POST.get("reason", ""), is_aside=is_aside
+    cards_actions.set_aside(
+        card=_get_posted_card(request, workshop), user=user, reason=request.POST.get("reason", ""), is_aside=is_aside
     )
     return _("The card is aside; nothing is deleted.") if is_aside else _("The card is back on the board.")
 
 
-@for_button
+@facilitator_action
 def group_cards(request: HttpRequest, workshop: Workshop, user: User) -> str:
-    cards = find_cards(workshop, request.POST.getlist("cards"))
-    group = actions.group_cards(
-        step=find_shown_step(request, workshop), user=user, cards=cards, name=request.POST.get("name", "")
+    """Group the selected cards under a name."""
+    cards = _list_cards_by_id(workshop, request.POST.getlist("cards"))
+    group = cards_actions.group_cards(
+        step=get_posted_step(request, workshop), user=user, cards=cards, name=request.POST.get("name", "")
     )
     return _("Grouped under “%(name)s”.") % {"name": group.text}
 
 
-@for_button
-def take_out_of_group(request: HttpRequest, workshop: Workshop, user: User) -> str:
-    actions.take_out_of_group(card=find_card(request, workshop), user=user)
+@facilitator_action
+def ungroup_card(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """Take a card out of its group."""
+    cards_actions.ungroup_card(card=_get_posted_card(request, workshop), user=user)
     return _("The card stands alone again.")
 
 
-@for_button
-def count_hands(request: HttpRequest, workshop: Workshop, user: User) -> str:
-    """The hands of the whole room, card by card, in one form."""
-    step = find_shown_step(request, workshop)
+@facilitator_action
+def record_hands(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """Record the room's show of hands for each card."""
+    step = get_posted_step(request, workshop)
     for name in request.POST:
         if name.startswith("hands_") and request.POST[name].strip():
-            for card in find_cards(workshop, [name.removeprefix("hands_")]):
-                marks.count_hands(step=step, user=user, card=card, number=read_typed_number(request, name))
+            for card in _list_cards_by_id(workshop, [name.removeprefix("hands_")]):
+                marks.record_hands(step=step, user=user, card=card, number=get_post_int(request, name))
     return _("The hands of the room are counted.")
 
 
-@for_button
-def make_contribution(request: HttpRequest, workshop: Workshop, user: User) -> str:
-    card = find_card(request, workshop)
-    made = becoming.make_contribution(card=card, user=user, future=request.POST.get("future", ""))
-    return _("“%(title)s” is proposed. A referent decides on it.") % {"title": made.title}
+@facilitator_action
+def convert_card(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """Propose a card as a lesson, a library article or an initiative."""
+    card = _get_posted_card(request, workshop)
+    contribution = conversion.convert_card(card=card, user=user, target=request.POST.get("future", ""))
+    return _("“%(title)s” is proposed. A referent decides on it.") % {"title": contribution.title}
 
 
 class ProjectForm(forms.Form):
@@ -118,7 +130,7 @@ class ProjectForm(forms.Form):
         max_length=60,
         error_messages={"required": gettext_lazy("Say who carries it: else nobody will.")},
     )
-    owner = MailField(
+    owner = EmailField(
         label=gettext_lazy("The e-mail address of their account"),
         help_text=gettext_lazy("They are told, and reminded when it is late."),
         required=False,
@@ -135,43 +147,47 @@ class ProjectForm(forms.Form):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
-        for line in SHEET_LINES:
+        for line in PROJECT_FIELDS:
             self.fields[line.name] = forms.CharField(
                 label=line.label,
                 help_text=line.question,
                 required=False,
-                max_length=LONGEST_LINE,
+                max_length=MAX_FIELD_LENGTH,
                 widget=forms.Textarea(attrs={"rows": 2}),
             )
 
     def clean_owner(self) -> User | None:
-        typed = self.cleaned_data["owner"]
-        found = User.objects.filter(email__iexact=typed, is_active=True).first() if typed else None
-        if typed and found is None:
+        email = self.cleaned_data["owner"]
+        user = User.objects.filter(email__iexact=email, is_active=True).first() if email else None
+        if email and user is None:
             raise forms.ValidationError(_("No account has this address: invite the person first, or leave it empty."))
-        return found
+        return user
 
-    def list_lines(self) -> list[forms.BoundField]:
-        return [self[line.name] for line in SHEET_LINES]
+    def sheet_fields(self) -> list[forms.BoundField]:
+        return [self[line.name] for line in PROJECT_FIELDS]
 
-    def read_project(self) -> projects.Project:
+    def build_project(self) -> projects.Project:
         data = self.cleaned_data
         due_at = timezone.make_aware(datetime.combine(data["due_on"], time(18)))
         return projects.Project(data["title"], data, data["carrier"], due_at, data["owner"])
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_facilitator
-def write_project(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
-    """The sheet of a card that was taken up, or of a project that is there already."""
-    workshop, user = find_facilitated(request, reference)
-    cards = find_cards(workshop, [str(number)])
+@private_login_required
+def edit_project(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Create a project sheet from a card, or edit an existing one."""
+    workshop, user = get_facilitated(request, reference)
+    cards = _list_cards_by_id(workshop, [str(number)])
     if not cards:
         raise Http404
     card = cards[0]
-    whole = read_board(workshop)
-    is_project = card.step.way == Way.PROJECT
-    step = card.step if is_project else next((each for each in whole.steps if each.way == Way.PROJECT), None)
+    board = load_board(workshop)
+    is_project = card.step.way == StepType.PROJECT
+    step = (
+        card.step
+        if is_project
+        else next((candidate for candidate in board.steps if candidate.way == StepType.PROJECT), None)
+    )
     if step is None:
         messages.error(request, _("This workshop has no step for project sheets: add one."))
         return redirect("workshops:lead", reference)
@@ -180,18 +196,18 @@ def write_project(request: HttpRequest, reference: str, number: int) -> HttpResp
     if card.task is not None:
         owner = card.task.owner.email if card.task.owner else ""
         initial |= {"carrier": card.task.role, "due_on": card.task.due_at, "owner": owner}
-    form = ProjectForm(attempts.typed(request), initial=initial)
+    form = ProjectForm(form_actions.get_post_data(request), initial=initial)
     origin = None if is_project else card
 
     def save() -> None:
-        kept = card if is_project else None
+        existing = card if is_project else None
         key = form.cleaned_data["form_key"]
-        projects.write_project(
-            step=step, user=user, project=form.read_project(), origin=origin, card=kept, form_key=key
+        projects.save_project(
+            step=step, user=user, project=form.build_project(), origin=origin, card=existing, form_key=key
         )
 
-    if attempts.attempt(form, save):
+    if form_actions.run_form_action(form, save):
         messages.success(request, _("The project is written, and followed as a task until it is done or dropped."))
         return redirect(reverse("workshops:lead", args=[reference]) + f"?step={step.number}")
-    context = {"workshop": workshop, "card": card, "lineage": whole.list_lineage(whole.cards[card.pk]), "form": form}
-    return render(request, "workshops/cards/project.html", context, status=attempts.status_of(form))
+    context = {"workshop": workshop, "card": card, "lineage": board.list_lineage(board.cards[card.pk]), "form": form}
+    return render(request, "workshops/cards/project.html", context, status=form_actions.get_form_status(form))

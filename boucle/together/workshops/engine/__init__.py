@@ -1,1 +1,1 @@
-"""Computations without Django."""
+"""Pure computation, without Django."""

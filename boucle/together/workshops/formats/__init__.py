@@ -1,1 +1,1 @@
-"""Ready steps and ready chains of steps, in the words of this project."""
+"""Preset steps and workshop formats."""

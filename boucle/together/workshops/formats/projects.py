@@ -1,5 +1,7 @@
-"""The lines of a project sheet: specific, measurable, adapted, realistic, time-bound, individualised, equitable,
-solidary (SMARTIES)."""
+"""Fields of a SMARTIES project sheet.
+
+Specific, measurable, adapted, realistic, time-bound, individualised, equitable, solidary.
+"""
 
 from dataclasses import dataclass
 from typing import Any
@@ -8,20 +10,20 @@ from django.utils.translation import gettext_lazy as _
 
 
 @dataclass(frozen=True)
-class SheetLine:
-    name: str  # in `Card.project`
+class ProjectField:
+    name: str  # key in `Card.project`
     label: Any
     question: Any
 
 
-SHEET_LINES = (
-    SheetLine("specific", _("Specific"), _("What exactly changes, and where?")),
-    SheetLine("measurable", _("Measurable"), _("By what will we see that it is done?")),
-    SheetLine("adapted", _("Adapted"), _("Why does it suit this place and these people?")),
-    SheetLine("realistic", _("Realistic"), _("With what means, and what is already there?")),
-    SheetLine("timed", _("Time-bound"), _("What is the first step, and when?")),
-    SheetLine("individual", _("Individualised"), _("Who needs it done in another way?")),
-    SheetLine("equitable", _("Equitable"), _("Who could be forgotten, or pay more than others?")),
-    SheetLine("solidary", _("Solidary"), _("Who helps whom?")),
+PROJECT_FIELDS = (
+    ProjectField("specific", _("Specific"), _("What exactly changes, and where?")),
+    ProjectField("measurable", _("Measurable"), _("By what will we see that it is done?")),
+    ProjectField("adapted", _("Adapted"), _("Why does it suit this place and these people?")),
+    ProjectField("realistic", _("Realistic"), _("With what means, and what is already there?")),
+    ProjectField("timed", _("Time-bound"), _("What is the first step, and when?")),
+    ProjectField("individual", _("Individualised"), _("Who needs it done in another way?")),
+    ProjectField("equitable", _("Equitable"), _("Who could be forgotten, or pay more than others?")),
+    ProjectField("solidary", _("Solidary"), _("Who helps whom?")),
 )
-LONGEST_LINE = 600
+MAX_FIELD_LENGTH = 600

@@ -1,1 +1,1 @@
-"""Before people meet: finding a date, and who should be there."""
+"""Schedule the meeting and plan who should attend."""

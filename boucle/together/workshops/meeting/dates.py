@@ -1,4 +1,4 @@
-"""Finding a date: some are proposed, each person says which suit them, one is kept and told."""
+"""Date poll: propose dates, collect availabilities, then choose and announce one."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -12,22 +12,22 @@ from icalendar import Calendar, Event
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.queries import say_moment
+from boucle.foundation.messages.queries import format_datetime
 from boucle.together.workshops import rules
-from boucle.together.workshops.enums import Suits
+from boucle.together.workshops.enums import DateAnswer
 from boucle.together.workshops.models import Availability, Participant, ProposedDate, Workshop
-from boucle.together.workshops.people import letters
-from boucle.together.workshops.steps.actions import lock_workshop
+from boucle.together.workshops.people import emails
+from boucle.together.workshops.steps.actions.workshop import lock_workshop
 
-MOST_DATES = 20
-SHORTEST = 60  # minutes, in a calendar
+MAX_DATES = 20
+MIN_EVENT_MINUTES = 60
 
 
 @dataclass(frozen=True)
-class DateAnswers:
-    """A proposed date with what people said. `own`: of whoever reads, none yet."""
+class DateTally:
+    """A proposed date and its answer counts; `own` is the reader's answer, if any."""
 
     date: ProposedDate
     yes: int
@@ -37,35 +37,37 @@ class DateAnswers:
     is_best: bool
 
 
-def list_answers(workshop: Workshop, participant: Participant | None = None) -> list[DateAnswers]:
+def list_date_tallies(workshop: Workshop, participant: Participant | None = None) -> list[DateTally]:
     dates = list(workshop.dates.prefetch_related("answers"))
-    counts = {date.pk: [sum(answer.suits == each for answer in date.answers.all()) for each in Suits] for date in dates}
-    best = max((rank_date(each) for each in counts.values()), default=(0, 0))
-    listed = []
+    counts = {
+        date.pk: [sum(answer.suits == value for answer in date.answers.all()) for value in DateAnswer] for date in dates
+    }
+    best = max((_rank_date(value) for value in counts.values()), default=(0, 0))
+    tallies = []
     for date in dates:
         no, if_needed, yes = counts[date.pk]
         own = next(
             (answer.suits for answer in date.answers.all() if participant and answer.participant_id == participant.pk),
             None,
         )
-        listed.append(DateAnswers(date, yes, if_needed, no, own, any(best) and rank_date(counts[date.pk]) == best))
-    return listed
+        tallies.append(DateTally(date, yes, if_needed, no, own, any(best) and _rank_date(counts[date.pk]) == best))
+    return tallies
 
 
-def rank_date(counts: list[int]) -> tuple[int, int]:
-    """The most people who can come; among equals, the most who like to."""
+def _rank_date(counts: list[int]) -> tuple[int, int]:
+    """Sort key: people who can come, then those who answered a plain yes."""
     _no, if_needed, yes = counts
     return yes + if_needed, yes
 
 
 @transaction.atomic
 def propose_date(*, workshop: Workshop, user: User, starts_at: datetime) -> ProposedDate:
-    """The same date again gives the one that is there. Raises NotPossible for one that is past, or too many."""
+    """Add a date; idempotent. Raise NotAllowedError if it is past or there are too many."""
     locked = lock_workshop(workshop, user)
     if starts_at <= clock.now():
-        raise NotPossible(_("This date is past: choose one to come."))
-    if locked.dates.count() >= MOST_DATES:
-        raise NotPossible(_("There are %(number)d dates already: take one out first.") % {"number": MOST_DATES})
+        raise NotAllowedError(_("This date is past: choose one to come."))
+    if locked.dates.count() >= MAX_DATES:
+        raise NotAllowedError(_("There are %(number)d dates already: take one out first.") % {"number": MAX_DATES})
     return ProposedDate.objects.get_or_create(workshop=locked, starts_at=starts_at)[0]
 
 
@@ -76,27 +78,27 @@ def withdraw_date(*, date: ProposedDate, user: User) -> None:
 
 
 @transaction.atomic
-def answer_dates(*, workshop: Workshop, participant: Participant, answers: Mapping[int, Suits]) -> None:
-    """Once more, they take the place of the former ones; dates that were taken out meanwhile are passed over."""
+def save_availabilities(*, workshop: Workshop, participant: Participant, answers: Mapping[int, DateAnswer]) -> None:
+    """Replace a participant's answers, ignoring dates withdrawn meanwhile."""
     rules.check_not_ended(workshop)
     for date in workshop.dates.filter(pk__in=answers):
         Availability.objects.update_or_create(date=date, participant=participant, defaults={"suits": answers[date.pk]})
 
 
 @transaction.atomic
-def keep_date(*, date: ProposedDate, user: User) -> Workshop:
-    """People meet then. Whoever left an address hears of it, and of each later change."""
+def choose_date(*, date: ProposedDate, user: User) -> Workshop:
+    """Set the meeting date and, if it changed, email the participants."""
     workshop = lock_workshop(date.workshop, user)
     if workshop.held_at == date.starts_at:
         return workshop
     workshop.held_at = date.starts_at
     workshop.save(update_fields=["held_at"])
     with translation.override(workshop.contribution.language):
-        when = say_moment(date.starts_at)
-    letters.write_to_participants(
+        when = format_datetime(date.starts_at)
+    emails.notify_participants(
         workshop,
         Template.WORKSHOP_DATE,
-        mark=f"{date.starts_at:%Y%m%d%H%M}:{clock.now():%Y%m%d%H%M%S}",
+        dedupe_key=f"{date.starts_at:%Y%m%d%H%M}:{clock.now():%Y%m%d%H%M%S}",
         context={
             "when": when,
             "where": workshop.where,
@@ -107,10 +109,10 @@ def keep_date(*, date: ProposedDate, user: User) -> Workshop:
     return workshop
 
 
-def write_meeting(workshop: Workshop, address: str) -> bytes:
-    """The meeting for a calendar program; one that was moved takes the place of the former."""
+def render_ics(workshop: Workshop, url: str) -> bytes:
+    """Return the meeting as iCalendar; its stable UID makes a new date replace the old one."""
     assert workshop.held_at is not None, "asked where a date is kept"
-    minutes = max(SHORTEST, sum(workshop.steps.values_list("minutes", flat=True)))
+    minutes = max(MIN_EVENT_MINUTES, sum(workshop.steps.values_list("minutes", flat=True)))
     event = Event()
     event.add("uid", f"workshop-{workshop.contribution.uid}")
     event.add("dtstamp", clock.now())
@@ -119,10 +121,10 @@ def write_meeting(workshop: Workshop, address: str) -> bytes:
     event.add("summary", workshop.contribution.title)
     if workshop.where:
         event.add("location", workshop.where)
-    event.add("url", address)
-    made = Calendar()
-    made.add("prodid", "-//Boucle//workshops//")
-    made.add("version", "2.0")
-    made.add("method", "PUBLISH")
-    made.add_component(event)
-    return bytes(made.to_ical())
+    event.add("url", url)
+    calendar = Calendar()
+    calendar.add("prodid", "-//Boucle//workshops//")
+    calendar.add("version", "2.0")
+    calendar.add("method", "PUBLISH")
+    calendar.add_component(event)
+    return bytes(calendar.to_ical())

@@ -1,4 +1,4 @@
-"""When people meet and who should be there: the page of whoever prepares, and what participants answer."""
+"""Meeting preparation for the facilitator; date poll and calendar file for participants."""
 
 from collections.abc import Callable
 from typing import Any
@@ -14,14 +14,14 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import downloads
-from boucle.foundation.lifecycle.views import attempts
-from boucle.together.workshops.enums import Suits
-from boucle.together.workshops.forms import read_typed_number
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.workshops.enums import DateAnswer
+from boucle.together.workshops.forms import get_post_int
 from boucle.together.workshops.meeting import attendance, dates
 from boucle.together.workshops.models import ProposedDate, Workshop
-from boucle.together.workshops.people import device, letters
-from boucle.together.workshops.people.views import find_workshop_or_404
-from boucle.together.workshops.steps.views import find_facilitated, for_facilitator
+from boucle.together.workshops.people import cookies, emails
+from boucle.together.workshops.people.views import get_workshop_or_404
+from boucle.together.workshops.steps.views import get_facilitated, private_login_required
 
 
 class DateForm(forms.Form):
@@ -36,51 +36,52 @@ class DateForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_facilitator
+@private_login_required
 def prepare_meeting(request: HttpRequest, reference: str) -> HttpResponseBase:
-    workshop, user = find_facilitated(request, reference)
+    """Manage a workshop's proposed dates, venue and expected roles."""
+    workshop, user = get_facilitated(request, reference)
     form = DateForm(request.POST if "starts_at" in request.POST else None)
-    press = next((each for name, each in PRESSES.items() if name in request.POST), None)
-    if press is not None:
-        attempts.act(request, _("It is saved."), lambda: press(request, workshop, user))
+    action = next((item for name, item in ACTIONS_BY_BUTTON.items() if name in request.POST), None)
+    if action is not None:
+        form_actions.run_with_message(request, _("It is saved."), lambda: action(request, workshop, user))
         return redirect(request.path)
-    if attempts.attempt(
+    if form_actions.run_form_action(
         form, lambda: dates.propose_date(workshop=workshop, user=user, starts_at=form.cleaned_data["starts_at"])
     ):
         return redirect(request.path)
     context: dict[str, Any] = {
         "workshop": workshop,
         "form": form,
-        "dates": dates.list_answers(workshop),
+        "dates": dates.list_date_tallies(workshop),
         "roles": attendance.count_roles(workshop),
         "wanted": "\n".join(f"{number} {role}" for role, number in workshop.wanted),
         "needs": workshop.needs.all(),
-        "unsent_emails": letters.list_unsent_emails(workshop),
+        "unsent_emails": emails.list_unsent_emails(workshop),
         "address": request.build_absolute_uri(reverse("workshops:take_part", args=[workshop.code])),
     }
-    return render(request, "workshops/meeting/prepare.html", context, status=attempts.status_of(form))
+    return render(request, "workshops/meeting/prepare.html", context, status=form_actions.get_form_status(form))
 
 
-def find_date_or_404(request: HttpRequest, workshop: Workshop, name: str) -> ProposedDate:
-    date = workshop.dates.filter(pk=read_typed_number(request, name)).first()
+def _get_date_or_404(request: HttpRequest, workshop: Workshop, name: str) -> ProposedDate:
+    date = workshop.dates.filter(pk=get_post_int(request, name)).first()
     if date is None:
         raise Http404
     date.workshop = workshop
     return date
 
 
-PRESSES: dict[str, Callable[[HttpRequest, Workshop, User], object]] = {
-    "keep": lambda request, workshop, user: dates.keep_date(
-        date=find_date_or_404(request, workshop, "keep"), user=user
+ACTIONS_BY_BUTTON: dict[str, Callable[[HttpRequest, Workshop, User], object]] = {
+    "keep": lambda request, workshop, user: dates.choose_date(
+        date=_get_date_or_404(request, workshop, "keep"), user=user
     ),
     "withdraw": lambda request, workshop, user: dates.withdraw_date(
-        date=find_date_or_404(request, workshop, "withdraw"), user=user
+        date=_get_date_or_404(request, workshop, "withdraw"), user=user
     ),
-    "where": lambda request, workshop, user: attendance.say_where(
+    "where": lambda request, workshop, user: attendance.set_venue(
         workshop=workshop, user=user, where=request.POST["where"]
     ),
-    "wanted": lambda request, workshop, user: attendance.want_roles(
-        workshop=workshop, user=user, roles=attendance.read_roles(request.POST["wanted"])
+    "wanted": lambda request, workshop, user: attendance.set_wanted_roles(
+        workshop=workshop, user=user, roles=attendance.parse_roles(request.POST["wanted"])
     ),
 }
 
@@ -88,27 +89,31 @@ PRESSES: dict[str, Callable[[HttpRequest, Workshop, User], object]] = {
 @never_cache
 @require_POST
 def answer_dates(request: HttpRequest, code: str) -> HttpResponseBase:
-    """Of a participant; a date without an answer is left as it is."""
-    workshop = find_workshop_or_404(request, code)
-    participant = device.find_own(request, workshop)
+    """Save a participant's availabilities. Unanswered dates are left unchanged."""
+    workshop = get_workshop_or_404(request, code)
+    participant = cookies.find_request_participant(request, workshop)
     if participant is not None:
-        typed = {name.removeprefix("date_"): request.POST[name] for name in request.POST if name.startswith("date_")}
-        known = {str(each.value): each for each in Suits}
-        answers = {int(number): known[said] for number, said in typed.items() if number.isdecimal() and said in known}
-        said = _("Thank you. You can change your answers until a date is chosen.")
-        attempts.act(
-            request, said, lambda: dates.answer_dates(workshop=workshop, participant=participant, answers=answers)
+        posted = {name.removeprefix("date_"): request.POST[name] for name in request.POST if name.startswith("date_")}
+        choices = {str(item.value): item for item in DateAnswer}
+        answers = {
+            int(number): choices[text] for number, text in posted.items() if number.isdecimal() and text in choices
+        }
+        text = _("Thank you. You can change your answers until a date is chosen.")
+        form_actions.run_with_message(
+            request,
+            text,
+            lambda: dates.save_availabilities(workshop=workshop, participant=participant, answers=answers),
         )
     return redirect("workshops:take_part", workshop.code)
 
 
 @never_cache
 @require_safe
-def give_calendar(request: HttpRequest, code: str) -> HttpResponse:
-    """For a calendar program, on a phone or a desk."""
-    workshop = find_workshop_or_404(request, code)
+def download_calendar(request: HttpRequest, code: str) -> HttpResponse:
+    """Download the meeting as an iCalendar file."""
+    workshop = get_workshop_or_404(request, code)
     if workshop.held_at is None:
         raise Http404
-    address = request.build_absolute_uri(reverse("workshops:take_part", args=[workshop.code]))
-    response = HttpResponse(dates.write_meeting(workshop, address), content_type="text/calendar; charset=utf-8")
+    url = request.build_absolute_uri(reverse("workshops:take_part", args=[workshop.code]))
+    response = HttpResponse(dates.render_ics(workshop, url), content_type="text/calendar; charset=utf-8")
     return downloads.as_file(response, "meeting.ics")

@@ -1,1 +1,1 @@
-"""Participants: they join by a code and a nickname."""
+"""Participants, who join with a code and a nickname."""

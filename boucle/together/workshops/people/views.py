@@ -1,4 +1,4 @@
-"""The pages of participants: a code, a nickname, then the step under way."""
+"""Participants' pages: enter a code, join, then follow the current step."""
 
 from collections.abc import Callable
 from typing import Any
@@ -12,43 +12,43 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.foundation.core import clock, ready
-from boucle.foundation.core.fields import MailField
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.live import views as live
-from boucle.foundation.situations.views import standing
+from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core.fields import EmailField
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.live import views as live_views
+from boucle.foundation.situations.views import layout
 from boucle.together.workshops import rules
-from boucle.together.workshops.cards import actions as card_actions
-from boucle.together.workshops.cards import marks
-from boucle.together.workshops.cards.views import read_key
-from boucle.together.workshops.enums import Answer, Need, Stage, Suits
-from boucle.together.workshops.forms import read_typed_number
+from boucle.together.workshops.cards.actions import cards, marks
+from boucle.together.workshops.cards.views import get_form_key
+from boucle.together.workshops.enums import AccessNeed, ConsentAnswer, DateAnswer, Stage
+from boucle.together.workshops.forms import get_post_int
 from boucle.together.workshops.meeting import dates
 from boucle.together.workshops.models import Card, Participant, Step, Workshop
-from boucle.together.workshops.people import device, joining
-from boucle.together.workshops.results import following
-from boucle.together.workshops.steps import board, showing
+from boucle.together.workshops.people import actions, cookies
+from boucle.together.workshops.results import outcomes
+from boucle.together.workshops.steps import board
+from boucle.together.workshops.steps import context as steps_context
 
-REFUSED = 422
+HTTP_UNPROCESSABLE = 422
 
 
 class JoinForm(forms.Form):
     nickname = forms.CharField(
         label=gettext_lazy("Your nickname"),
         help_text=gettext_lazy("Your cards carry it. It need not be your name."),
-        max_length=joining.LONGEST_NICKNAME,
+        max_length=actions.MAX_NICKNAME_LENGTH,
         widget=forms.TextInput(attrs={"autocomplete": "nickname"}),
         error_messages={"required": gettext_lazy("Choose a nickname: your cards carry it.")},
     )
     role = forms.CharField(
         label=gettext_lazy("You are here as"),
         help_text=gettext_lazy("Resident, nurse, fire brigade… It shows who is missing."),
-        max_length=joining.LONGEST_ROLE,
+        max_length=actions.MAX_ROLE_LENGTH,
         required=False,
     )
     is_remote = forms.BooleanField(label=gettext_lazy("I take part from elsewhere"), required=False)
-    email = MailField(
+    email = EmailField(
         label=gettext_lazy("Your e-mail address"),
         help_text=gettext_lazy("To hear of the date, and of what came out. Nobody sees it here."),
         required=False,
@@ -57,181 +57,198 @@ class JoinForm(forms.Form):
     needs = forms.MultipleChoiceField(
         label=gettext_lazy("To come, I need"),
         help_text=gettext_lazy("Whoever prepares the workshop sees how many people need it, not who."),
-        choices=Need.choices,
+        choices=AccessNeed.choices,
         widget=forms.CheckboxSelectMultiple,
         required=False,
     )
 
 
-def find_workshop_or_404(request: HttpRequest, code: str) -> Workshop:
-    workshop = joining.find_by_code(code)
+def get_workshop_or_404(request: HttpRequest, code: str) -> Workshop:
+    workshop = actions.find_workshop_by_code(code)
     if workshop is None:
         raise Http404
-    standing.dress(request, workshop.contribution.territory)
+    layout.set_nearest_page_context(request, workshop.contribution.territory)
     return workshop
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def type_code(request: HttpRequest) -> HttpResponseBase:
-    """For whoever reads the code on the wall."""
-    typed = request.POST.get("code", "")
-    workshop = joining.find_by_code(typed)
+def enter_code(request: HttpRequest) -> HttpResponseBase:
+    """Enter a workshop's code."""
+    value = request.POST.get("code", "")
+    workshop = actions.find_workshop_by_code(value)
     if workshop is not None:
         return redirect("workshops:take_part", workshop.code)
-    sentence = ""
+    message = ""
     if request.method == "POST":
-        sentence = _("No workshop has this code. It has four signs, such as K7Q2: look at the wall once more.")
-    context = {"typed": typed[:20], "sentence": sentence}
-    return render(request, "workshops/people/type_code.html", context, status=REFUSED if sentence else 200)
+        message = _("No workshop has this code. It has four signs, such as K7Q2: look at the wall once more.")
+    context = {"typed": value[:20], "sentence": message}
+    return render(request, "workshops/people/type_code.html", context, status=HTTP_UNPROCESSABLE if message else 200)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def take_part(request: HttpRequest, code: str) -> HttpResponseBase:
-    """Joins, then shows the step under way."""
-    workshop = find_workshop_or_404(request, code)
-    participant = device.find_own(request, workshop)
+    """Join a workshop, then show its current step."""
+    workshop = get_workshop_or_404(request, code)
+    participant = cookies.find_request_participant(request, workshop)
     if participant is not None:
-        return ready.private(show_step(request, workshop, participant))
-    form = JoinForm(attempts.typed(request))
+        return page_cache.mark_private(_render_step(request, workshop, participant))
+    form = JoinForm(form_actions.get_post_data(request))
     joined: list[str] = []
-    if attempts.attempt(form, lambda: joined.append(joining.join_workshop(workshop=workshop, **form.cleaned_data)[1])):
+    if form_actions.run_form_action(
+        form, lambda: joined.append(actions.join_workshop(workshop=workshop, **form.cleaned_data)[1])
+    ):
         response = redirect("workshops:take_part", workshop.code)
-        device.remember(response, workshop, joined[0])
+        cookies.set_participant_cookie(response, workshop, joined[0])
         return response
     context = {"workshop": workshop, "form": form}
-    return render(request, "workshops/people/join.html", context, status=attempts.status_of(form))
+    return render(request, "workshops/people/join.html", context, status=form_actions.get_form_status(form))
 
 
-def show_step(request: HttpRequest, workshop: Workshop, participant: Participant) -> HttpResponse:
-    """The step under way, or another one that has begun, for whoever was absent (`?step=`)."""
-    whole = board.read_board(workshop)
-    asked = request.GET.get("step", "")
-    step = whole.step(int(asked)) if asked.isascii() and asked.isdigit() else whole.current
+def _render_step(request: HttpRequest, workshop: Workshop, participant: Participant) -> HttpResponse:
+    """Render the current step or, with `?step=`, another that has begun."""
+    workshop_board = board.load_board(workshop)
+    step_param = request.GET.get("step", "")
+    step = (
+        workshop_board.find_step(int(step_param))
+        if step_param.isascii() and step_param.isdigit()
+        else workshop_board.current
+    )
     if step is None or step.began_at is None:
-        step = whole.current
+        step = workshop_board.current
     context = {
         "workshop": workshop,
         "participant": participant,
         "form_key": uuid4(),
-        **showing.describe_step(whole, step, participant),
+        **steps_context.build_step_context(workshop_board, step, participant),
     }
-    to_come = [each for each in dates.list_answers(workshop, participant) if each.date.starts_at > clock.now()]
-    context |= {"dates": to_come, "suits": Suits.choices[::-1]}
+    upcoming = [tally for tally in dates.list_date_tallies(workshop, participant) if tally.date.starts_at > clock.now()]
+    context |= {"dates": upcoming, "suits": DateAnswer.choices[::-1]}
     if workshop.stage == Stage.ENDED:
-        context["followed"] = following.follow_cards(whole, participant)
+        context["followed"] = outcomes.list_card_outcomes(workshop_board, participant)
     return render(request, "workshops/people/step.html", context)
 
 
-def for_participant(act: Callable[[HttpRequest, Step, Participant], object]) -> Callable[..., HttpResponseBase]:
-    """A button of a participant: done, the page is shown again; a refusal is said, and what was typed stays."""
+def _participant_action(act: Callable[[HttpRequest, Step, Participant], object]) -> Callable[..., HttpResponseBase]:
+    """Make a POST view that runs an action, then redirects or shows the error with the submitted text."""
 
     @never_cache
     @require_POST
     def view(request: HttpRequest, code: str) -> HttpResponseBase:
-        workshop = find_workshop_or_404(request, code)
-        participant = device.find_own(request, workshop)
+        workshop = get_workshop_or_404(request, code)
+        participant = cookies.find_request_participant(request, workshop)
         if participant is None:
             return redirect("workshops:take_part", workshop.code)
-        step = workshop.steps.filter(number=read_typed_number(request, "step")).first()
+        step = workshop.steps.filter(number=get_post_int(request, "step")).first()
         if step is None:
             raise Http404
         step.workshop = workshop
-        is_script = live.is_background_write(request)
+        is_background = live_views.is_background_write(request)
         try:
             act(request, step, participant)
-        except NotPossible as refusal:
-            if is_script:
-                return live.acknowledge(str(refusal))
-            return refuse_participant(request, workshop, str(refusal))
-        return live.acknowledge() if is_script else redirect(f"{request.path.rsplit('/', 2)[0]}/?step={step.number}")
+        except NotAllowedError as error:
+            if is_background:
+                return live_views.acknowledge(str(error))
+            return _render_error(request, workshop, str(error))
+        return (
+            live_views.acknowledge()
+            if is_background
+            else redirect(f"{request.path.rsplit('/', 2)[0]}/?step={step.number}")
+        )
 
     return view
 
 
-def refuse_participant(request: HttpRequest, workshop: Workshop, sentence: str) -> HttpResponse:
-    """What was typed is shown again, to be copied or sent once more."""
-    context = {"workshop": workshop, "sentence": sentence, "typed": request.POST.get("text", "")}
-    return ready.private(render(request, "workshops/people/refused.html", context, status=REFUSED))
+def _render_error(request: HttpRequest, workshop: Workshop, message: str) -> HttpResponse:
+    """Show the error with the submitted text, so that it is not lost."""
+    context = {"workshop": workshop, "sentence": message, "typed": request.POST.get("text", "")}
+    return page_cache.mark_private(render(request, "workshops/people/refused.html", context, status=HTTP_UNPROCESSABLE))
 
 
-def find_card_or_404(step: Step, number: int) -> Card:
+def _get_card_or_404(step: Step, number: int) -> Card:
     card = Card.objects.filter(step__workshop=step.workshop_id, pk=number).select_related("step__workshop").first()
     if card is None:
         raise Http404
     return card
 
 
-@for_participant
-def write(request: HttpRequest, step: Step, participant: Participant) -> None:
-    """A card, or an own one in other words."""
-    text, number = request.POST.get("text", ""), read_typed_number(request, "card")
+@_participant_action
+def save_card(request: HttpRequest, step: Step, participant: Participant) -> None:
+    """Create a card, or edit one of the participant's own."""
+    text, number = request.POST.get("text", ""), get_post_int(request, "card")
     if number:
-        card_actions.change_words(card=find_card_or_404(step, number), text=text, author=participant)
+        cards.update_card_text(card=_get_card_or_404(step, number), text=text, author=participant)
         return
-    origin = read_typed_number(request, "origin")
-    origins = [find_card_or_404(step, origin)] if origin else []
-    lane = read_typed_number(request, "lane")
-    card_actions.write_card(
-        step=step, text=text, lane=lane, author=participant, origins=origins, form_key=read_key(request)
+    origin = get_post_int(request, "origin")
+    origins = [_get_card_or_404(step, origin)] if origin else []
+    lane = get_post_int(request, "lane")
+    cards.create_card(
+        step=step, text=text, lane=lane, author=participant, origins=origins, form_key=get_form_key(request)
     )
 
 
-@for_participant
+@_participant_action
 def place_dots(request: HttpRequest, step: Step, participant: Participant) -> None:
+    """Place the participant's dots."""
     dots: dict[Card, int] = {}
     for name in request.POST:
         number = name.removeprefix("dots_")
         if name.startswith("dots_") and number.isascii() and number.isdigit():
-            dots[find_card_or_404(step, int(number))] = read_typed_number(request, name)
+            dots[_get_card_or_404(step, int(number))] = get_post_int(request, name)
     marks.place_dots(step=step, participant=participant, dots=dots)
 
 
-@for_participant
+@_participant_action
 def answer_proposal(request: HttpRequest, step: Step, participant: Participant) -> None:
-    typed = request.POST.get("answer", "")
-    answers: dict[str, Answer] = {str(answer.value): answer for answer in Answer}
-    if typed not in answers:
-        raise NotPossible(_("Choose an answer."))
+    """Answer a proposal with yes, no objection or an objection."""
+    value = request.POST.get("answer", "")
+    answers: dict[str, ConsentAnswer] = {str(answer.value): answer for answer in ConsentAnswer}
+    if value not in answers:
+        raise NotAllowedError(_("Choose an answer."))
     marks.answer_proposal(
         step=step,
         participant=participant,
-        card=find_card_or_404(step, read_typed_number(request, "card")),
-        answer=answers[typed],
+        card=_get_card_or_404(step, get_post_int(request, "card")),
+        answer=answers[value],
         reason=request.POST.get("reason", ""),
     )
 
 
-@for_participant
+@_participant_action
 def place_on_plane(request: HttpRequest, step: Step, participant: Participant) -> None:
-    card = find_card_or_404(step, read_typed_number(request, "card"))
-    x, y = read_typed_number(request, "x", 50), read_typed_number(request, "y", 50)
+    """Place a card on the two axes."""
+    card = _get_card_or_404(step, get_post_int(request, "card"))
+    x, y = get_post_int(request, "x", 50), get_post_int(request, "y", 50)
     marks.place_on_plane(step=step, participant=participant, card=card, x=x, y=y)
 
 
 @never_cache
 @require_POST
-def leave_page(request: HttpRequest, code: str) -> HttpResponseBase:
-    workshop = find_workshop_or_404(request, code)
-    participant = device.find_own(request, workshop)
+def leave_workshop(request: HttpRequest, code: str) -> HttpResponseBase:
+    """Leave a workshop."""
+    workshop = get_workshop_or_404(request, code)
+    participant = cookies.find_request_participant(request, workshop)
     if participant is not None:
-        joining.leave_workshop(participant=participant)
+        actions.leave_workshop(participant=participant)
     return render(request, "workshops/people/left.html", {"workshop": workshop})
 
 
 @never_cache
 @require_safe
-def show_screen(request: HttpRequest, code: str) -> HttpResponse:
-    """For the wall: read at eight metres, it follows the workshop by itself."""
-    workshop = find_workshop_or_404(request, code)
-    whole = board.read_board(workshop)
+def projector_screen(request: HttpRequest, code: str) -> HttpResponse:
+    """Show the current step for projection, updated live."""
+    workshop = get_workshop_or_404(request, code)
+    workshop_board = board.load_board(workshop)
     if workshop.stage == Stage.ENDED and not (
         workshop.has_public_report or rules.can_facilitate(workshop, request.user)
     ):
-        # Four characters on a wall must not open a private board for ever.
+        # A four-character code shown on a wall must not give lasting access to a private board.
         return render(request, "workshops/results/workshop.html", {"workshop": workshop})
-    context: dict[str, Any] = {"workshop": workshop, **showing.describe_step(whole, whole.current, None)}
+    context: dict[str, Any] = {
+        "workshop": workshop,
+        **steps_context.build_step_context(workshop_board, workshop_board.current, None),
+    }
     context["address"] = request.build_absolute_uri(f"/w/{workshop.code}/")
     context["in_room"], context["remote"] = board.count_present(workshop)
-    return ready.private(render(request, "workshops/people/screen.html", context))
+    return page_cache.mark_private(render(request, "workshops/people/screen.html", context))

@@ -1,1 +1,1 @@
-"""What comes out: the report, files, paper."""
+"""A workshop's outputs: report, exports and printouts."""

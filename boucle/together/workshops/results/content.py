@@ -1,4 +1,4 @@
-"""What a workshop adds to its contribution: how it is read, written and published."""
+"""A workshop's content, labels and open data columns as a contribution."""
 
 from operator import attrgetter
 from typing import Any
@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Column
 from boucle.together.workshops.models import Workshop
-from boucle.together.workshops.steps import actions
+from boucle.together.workshops.steps.actions import workshop
 
 COLUMNS = (
     Column("held_at", _("when people meet, UTC"), attrgetter("workshop.held_at")),
@@ -23,12 +23,12 @@ LABELS = {
 }
 
 
-def read_content(contribution: Contribution) -> dict[str, Any]:
-    """Its steps and cards have pages of their own: no revision holds them."""
+def get_content(contribution: Contribution) -> dict[str, Any]:
+    """Return nothing: steps and cards are not part of revisions."""
     return {}
 
 
-def write_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Makes the row when it is missing."""
+def apply_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Create the Workshop row if it is missing."""
     if not Workshop.objects.filter(pk=contribution.pk).exists():
-        Workshop.objects.create(contribution=contribution, code=actions.draw_code())
+        Workshop.objects.create(contribution=contribution, code=workshop.generate_unique_code())

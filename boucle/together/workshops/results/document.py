@@ -1,4 +1,4 @@
-"""The report as a document: PDF to read and print, OpenDocument text to go on writing."""
+"""Render a workshop's report as PDF, or as editable OpenDocument text."""
 
 import io
 from pathlib import Path
@@ -8,56 +8,58 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from odfdo import Document, Header, List, ListItem, Paragraph
 
-from boucle.foundation.documents import engine as documents
+from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
 from boucle.together.workshops.results import report
 from boucle.together.workshops.steps.board import Board
-from boucle.together.workshops.steps.showing import ShownCard
+from boucle.together.workshops.steps.context import DisplayCard
 
-TEMPLATES = Path(__file__).parents[1] / "templates" / "workshops"
+TEMPLATE_DIR = Path(__file__).parents[1] / "templates" / "workshops"
 
 
-def describe_report(whole: Board, address: str) -> dict[str, Any]:
-    """What both documents say, in their order; each project with the words that it comes from."""
-    contribution = whole.workshop.contribution
+def _build_report_data(board: Board, url: str) -> dict[str, Any]:
+    """Return the content shared by both formats."""
+    contribution = board.workshop.contribution
     return {
         "language": (get_language() or "fr")[:2],
         "title": contribution.title,
-        "text": documents.plain(contribution.text),
-        "address": address,
+        "text": documents_engine.to_plain_text(contribution.text),
+        "address": url,
         "words": {"projects": _("What came out of it"), "lineage": _("Where it comes from")},
-        "projects": [describe_project(project) for project in report.list_projects(whole)],
+        "projects": [_serialize_project(project) for project in report.list_projects(board)],
         "steps": [
             {
-                "title": each.step.title,
-                "lanes": [{"name": name, "cards": [say_card(shown) for shown in cards]} for name, cards in each.lanes],
+                "title": summary.step.title,
+                "lanes": [
+                    {"name": name, "cards": [_format_card(shown) for shown in cards]} for name, cards in summary.lanes
+                ],
             }
-            for each in report.list_told_steps(whole)
+            for summary in report.list_step_summaries(board)
         ],
     }
 
 
-def describe_project(project: report.ToldProject) -> dict[str, Any]:
+def _serialize_project(project: report.ProjectSummary) -> dict[str, Any]:
     task = project.card.task
     return {
         "title": project.card.text,
         "carrier": f"{task.role} · {task.get_standing_display()}" if task else "",
-        "lines": [[str(label), said] for label, said in project.lines],
+        "lines": [[str(label), text] for label, text in project.lines],
         "lineage": [[line[0].step.title, " / ".join(card.text for card in line)] for line in project.lineage],
     }
 
 
-def say_card(shown: ShownCard) -> str:
-    """Its words, and its dots where it has some."""
+def _format_card(shown: DisplayCard) -> str:
+    """Return the card's text, with its dot count if any."""
     return f"{shown.card.text} ({shown.tally.dots} ●)" if shown.tally.dots else shown.card.text
 
 
-def write_pdf(whole: Board, address: str) -> bytes:
-    return exports.pdf(TEMPLATES / "report.typ", describe_report(whole, address))
+def render_pdf(board: Board, url: str) -> bytes:
+    return exports.render_pdf(TEMPLATE_DIR / "report.typ", _build_report_data(board, url))
 
 
-def write_odt(whole: Board, address: str) -> bytes:
-    content = describe_report(whole, address)
+def render_odt(board: Board, url: str) -> bytes:
+    content = _build_report_data(board, url)
     document = Document("text")
     document.meta.title, document.meta.language = content["title"], content["language"]
     body = document.body
@@ -69,26 +71,26 @@ def write_odt(whole: Board, address: str) -> bytes:
         body.append(Header(3, project["title"]))
         if project["carrier"]:
             body.append(Paragraph(project["carrier"]))
-        for label, said in project["lines"]:
-            body.append(Paragraph(f"{label} {said}"))
+        for label, text in project["lines"]:
+            body.append(Paragraph(f"{label} {text}"))
         body.append(Paragraph(content["words"]["lineage"]))
-        body.append(make_list([f"{step}: {said}" for step, said in project["lineage"]]))
+        body.append(_build_list([f"{step}: {text}" for step, text in project["lineage"]]))
     for step in content["steps"]:
         body.append(Header(2, step["title"]))
         for lane in step["lanes"]:
             if lane["name"]:
                 body.append(Header(3, lane["name"]))
-            body.append(make_list(lane["cards"]))
-    body.append(Paragraph(address))
-    written = io.BytesIO()
-    document.save(written)
-    return written.getvalue()
+            body.append(_build_list(lane["cards"]))
+    body.append(Paragraph(url))
+    buffer = io.BytesIO()
+    document.save(buffer)
+    return buffer.getvalue()
 
 
-def make_list(lines: list[str]) -> List:
-    made = List()
+def _build_list(lines: list[str]) -> List:
+    odf_list = List()
     for line in lines:
         item = ListItem()
         item.append(Paragraph(line))
-        made.append(item)
-    return made
+        odf_list.append(item)
+    return odf_list

@@ -1,18 +1,18 @@
-"""What a workshop gave: its projects, each with the words that it comes from; then the board of each step."""
+"""Content of a workshop's report: projects with their lineage, then each step's board."""
 
 from dataclasses import dataclass
 from typing import Any
 
-from boucle.together.workshops.enums import Way
-from boucle.together.workshops.formats.projects import SHEET_LINES
+from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.formats.projects import PROJECT_FIELDS
 from boucle.together.workshops.models import Card, Step
 from boucle.together.workshops.steps.board import Board
-from boucle.together.workshops.steps.showing import ShownCard, show_card
+from boucle.together.workshops.steps.context import DisplayCard, build_display_card
 
 
 @dataclass(frozen=True)
-class ToldProject:
-    """A project sheet with its lines that are filled, and the cards that led to it, first words first."""
+class ProjectSummary:
+    """A project card with its filled-in fields and the cards that led to it, oldest first."""
 
     card: Card
     lines: list[tuple[Any, str]]
@@ -20,40 +20,42 @@ class ToldProject:
 
 
 @dataclass(frozen=True)
-class ToldStep:
+class StepSummary:
     step: Step
-    lanes: list[tuple[str, list[ShownCard]]]
+    lanes: list[tuple[str, list[DisplayCard]]]
 
     @property
-    def cards(self) -> list[ShownCard]:
+    def cards(self) -> list[DisplayCard]:
         return [card for _name, cards in self.lanes for card in cards]
 
 
-def list_projects(whole: Board) -> list[ToldProject]:
+def list_projects(board: Board) -> list[ProjectSummary]:
     return [
-        ToldProject(
+        ProjectSummary(
             card,
-            [(line.label, card.project[line.name]) for line in SHEET_LINES if card.project.get(line.name)],
-            whole.list_lineage(card)[:-1],
+            [(line.label, card.project[line.name]) for line in PROJECT_FIELDS if card.project.get(line.name)],
+            board.list_lineage(card)[:-1],
         )
-        for step in whole.steps
-        if step.way == Way.PROJECT
-        for card in whole.list_own(step)
+        for step in board.steps
+        if step.way == StepType.PROJECT
+        for card in board.list_own(step)
     ]
 
 
-def list_told_steps(whole: Board) -> list[ToldStep]:
-    """The steps that left something on their board."""
-    steps = [step for step in whole.steps if step.began_at is not None and step.way not in (Way.TALK, Way.PROJECT)]
-    told = [
-        ToldStep(
+def list_step_summaries(board: Board) -> list[StepSummary]:
+    """Return the steps that have cards on their board, except project steps."""
+    steps = [
+        step for step in board.steps if step.began_at is not None and step.way not in (StepType.TALK, StepType.PROJECT)
+    ]
+    summaries = [
+        StepSummary(
             step,
             [
-                (lane.name, [show_card(whole, step, card, None) for card in lane.cards])
-                for lane in whole.list_lanes(step)
+                (lane.name, [build_display_card(board, step, card, None) for card in lane.cards])
+                for lane in board.list_lanes(step)
                 if lane.cards
             ],
         )
         for step in steps
     ]
-    return [each for each in told if each.lanes]
+    return [summary for summary in summaries if summary.lanes]

@@ -1,1 +1,1 @@
-"""The chain of steps: what each takes up and gives, the clock, and who facilitates."""
+"""A workshop's steps: their cards, timer and facilitation."""

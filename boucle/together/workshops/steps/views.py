@@ -1,4 +1,4 @@
-"""The pages of whoever facilitates: prepare, run, change the steps."""
+"""Facilitator's pages: create and run a workshop, and edit its steps."""
 
 from collections.abc import Callable
 from typing import Any
@@ -15,31 +15,34 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.foundation.accounts import rules as accounts
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle.rules import NotPossible
-from boucle.foundation.lifecycle.views import attempts
-from boucle.foundation.situations import queries as situations
-from boucle.foundation.situations.views import standing
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.together.workshops import rules
-from boucle.together.workshops.cards import becoming
+from boucle.together.workshops.cards.actions import conversion
 from boucle.together.workshops.enums import Stage
-from boucle.together.workshops.formats.chains import FORMATS
+from boucle.together.workshops.formats.presets import FORMATS
 from boucle.together.workshops.formats.step_kinds import STEP_KINDS
-from boucle.together.workshops.forms import read_typed_number
+from boucle.together.workshops.forms import get_post_int
 from boucle.together.workshops.models import Photo, Step, Workshop
-from boucle.together.workshops.people import letters
-from boucle.together.workshops.results import public
-from boucle.together.workshops.steps import actions, board, events, photos, showing
+from boucle.together.workshops.people import emails
+from boucle.together.workshops.results import queries as results_queries
+from boucle.together.workshops.steps import board
+from boucle.together.workshops.steps import context as steps_context
+from boucle.together.workshops.steps.actions import events, photos
+from boucle.together.workshops.steps.actions import workshop as steps_workshop
 
 View = Callable[..., HttpResponseBase]
-LONGEST_LANE, LONGEST_EVENT = 60, 300
+MAX_LANE_LENGTH, MAX_EVENT_LENGTH = 60, 300
 
 
-def for_facilitator(view: View) -> View:
-    """For somebody who is signed in; kept by no cache."""
+def private_login_required(view: View) -> View:
+    """Require login and disable caching; permissions are checked by `get_facilitated`."""
     return never_cache(login_required(view))
 
 
@@ -47,7 +50,7 @@ class WorkshopForm(forms.Form):
     chain = forms.ChoiceField(
         label=pgettext_lazy("workshop", "Format"),
         widget=forms.RadioSelect,
-        choices=[(code, each.label) for code, each in FORMATS.items()],
+        choices=[(code, item.label) for code, item in FORMATS.items()],
         initial="innovation",
         error_messages={"required": gettext_lazy("Choose a format: its steps can be changed afterwards.")},
     )
@@ -71,8 +74,8 @@ class WorkshopForm(forms.Form):
     where = forms.CharField(label=gettext_lazy("Where"), max_length=200, required=False)
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
 
-    def explain_formats(self) -> list[tuple[Any, Any]]:
-        """The button of each format, with what it is."""
+    def format_choices(self) -> list[tuple[Any, Any]]:
+        """Return each format's radio button with the format."""
         return [(button, FORMATS[str(button.data["value"])]) for button in self["chain"]]
 
 
@@ -101,105 +104,118 @@ class StepForm(forms.Form):
     )
 
     def list_events(self) -> list[str]:
-        lines = (line.strip()[:LONGEST_EVENT] for line in self.cleaned_data["events"].splitlines())
+        lines = (line.strip()[:MAX_EVENT_LENGTH] for line in self.cleaned_data["events"].splitlines())
         return [line for line in lines if line][:30]
 
     def list_lanes(self) -> list[str]:
-        lines = (line.strip()[:LONGEST_LANE] for line in self.cleaned_data["lanes"].splitlines())
+        lines = (line.strip()[:MAX_LANE_LENGTH] for line in self.cleaned_data["lanes"].splitlines())
         return [line for line in lines if line][:8]
 
 
-def find_coordinated_place(request: HttpRequest, slug: str) -> tuple[Territory, User]:
-    """Raises Http404 for no territory, PermissionDenied for anybody but its coordinators."""
-    place = territories.by_slug(slug)
-    if place is None:
+def _get_coordinated_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+    """Raise Http404 for an unknown territory, and a permission error unless the user coordinates it."""
+    territory = territories_queries.find_by_slug(slug)
+    if territory is None:
         raise Http404
-    accounts.check_coordinate(request.user, place.pk)
+    accounts_rules.check_coordinate(request.user, territory.pk)
     assert isinstance(request.user, User)
-    standing.stand(request, place, situations.current(place))
-    return place, request.user
+    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
+    return territory, request.user
 
 
-def find_facilitated(request: HttpRequest, reference: str) -> tuple[Workshop, User]:
-    workshop = public.find_workshop(reference)
+def get_facilitated(request: HttpRequest, reference: str) -> tuple[Workshop, User]:
+    workshop = results_queries.find_workshop(reference)
     if workshop is None:
         raise Http404
     rules.check_facilitate(workshop, request.user)
     assert isinstance(request.user, User)
-    standing.dress(request, workshop.contribution.territory)
+    layout.set_nearest_page_context(request, workshop.contribution.territory)
     return workshop, request.user
 
 
 @require_safe
-@for_facilitator
-def show_prepared(request: HttpRequest, slug: str) -> HttpResponseBase:
-    place, _user = find_coordinated_place(request, slug)
-    workshops = Workshop.objects.select_related("contribution").filter(contribution__territory=place)[:200]
-    parts = [(stage.label, [each for each in workshops if each.stage == stage]) for stage in Stage]
-    return render(request, "workshops/steps/list.html", {"place": place, "parts": parts, "has_any": bool(workshops)})
+@private_login_required
+def workshop_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's workshops by stage for its coordinators."""
+    territory, _user = _get_coordinated_territory(request, slug)
+    workshops = Workshop.objects.select_related("contribution").filter(contribution__territory=territory)[:200]
+    parts = [(stage.label, [item for item in workshops if item.stage == stage]) for stage in Stage]
+    return render(
+        request, "workshops/steps/list.html", {"place": territory, "parts": parts, "has_any": bool(workshops)}
+    )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_facilitator
-def begin_workshop(request: HttpRequest, slug: str) -> HttpResponseBase:
-    place, user = find_coordinated_place(request, slug)
-    form = WorkshopForm(attempts.typed(request))
-    made: list[Workshop] = []
+@private_login_required
+def create_workshop(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Create a workshop from a format."""
+    territory, user = _get_coordinated_territory(request, slug)
+    form = WorkshopForm(form_actions.get_post_data(request))
+    created: list[Workshop] = []
 
     def create() -> None:
-        situation = situations.current(place)
-        made.append(actions.create_workshop(territory=place, user=user, situation=situation, **form.cleaned_data))
+        situation = situations_queries.get_current_situation(territory)
+        created.append(
+            steps_workshop.create_workshop(territory=territory, user=user, situation=situation, **form.cleaned_data)
+        )
 
-    if attempts.attempt(form, create):
+    if form_actions.run_form_action(form, create):
         messages.success(request, _("It is ready. Change its steps as you like, then open it when people are there."))
-        return redirect("workshops:lead", made[0].contribution.reference)
-    context = {"place": place, "form": form}
-    return render(request, "workshops/steps/new.html", context, status=attempts.status_of(form))
+        return redirect("workshops:lead", created[0].contribution.reference)
+    context = {"place": territory, "form": form}
+    return render(request, "workshops/steps/new.html", context, status=form_actions.get_form_status(form))
 
 
 @require_safe
-@for_facilitator
-def show_workshop_desk(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """The step under way with its clock and its board; another one by `?step=`."""
-    workshop, _user = find_facilitated(request, reference)
-    whole = board.read_board(workshop)
-    asked = request.GET.get("step", "")
-    step = whole.step(int(asked)) if asked.isascii() and asked.isdigit() else whole.current
+@private_login_required
+def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Show the facilitator the current step, with its timer and board. `?step=` selects another."""
+    workshop, _user = get_facilitated(request, reference)
+    workshop_board = board.load_board(workshop)
+    step_param = request.GET.get("step", "")
+    step = (
+        workshop_board.find_step(int(step_param))
+        if step_param.isascii() and step_param.isdigit()
+        else workshop_board.current
+    )
     in_room, remote = board.count_present(workshop)
     context: dict[str, Any] = {
         "workshop": workshop,
-        "unsent_emails": letters.list_unsent_emails(workshop),
+        "unsent_emails": emails.list_unsent_emails(workshop),
         "address": request.build_absolute_uri(reverse("workshops:take_part", args=[workshop.code])),
         "in_room": in_room,
         "remote": remote,
         "step_kinds": STEP_KINDS,
-        "futures": becoming.list_futures(),
-        "next_number": workshop.step + 1 if workshop.step < len(whole.steps) else 0,
+        "futures": conversion.list_targets(),
+        "next_number": workshop.step + 1 if workshop.step < len(workshop_board.steps) else 0,
         "photo_form": photos.BoardPhotoForm(),
         "form_key": uuid4(),
-        **showing.describe_step(whole, step or whole.step(1), None),
+        **steps_context.build_step_context(workshop_board, step or workshop_board.find_step(1), None),
     }
     shown = context["step"]
     if shown is not None:
         context |= {
             "photos": shown.photos.defer("image"),
-            "silent": board.list_silent(whole, shown),
-            "aside": [card for card in whole.cards.values() if card.step_id == shown.pk and card.is_aside],
+            "silent": board.list_silent_participants(workshop_board, shown),
+            "aside": [card for card in workshop_board.cards.values() if card.step_id == shown.pk and card.is_aside],
         }
     return render(request, "workshops/steps/desk.html", context)
 
 
-def for_button(act: Callable[[HttpRequest, Workshop, User], str | None]) -> View:
-    """One press of whoever facilitates; what it did, or why it did not, is said on the desk."""
+def facilitator_action(act: Callable[[HttpRequest, Workshop, User], str | None]) -> View:
+    """Make a POST view that runs an action, then shows its message or error on the dashboard."""
 
     @require_POST
-    @for_facilitator
+    @private_login_required
     def view(request: HttpRequest, reference: str) -> HttpResponseBase:
-        workshop, user = find_facilitated(request, reference)
-        done: list[str] = []
-        if attempts.act(request, "", lambda: done.append(act(request, workshop, user) or "")) and done[0]:
-            messages.success(request, done[0])
-        if not rules.can_facilitate(workshop, request.user):  # they have just handed it over
+        workshop, user = get_facilitated(request, reference)
+        results: list[str] = []
+        if (
+            form_actions.run_with_message(request, "", lambda: results.append(act(request, workshop, user) or ""))
+            and results[0]
+        ):
+            messages.success(request, results[0])
+        if not rules.can_facilitate(workshop, request.user):  # they have just handed the workshop over
             return redirect("accounts:space")
         number = request.POST.get("on", "")
         shown = f"?step={number}#tableau" if number.isascii() and number.isdigit() else ""
@@ -208,116 +224,126 @@ def for_button(act: Callable[[HttpRequest, Workshop, User], str | None]) -> View
     return view
 
 
-@for_button
+@facilitator_action
 def go_to_step(request: HttpRequest, workshop: Workshop, user: User) -> None:
-    actions.go_to_step(workshop=workshop, user=user, number=read_typed_number(request, "step"))
+    """Make a step current, opening the workshop if needed."""
+    steps_workshop.go_to_step(workshop=workshop, user=user, number=get_post_int(request, "step"))
 
 
-def find_shown_step(request: HttpRequest, workshop: Workshop) -> Step:
-    """That on which the button was pressed."""
-    step = workshop.steps.filter(number=read_typed_number(request, "on")).first()
+def get_posted_step(request: HttpRequest, workshop: Workshop) -> Step:
+    """Return the step on whose page the form was submitted."""
+    step = workshop.steps.filter(number=get_post_int(request, "on")).first()
     if step is None:
         raise Http404
     step.workshop = workshop
     return step
 
 
-@for_button
-def tell_event(request: HttpRequest, workshop: Workshop, user: User) -> str:
-    events.tell_event(step=find_shown_step(request, workshop), user=user)
+@facilitator_action
+def reveal_event(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """Reveal the scenario's next event."""
+    events.reveal_next_event(step=get_posted_step(request, workshop), user=user)
     return _("The event is told.")
 
 
-@for_button
+@facilitator_action
 def add_photo(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """Add a photo of a paper board to a step."""
     form = photos.BoardPhotoForm(request.POST, request.FILES)
     if not form.is_valid():
-        for sentences in form.errors.values():
-            messages.error(request, " ".join(map(str, sentences)))
+        for errors in form.errors.values():
+            messages.error(request, " ".join(map(str, errors)))
         return ""
     photos.add_photo(
-        step=find_shown_step(request, workshop),
+        step=get_posted_step(request, workshop),
         user=user,
-        picture=form.cleaned_data["photo"],
+        image=form.cleaned_data["photo"],
         description=form.cleaned_data["description"],
     )
     return _("The photo stands with this step.")
 
 
-@for_button
-def remove_photo(request: HttpRequest, workshop: Workshop, user: User) -> str:
-    number = read_typed_number(request, "photo")
+@facilitator_action
+def delete_photo(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """Delete a photo."""
+    number = get_post_int(request, "photo")
     photo = Photo.objects.filter(pk=number, step__workshop=workshop).select_related("step__workshop").first()
     if photo is None:
         return ""
-    photos.remove_photo(photo=photo, user=user)
+    photos.delete_photo(photo=photo, user=user)
     return _("The photo is deleted.")
 
 
-@for_button
-def change_clock(request: HttpRequest, workshop: Workshop, user: User) -> None:
+@facilitator_action
+def update_timer(request: HttpRequest, workshop: Workshop, user: User) -> None:
+    """Extend, pause or resume the step's timer."""
     is_paused = {"pause": True, "resume": False}.get(request.POST.get("clock", ""))
-    actions.change_clock(
-        workshop=workshop, user=user, minutes=read_typed_number(request, "minutes"), is_paused=is_paused
+    steps_workshop.update_timer(
+        workshop=workshop, user=user, minutes=get_post_int(request, "minutes"), is_paused=is_paused
     )
 
 
-@for_button
-def end_workshop(request: HttpRequest, workshop: Workshop, user: User) -> str:
+@facilitator_action
+def end_or_reopen(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """End a workshop, or reopen an ended one."""
     if workshop.stage == Stage.ENDED:
-        actions.take_up_again(workshop=workshop, user=user)
+        steps_workshop.reopen_workshop(workshop=workshop, user=user)
         return _("It goes on, with its cards and its projects.")
-    actions.end_workshop(workshop=workshop, user=user)
+    steps_workshop.end_workshop(workshop=workshop, user=user)
     return _("The workshop has ended. Its report stays private until you publish it.")
 
 
-@for_button
+@facilitator_action
 def hand_over(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """Make another user the facilitator."""
     other = User.objects.filter(email__iexact=request.POST.get("email", "").strip(), is_active=True).first()
     if other is None:
         messages.error(request, _("No account has this address: invite the person first."))
         return ""
-    workshop.facilitator = actions.hand_over(workshop=workshop, user=user, to=other).facilitator
+    workshop.facilitator = steps_workshop.hand_over(workshop=workshop, user=user, to=other).facilitator
     return _("%(name)s facilitates from now on.") % {"name": other.name or other.email}
 
 
-@for_button
+@facilitator_action
 def add_step(request: HttpRequest, workshop: Workshop, user: User) -> str:
+    """Append a preset step."""
     kind = request.POST.get("kind", "")
     if kind not in STEP_KINDS:
         messages.error(request, _("Choose a step to add."))
         return ""
-    step = actions.add_step(workshop=workshop, user=user, kind=kind)
+    step = steps_workshop.add_step(workshop=workshop, user=user, kind=kind)
     return _("“%(step)s” is the last step.") % {"step": step.title}
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_facilitator
-def change_step(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
-    """Its words, its time, its columns; or it is taken out."""
-    workshop, user = find_facilitated(request, reference)
+@private_login_required
+def edit_step(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Edit a step's texts, duration, columns and events, or delete it."""
+    workshop, user = get_facilitated(request, reference)
     step = workshop.steps.filter(number=number).first()
     if step is None:
         raise Http404
     step.workshop = workshop
     if "remove" in request.POST:
-        attempts.act(request, _("The step is taken out."), lambda: actions.remove_step(step=step, user=user))
+        form_actions.run_with_message(
+            request, _("The step is taken out."), lambda: steps_workshop.delete_step(step=step, user=user)
+        )
         return redirect("workshops:lead", reference)
     initial = {name: getattr(step, name) for name in ("title", "instruction", "help", "minutes")}
     lines = {"lanes": "\n".join(step.lanes), "events": "\n".join(step.settings.get("events", []))}
-    form = StepForm(attempts.typed(request), initial=initial | lines)
-    if attempts.attempt(form, lambda: save_step(step, user, form)):
+    form = StepForm(form_actions.get_post_data(request), initial=initial | lines)
+    if form_actions.run_form_action(form, lambda: _save_step(step, user, form)):
         messages.success(request, _("It is saved."))
         return redirect("workshops:lead", reference)
     context = {"workshop": workshop, "step": step, "form": form}
-    return render(request, "workshops/steps/step.html", context, status=attempts.status_of(form))
+    return render(request, "workshops/steps/step.html", context, status=form_actions.get_form_status(form))
 
 
-def save_step(step: Step, user: User, form: StepForm) -> None:
+def _save_step(step: Step, user: User, form: StepForm) -> None:
     data = form.cleaned_data
     lanes = form.list_lanes()
     if step.began_at is not None and len(lanes) < len(step.lanes):
-        raise NotPossible(_("Cards stand in these columns: rename them or add others, and take none out."))
-    words = {name: data[name] for name in ("title", "instruction", "help", "minutes")}
+        raise NotAllowedError(_("Cards stand in these columns: rename them or add others, and take none out."))
+    fields = {name: data[name] for name in ("title", "instruction", "help", "minutes")}
     settings = {**step.settings, "events": form.list_events()} if "events" in form.data else step.settings
-    actions.change_step(step=step, user=user, lanes=lanes, settings=settings, **words)
+    steps_workshop.update_step(step=step, user=user, lanes=lanes, settings=settings, **fields)

@@ -1,1 +1,1 @@
-"""The demo's workshops."""
+"""Demo workshops."""

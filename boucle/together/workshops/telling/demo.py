@@ -1,5 +1,7 @@
-"""The demo's workshops: from questions to three projects, and four models on two axes. Told through the actions that
-people use, with the clock moved back, by participants who are invented."""
+"""Seed two demo workshops: from questions to three projects, and four models on two axes.
+
+They are created through the regular actions, with fictional participants and the clock set back.
+"""
 
 import json
 from collections.abc import Callable
@@ -15,69 +17,68 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
-from boucle.together.workshops.cards import actions as cards
-from boucle.together.workshops.cards import marks, projects
+from boucle.together.workshops.cards.actions import cards, marks, projects
 from boucle.together.workshops.models import Card, Participant, Step, Workshop
-from boucle.together.workshops.people import joining
-from boucle.together.workshops.steps import actions
+from boucle.together.workshops.people import actions as people_actions
+from boucle.together.workshops.steps.actions import workshop as steps_workshop
 
-DATA = Path(__file__).parents[1] / "data" / "demo"
+DATA_DIR = Path(__file__).parents[1] / "data" / "demo"
 SEED = 12
-SPREAD = 9  # of places around a model's own, on a scale of 100
-HELD = 20  # days ago
+PLACEMENT_SD = 9  # around a model's position, on a scale of 100
+DAYS_AGO = 20
 
 
 @dataclass
-class Story:
-    """A workshop that is told, and who is in it."""
+class DemoWorkshop:
+    """A workshop being seeded, with its facilitator and participants."""
 
     workshop: Workshop
     user: User
     people: dict[str, Participant]
 
     def go_to(self, number: int) -> Step:
-        opened = actions.go_to_step(workshop=self.workshop, user=self.user, number=number)
+        opened = steps_workshop.go_to_step(workshop=self.workshop, user=self.user, number=number)
         step = opened.steps.get(number=number)
         step.workshop = opened
         return step
 
-    def write(self, step: Step, lines: list[list[Any]]) -> None:
-        """Columns and texts, as whoever facilitates notes them."""
+    def add_cards(self, step: Step, lines: list[list[Any]]) -> None:
+        """Add (column, text) cards without an author."""
         for lane, text in lines:
-            cards.write_card(step=step, text=text, lane=lane)
+            cards.create_card(step=step, text=text, lane=lane)
 
 
-def is_told(territory: Territory) -> bool:
+def _is_seeded(territory: Territory) -> bool:
     return Workshop.objects.filter(contribution__territory=territory).exists()
 
 
 @transaction.atomic
-def tell_workshops(
+def seed_workshops(
     *,
     territory: Territory,
     situation: Situation | None,
     user: User,
-    say: Callable[[str], object] = lambda sentence: None,
+    log: Callable[[str], object] = lambda sentence: None,
 ) -> None:
-    """Whole or not at all, once for each territory."""
-    if is_told(territory):
+    """Seed a territory's workshops, unless it already has one."""
+    if _is_seeded(territory):
         return
-    say("Ateliers…")
-    with clock.at(clock.now() - timedelta(days=HELD + 10)):
-        tell_models(begin(territory, situation, user, "models"))
-    with clock.at(clock.now() - timedelta(days=HELD)):
-        tell_questions(begin(territory, situation, user, "innovation"))
+    log("Ateliers…")
+    with clock.freeze(clock.now() - timedelta(days=DAYS_AGO + 10)):
+        _seed_models_workshop(_create_demo_workshop(territory, situation, user, "models"))
+    with clock.freeze(clock.now() - timedelta(days=DAYS_AGO)):
+        _seed_questions_workshop(_create_demo_workshop(territory, situation, user, "innovation"))
 
 
-def read_text(chain: str) -> dict[str, Any]:
+def _load_data(chain: str) -> dict[str, Any]:
     name = {"innovation": "questions", "models": "models"}[chain]
-    text: dict[str, Any] = json.loads((DATA / f"{name}.json").read_text(encoding="utf-8"))
+    text: dict[str, Any] = json.loads((DATA_DIR / f"{name}.json").read_text(encoding="utf-8"))
     return text
 
 
-def begin(territory: Territory, situation: Situation | None, user: User, chain: str) -> Story:
-    text = read_text(chain)
-    workshop = actions.create_workshop(
+def _create_demo_workshop(territory: Territory, situation: Situation | None, user: User, chain: str) -> DemoWorkshop:
+    text = _load_data(chain)
+    workshop = steps_workshop.create_workshop(
         territory=territory,
         user=user,
         title=text["title"],
@@ -88,67 +89,70 @@ def begin(territory: Territory, situation: Situation | None, user: User, chain: 
         where=text["where"],
     )
     people = {
-        name: joining.join_workshop(workshop=workshop, nickname=name, role=role, is_remote=is_remote)[0]
+        name: people_actions.join_workshop(workshop=workshop, nickname=name, role=role, is_remote=is_remote)[0]
         for name, role, is_remote in text["people"]
     }
-    return Story(workshop, user, people)
+    return DemoWorkshop(workshop, user, people)
 
 
-def tell_questions(story: Story) -> None:
-    text = read_text("innovation")
-    collect = story.go_to(1)
+def _seed_questions_workshop(demo: DemoWorkshop) -> None:
+    text = _load_data("innovation")
+    collect = demo.go_to(1)
     groups: list[list[Card]] = [
-        [cards.write_card(step=collect, text=words, author=story.people[name]) for name, words in group["cards"]]
+        [
+            cards.create_card(step=collect, text=card_text, author=demo.people[name])
+            for name, card_text in group["cards"]
+        ]
         for group in text["groups"]
     ]
-    for name, words in text["alone"]:
-        cards.write_card(step=collect, text=words, author=story.people[name])
-    grouping = story.go_to(2)
+    for name, card_text in text["alone"]:
+        cards.create_card(step=collect, text=card_text, author=demo.people[name])
+    grouping = demo.go_to(2)
     named = [
-        cards.group_cards(step=grouping, user=story.user, cards=members, name=group["name"])
+        cards.group_cards(step=grouping, user=demo.user, cards=members, name=group["name"])
         for members, group in zip(groups, text["groups"], strict=True)
     ]
-    choose(story, story.go_to(3), named, [group["weight"] for group in text["groups"]])
-    rewriting = story.go_to(4)
+    _seed_dot_vote(demo, demo.go_to(3), named, [group["weight"] for group in text["groups"]])
+    rewriting = demo.go_to(4)
     burning = sorted(zip(named, text["groups"], strict=True), key=lambda pair: -pair[1]["weight"])
     powerful = [
-        cards.write_card(step=rewriting, text=words, origins=[card])
-        for words, (card, _group) in zip(text["powerful"], burning, strict=False)
+        cards.create_card(step=rewriting, text=card_text, origins=[card])
+        for card_text, (card, _group) in zip(text["powerful"], burning, strict=False)
     ]
-    story.write(story.go_to(5), text["forces"])
-    sheets = story.go_to(6)
-    for origin, each in zip(powerful, text["projects"], strict=True):
-        due_at = clock.now() + timedelta(days=HELD + each["days"])
-        sheet = projects.Project(each["title"], each["lines"], each["carrier"], due_at)
-        projects.write_project(step=sheets, user=story.user, project=sheet, origin=origin)
-    story.write(story.go_to(7), text["debrief"])
-    actions.end_workshop(workshop=story.workshop, user=story.user)
-    actions.set_report_public(workshop=story.workshop, user=story.user, is_public=True)
+    demo.add_cards(demo.go_to(5), text["forces"])
+    project_step = demo.go_to(6)
+    for origin, entry in zip(powerful, text["projects"], strict=True):
+        due_at = clock.now() + timedelta(days=DAYS_AGO + entry["days"])
+        project = projects.Project(entry["title"], entry["lines"], entry["carrier"], due_at)
+        projects.save_project(step=project_step, user=demo.user, project=project, origin=origin)
+    demo.add_cards(demo.go_to(7), text["debrief"])
+    steps_workshop.end_workshop(workshop=demo.workshop, user=demo.user)
+    steps_workshop.set_report_public(workshop=demo.workshop, user=demo.user, is_public=True)
 
 
-def choose(story: Story, step: Step, options: list[Card], weights: list[int]) -> None:
-    """Two dots each, from their devices; the rest of the room raises hands."""
+def _seed_dot_vote(demo: DemoWorkshop, step: Step, options: list[Card], weights: list[int]) -> None:
+    """Place two dots per participant, plus a show of hands."""
     rng = Random(SEED)
-    for participant in story.people.values():
+    for participant in demo.people.values():
         first, second = rng.choices(options, weights, k=2)
         dots = {first: 2} if first == second else {first: 1, second: 1}
         marks.place_dots(step=step, participant=participant, dots=dots)
     for option, weight in zip(options, weights, strict=True):
-        marks.count_hands(step=step, user=story.user, card=option, number=weight)
+        marks.record_hands(step=step, user=demo.user, card=option, number=weight)
 
 
-def tell_models(story: Story) -> None:
-    text = read_text("models")
+def _seed_models_workshop(demo: DemoWorkshop) -> None:
+    text = _load_data("models")
     rng = Random(SEED)
-    story.go_to(1)
-    naming = story.go_to(2)
-    models = [cards.write_card(step=naming, text=model["name"]) for model in text["models"]]
-    story.write(story.go_to(3), text["grid"])
-    plane = story.go_to(4)
-    for participant in story.people.values():
+    demo.go_to(1)
+    naming = demo.go_to(2)
+    models = [cards.create_card(step=naming, text=model["name"]) for model in text["models"]]
+    demo.add_cards(demo.go_to(3), text["grid"])
+    plane = demo.go_to(4)
+    for participant in demo.people.values():
         for card, model in zip(models, text["models"], strict=True):
-            x, y = (min(100, max(0, round(rng.gauss(model[axis], SPREAD)))) for axis in ("x", "y"))
+            x, y = (min(100, max(0, round(rng.gauss(model[axis], PLACEMENT_SD)))) for axis in ("x", "y"))
             marks.place_on_plane(step=plane, participant=participant, card=card, x=x, y=y)
-    story.write(story.go_to(5), text["debrief"])
-    actions.end_workshop(workshop=story.workshop, user=story.user)
-    actions.set_report_public(workshop=story.workshop, user=story.user, is_public=True)
+    demo.add_cards(demo.go_to(5), text["debrief"])
+    steps_workshop.end_workshop(workshop=demo.workshop, user=demo.user)
+    steps_workshop.set_report_public(workshop=demo.workshop, user=demo.user, is_public=True)

@@ -69,25 +69,25 @@ def test_a_cut_reaches_every_service_of_its_tranche_and_nobody_else() -> None:
 
 
 def test_hours_shared_alike_are_fair_and_hours_borne_by_one_are_not() -> None:
-    alike = equity.equity(np.array([3.0, 3.0]), np.array([10, 30]))
+    alike = equity.compute_equity(np.array([3.0, 3.0]), np.array([10, 30]))
     assert (alike.mean, alike.never, alike.worst_to_mean) == (3, 0, 1)
     assert (alike.gini, alike.jain) == (pytest.approx(0), pytest.approx(1))
     # One person of four bears 8 hours: mean 2, Gini 1 - 1/4, Jain 1/4.
-    one = equity.equity(np.array([8.0, 0.0]), np.array([1, 3]))
+    one = equity.compute_equity(np.array([8.0, 0.0]), np.array([1, 3]))
     assert (one.mean, one.never, one.gini, one.jain, one.worst_to_mean) == (2, 0.75, 0.75, 0.25, 4)
 
 
 def test_equity_is_that_of_each_person_whatever_the_groups() -> None:
-    grouped = equity.equity(np.array([1.0, 5.0, 0.0]), np.array([2, 1, 3]))
-    alone = equity.equity(np.array([1.0, 1.0, 5.0, 0.0, 0.0, 0.0]), np.ones(6, np.int64))
+    grouped = equity.compute_equity(np.array([1.0, 5.0, 0.0]), np.array([2, 1, 3]))
+    alone = equity.compute_equity(np.array([1.0, 1.0, 5.0, 0.0, 0.0, 0.0]), np.ones(6, np.int64))
     differences = np.abs(np.subtract.outer([1, 1, 5, 0, 0, 0], [1, 1, 5, 0, 0, 0])).mean()
     assert grouped == alone
     assert grouped.gini == pytest.approx(differences / 2 / (7 / 6))
 
 
 def test_nobody_there_or_nobody_cut_has_no_equity() -> None:
-    assert equity.equity(np.array([2.0]), np.array([0])) == equity.Equity(0, None, None, None, None)
-    assert equity.equity(np.array([0.0]), np.array([5])) == equity.Equity(0, 1, None, None, None)
+    assert equity.compute_equity(np.array([2.0]), np.array([0])) == equity.Equity(0, None, None, None, None)
+    assert equity.compute_equity(np.array([0.0]), np.array([5])) == equity.Equity(0, 1, None, None, None)
 
 
 def test_the_equity_of_a_rotation_counts_those_who_could_be_cut() -> None:

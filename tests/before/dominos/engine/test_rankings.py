@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given, settings
 from scipy import stats
 
-from boucle.before.dominos.engine import cases, draws, later, measures, ranking, run, tally, tornado
+from boucle.before.dominos.engine import cases, draws, measures, ranking, run, tally, timed_changes, tornado
 from boucle.before.dominos.engine.measures import Measure, Part
 from boucle.before.dominos.engine.model import Model
 from boucle.before.dominos.engine.timeline import NEVER, Outages
@@ -66,7 +66,7 @@ def test_two_that_stand_in_for_one_another_cost_more_together() -> None:
 
 def test_cases_in_smaller_parts_cost_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
     whole = ranking.single(valley(), 24 * HOUR)
-    monkeypatch.setattr(cases, "SIZE", 1)
+    monkeypatch.setattr(cases, "MAX_BATCH_CELLS", 1)
     assert ranking.single(valley(), 24 * HOUR) == whole
 
 
@@ -74,12 +74,12 @@ def test_a_draw_is_the_run_of_its_own_autonomies(monkeypatch: pytest.MonkeyPatch
     model = valley()
     found = draws.draw(model, evening(), 24 * HOUR, 40, seed=3)
     plain = [
-        tally.tally(model.with_autonomy(draws.autonomies(model, 3, number)), run.run(model.with_autonomy(
-            draws.autonomies(model, 3, number)), evening(), 24 * HOUR)).total for number in range(40)
+        tally.tally(model.with_autonomy(draws.sample_autonomies(model, 3, number)), run.run(model.with_autonomy(
+            draws.sample_autonomies(model, 3, number)), evening(), 24 * HOUR)).total for number in range(40)
     ]  # fmt: skip
     assert found.total == pytest.approx(plain)
     assert len(set(plain)) > 20
-    monkeypatch.setattr(draws, "SIZE", 1)
+    monkeypatch.setattr(draws, "MAX_BATCH_CELLS", 1)
     again = draws.draw(model, evening(), 24 * HOUR, 40, seed=3)
     assert again.total.tolist() == found.total.tolist()
     assert draws.draw(model, evening(), 24 * HOUR, 40, seed=4).total.tolist() != found.total.tolist()
@@ -87,7 +87,7 @@ def test_a_draw_is_the_run_of_its_own_autonomies(monkeypatch: pytest.MonkeyPatch
 
 def test_draws_follow_the_triangular_law_and_fail_as_often_as_said() -> None:
     model = valley()
-    autonomies = np.array([draws.autonomies(model, 1, number) for number in range(4000)])
+    autonomies = np.array([draws.sample_autonomies(model, 1, number) for number in range(4000)])
     assert np.mean(autonomies[:, 0] == 0) == pytest.approx(0.3, abs=0.03)
     there = autonomies[autonomies[:, 0] > 0, 0] / HOUR
     law = stats.triang(c=(2 - 1) / (6 - 1), loc=1, scale=5)
@@ -107,8 +107,8 @@ def test_draws_say_how_often_and_when_a_vital_function_breaks() -> None:
 
 @pytest.mark.parametrize("workers", [2, 3])
 def test_processes_change_nothing_of_what_is_found(workers: int, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(draws, "SIZE", 120)
-    monkeypatch.setattr(cases, "SIZE", 30)
+    monkeypatch.setattr(draws, "MAX_BATCH_CELLS", 120)
+    monkeypatch.setattr(cases, "MAX_BATCH_CELLS", 30)
     model = valley()
     alone = draws.draw(model, evening(), 24 * HOUR, 60, seed=3)
     together = draws.draw(model, evening(), 24 * HOUR, 60, seed=3, workers=workers)
@@ -165,13 +165,13 @@ def test_each_draw_is_the_run_of_its_autonomies_with_what_changes_on_the_way() -
         Part(4, "restart", 30.0, start=HOUR), Part(2, "failure", 0.5, start=540),
         Part(2, "refill", 30.0, start=30),
     )  # fmt: skip
-    changed, left, then = measures.apply(model, evening(), Measure("all", parts))
+    changed, left, then = measures.apply_measure(model, evening(), Measure("all", parts))
     found = draws.draw(changed, left, 24 * HOUR, 40, 7, later=then)
     totals = []
     for number in range(40):
-        reserves, luck = draws.sampled(changed, 7, number)
-        rows = later.drawn(changed, then, reserves[None], luck[None])
-        losses = run.run(changed, left, 24 * HOUR, autonomy=draws.autonomies(changed, 7, number), later=rows)
+        reserves, luck = draws.sample_gates(changed, 7, number)
+        rows = timed_changes.expand_for_draws(changed, then, reserves[None], luck[None])
+        losses = run.run(changed, left, 24 * HOUR, autonomy=draws.sample_autonomies(changed, 7, number), later=rows)
         totals.append(tally.tally(changed, losses).total)
     assert found.total.tolist() == totals
     assert len(set(totals)) > 2
@@ -180,11 +180,11 @@ def test_each_draw_is_the_run_of_its_autonomies_with_what_changes_on_the_way() -
 def test_a_backup_that_starts_later_is_full_and_one_that_was_there_goes_on() -> None:
     """Gate 0 is the mast's: its failure falls from one to nothing in the copy whose luck is bad, from there on."""
     model = valley()
-    then = later.later([(Change.FAILURE, 0, 500, 0.1), (Change.AUTONOMY, 0, 600, 240.0)])
+    then = timed_changes.build_changes([(Change.FAILURE, 0, 500, 0.1), (Change.AUTONOMY, 0, 600, 240.0)])
     reserves = np.full((2, model.gates), 120, np.int32)
     luck = np.full((2, model.gates), 0.2)  # below the failure of 0.3, above 0.1
     luck[1] = 0.9
-    rows = later.drawn(model, then, reserves, luck)
+    rows = timed_changes.expand_for_draws(model, then, reserves, luck)
     assert rows.row.tolist() == [0, 0, 1]  # gate 0 of copy 1 is the second row
     assert rows.minute.tolist() == [500, 600, 600]
     assert rows.value.tolist() == [120, 240, 240]
@@ -193,7 +193,7 @@ def test_a_backup_that_starts_later_is_full_and_one_that_was_there_goes_on() -> 
 def test_a_measure_changes_nothing_of_the_territory_that_it_is_tried_on() -> None:
     model = valley()
     parts = (Part(2, "failure", 0.0), Part(2, "refill", 120.0), Part(2, "restart", 0.0), Part(2, "autonomy", 9.0))
-    changed, _, _ = measures.apply(model, evening(), Measure("all", parts))
+    changed, _, _ = measures.apply_measure(model, evening(), Measure("all", parts))
     assert (changed.failure[0], changed.refill[0], changed.autonomy[0], changed.has_refill) == (0, 120, 9, True)
     assert (model.failure[0], model.refill[0], model.autonomy[0], model.has_refill) == (0.3, 0, 120, False)
     assert model.services.restart[2] == 15

@@ -5,13 +5,13 @@ import io
 import numpy as np
 import pytest
 
-from boucle.before.dominos.engine import cells, model, reading, reading_plan, sheets
+from boucle.before.dominos.engine import cells, model, reading, reading_plan, table_reader
 from boucle.before.dominos.engine.measures import Measure, Part
 from boucle.before.dominos.engine.model import Services
 from boucle.before.dominos.engine.reading import Territory
-from boucle.before.dominos.engine.sheets import Problem
+from boucle.before.dominos.engine.table_reader import Problem
 from boucle.before.dominos.engine.timeline import NEVER
-from boucle.foundation.core import sentences
+from boucle.foundation.core import errors
 
 SERVICES = "id,people,tranche\na,0,A\nb,5,A\nc,5,\n"
 
@@ -130,9 +130,9 @@ def test_a_quote_that_is_never_closed_costs_one_row() -> None:
 
 
 def test_a_file_without_its_columns_is_refused() -> None:
-    with pytest.raises(sentences.Refusal, match="The column “supplier” is missing from the first line"):
+    with pytest.raises(errors.TranslatableError, match="The column “supplier” is missing from the first line"):
         read(dependencies="service,other\nb,a\n")
-    with pytest.raises(sentences.Refusal, match="The file is empty"):
+    with pytest.raises(errors.TranslatableError, match="The file is empty"):
         read(services="")
 
 
@@ -143,7 +143,7 @@ def test_a_file_with_a_header_alone_is_an_empty_territory() -> None:
 
 def test_blocks_are_joined_whatever_their_size(monkeypatch: pytest.MonkeyPatch) -> None:
     whole = read(dependencies="service,supplier,gate,group\nb,a,any,x\nc,a,any,y\nc,b,any,y\nc,c,,\n")
-    monkeypatch.setattr(sheets, "BLOCK", 1)
+    monkeypatch.setattr(table_reader, "BLOCK_ROWS", 1)
     parts = read(dependencies="service,supplier,gate,group\nb,a,any,x\nc,a,any,y\nc,b,any,y\nc,c,,\n")
     assert parts.services.ids == whole.services.ids
     assert parts.dependencies.group.tolist() == whole.dependencies.group.tolist()
@@ -234,14 +234,14 @@ def test_measures_are_joined_by_their_name() -> None:
     [("1,5", 1.5), ("1 250", 1250), ("1:30", 1.5), ("0:05", 5 / 60), ("1e3", 1000), (".5", 0.5)],
 )
 def test_hours_are_read_as_people_write_them(cell: str, found: float) -> None:
-    assert cells.hour(cell) == pytest.approx(found)
+    assert cells.parse_hour(cell) == pytest.approx(found)
 
 
 @pytest.mark.parametrize("cell", ["1:75", "soon", "inf", "nan", "1_000", "2000000", "٣", "1:"])
 def test_what_is_no_number_of_hours_is_wrong(cell: str) -> None:
-    assert cells.hour(cell) == cells.WRONG
+    assert cells.parse_hour(cell) == cells.INVALID
 
 
 def test_nothing_is_missing_and_counts_as_nothing() -> None:
-    assert np.isnan(cells.numbers(["", "N/A", "-"])).all()
-    assert cells.minutes(cells.hours(["", "0.51", "soon"])).tolist() == [0, 31, 0]
+    assert np.isnan(cells.parse_numbers(["", "N/A", "-"])).all()
+    assert cells.to_minutes(cells.parse_hours(["", "0.51", "soon"])).tolist() == [0, 31, 0]

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from boucle.before.dominos.engine import cases, draws, ranking, spread
+from boucle.before.dominos.engine import cases, draws, parallel, ranking
 from tests.before.dominos.engine.test_rankings import evening, valley
 
 DAY = 24 * 60
@@ -28,15 +28,15 @@ def times(shared: int, task: int) -> int:
 
 @pytest.mark.parametrize("workers", [1, 2])
 def test_answers_come_in_the_order_of_the_tasks(workers: int) -> None:
-    assert spread.spread(times, 3, [5, 1, 4], workers=workers) == [15, 3, 12]
-    assert spread.spread(times, 3, [], workers=workers) == []
+    assert parallel.parallel_map(times, 3, [5, 1, 4], workers=workers) == [15, 3, 12]
+    assert parallel.parallel_map(times, 3, [], workers=workers) == []
 
 
 def test_a_cluster_changes_nothing_of_what_is_found(cluster: Any, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(draws, "SIZE", 120)
-    monkeypatch.setattr(cases, "SIZE", 30)
+    monkeypatch.setattr(draws, "MAX_BATCH_CELLS", 120)
+    monkeypatch.setattr(cases, "MAX_BATCH_CELLS", 30)
     model = valley()
-    assert spread.spread(times, 3, [5, 1, 4], cluster=cluster) == [15, 3, 12]
+    assert parallel.parallel_map(times, 3, [5, 1, 4], cluster=cluster) == [15, 3, 12]
     alone = draws.draw(model, evening(), DAY, 60, seed=3)
     assert draws.draw(model, evening(), DAY, 60, seed=3, cluster=cluster).total.tolist() == alone.total.tolist()
     assert ranking.single(model, DAY, cluster=cluster) == ranking.single(model, DAY)

@@ -4,10 +4,9 @@ from dataclasses import replace
 
 import numpy as np
 
-from boucle.before.dominos.engine import later as changes
-from boucle.before.dominos.engine import model
-from boucle.before.dominos.engine.later import Later
+from boucle.before.dominos.engine import model, timed_changes
 from boucle.before.dominos.engine.model import Column, Dependencies, Model, Services
+from boucle.before.dominos.engine.timed_changes import TimedChanges
 from boucle.before.dominos.engine.timeline import Losses, Outages
 from boucle.before.dominos.enums import Change
 from tests.before.dominos.engine.slow import Case
@@ -38,10 +37,10 @@ def of(case: Case) -> Model:
     return replace(town, has_refill=town.has_refill or any(one[0] == "refill" for one in case.changes))
 
 
-def later(case: Case) -> Later:
+def later(case: Case) -> TimedChanges:
     """What changes on the way; the gates of a model are sorted by service, and by group within one."""
     order = sorted(range(len(case.gates)), key=lambda at: (case.gates[at].service, at))
-    return changes.later([
+    return timed_changes.build_changes([
         (Change(what), row if what == "restart" else order.index(row), minute, value)
         for what, row, minute, value in case.changes
     ])  # fmt: skip

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from boucle.during.watch.sources import asking
+from boucle.during.watch.sources import fetchers
 from tests.factories import web
 from tests.factories.web import Web
 
@@ -12,5 +12,5 @@ from tests.factories.web import Web
 @pytest.fixture
 def server(monkeypatch: pytest.MonkeyPatch) -> Iterator[Web]:
     with web.serve() as made:
-        monkeypatch.setattr(asking, "allows", made.allows)
+        monkeypatch.setattr(fetchers, "is_allowed_address", made.allows)
         yield made

@@ -5,11 +5,11 @@ from datetime import timedelta
 import pytest
 from django.test import Client
 
-from boucle.during.watch.enums import SourceVariety
+from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Source
-from boucle.during.watch.sources import reading
+from boucle.during.watch.sources.actions import poller
 from boucle.foundation.core import clock
-from boucle.foundation.territories import actions as territories
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions, situations, sources
 from tests.factories.web import Reply, Web
@@ -23,15 +23,15 @@ CALM = Reply(FEED.format("").encode())
 
 @pytest.fixture
 def bron(server: Web) -> Territory:
-    place = territories.open_territory(territory=contributions.commune())
-    sources.watch(place, server.address("/cap"), SourceVariety.ALERTS)
+    place = territories_actions.open_territory(territory=contributions.commune())
+    sources.watch(place, server.address("/cap"), SourceType.ALERTS)
     return place
 
 
 def read(server: Web, reply: Reply) -> None:
     server.pages["/cap"] = reply
     Source.objects.update(next_at=clock.now())
-    reading.read_due_sources()
+    poller.poll_due_sources()
 
 
 def test_no_alert_is_said_only_after_a_recent_reading(bron: Territory, server: Web, client: Client) -> None:
@@ -40,7 +40,7 @@ def test_no_alert_is_said_only_after_a_recent_reading(bron: Territory, server: W
     read(server, CALM)
     page = client.get(ALERTS).text
     assert NO_ALERT in page and UNCHECKED not in page
-    with clock.at(clock.now() + timedelta(hours=1)):  # the worker has stopped
+    with clock.freeze(clock.now() + timedelta(hours=1)):  # the worker has stopped
         page = client.get(ALERTS).text
     assert NO_ALERT not in page and UNCHECKED in page and "dernière lecture réussie" in page
 
@@ -67,7 +67,7 @@ def test_a_listed_warning_that_cannot_be_fetched_is_a_failure(bron: Territory, s
 
 
 def test_an_official_warning_is_on_public_pages_here_and_around(bron: Territory, server: Web, client: Client) -> None:
-    around = territories.open_territory(territory=contributions.metropole())
+    around = territories_actions.open_territory(territory=contributions.metropole())
     read(server, Reply(sources.alert("red", info=[{"event": "Vigilance rouge", "severity": "Extreme"}]).encode()))
     for url in (ALERTS, HOME, f"/t/{around.slug}/", f"/t/{around.slug}/alerts/", f"/t/{bron.slug}/search/"):
         page = client.get(url).text

@@ -7,9 +7,10 @@ import orjson
 import pytest
 from django.utils import translation
 
-from boucle.during.watch.enums import SourceVariety
+from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import LogEntry, OutsideAlert, Source
-from boucle.during.watch.sources import outside_alerts, queries, reading
+from boucle.during.watch.sources import queries
+from boucle.during.watch.sources.actions import external_alerts, poller
 from boucle.during.watch.sources.engine import areas, cap, feeds
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
@@ -39,13 +40,13 @@ def crew() -> Crew:
 
 def bring(crew: Crew, server: Web, *alerts: str) -> list[OutsideAlert]:
     """Each as the file that one source gives, one after the other; all that was kept, oldest first."""
-    source = Source.objects.filter(variety=SourceVariety.ALERTS).first() or sources.watch(
-        crew.room.situation.territory, server.address("/cap"), SourceVariety.ALERTS
+    source = Source.objects.filter(variety=SourceType.ALERTS).first() or sources.watch(
+        crew.room.situation.territory, server.address("/cap"), SourceType.ALERTS
     )
     for text in alerts:
         server.pages["/cap"] = Reply(text.encode())
         Source.objects.update(next_at=clock.now())
-        reading.read_due_sources()
+        poller.poll_due_sources()
     source.refresh_from_db()
     assert source.trouble == ""
     return list(OutsideAlert.objects.order_by("sent_at", "id"))
@@ -61,13 +62,15 @@ def list_headlines(territory: Territory) -> list[str]:
 @pytest.mark.shared
 @pytest.mark.parametrize("name", REAL)
 def test_every_real_alert_is_understood_and_applies_where_it_says(name: str) -> None:
-    [alert] = cap.read_alerts((FILES / name).read_bytes())
+    [alert] = cap.parse_alerts((FILES / name).read_bytes())
     assert alert.identifier and alert.sender and alert.infos and all(info.event for info in alert.infos)
     if name != "irlande-mer-2025.xml":  # zones of the sea, whose outlines nobody gave
         lat, lon, country = REAL[name]
-        assert areas.choose_infos(alert.infos, areas.Home(areas.make_circle(lon, lat, 2), frozenset(), country))
-    bron = areas.Home(areas.make_circle(4.913, 45.733, 2), frozenset({"bron", "rhone", "france"}), "FR")
-    assert areas.choose_infos(alert.infos, bron) == []
+        assert areas.filter_relevant_infos(
+            alert.infos, areas.Footprint(areas.build_circle(lon, lat, 2), frozenset(), country)
+        )
+    bron = areas.Footprint(areas.build_circle(4.913, 45.733, 2), frozenset({"bron", "rhone", "france"}), "FR")
+    assert areas.filter_relevant_infos(alert.infos, bron) == []
 
 
 @pytest.mark.shared
@@ -76,20 +79,20 @@ def test_every_real_alert_comes_in_with_its_words(crew: Crew, server: Web, name:
     [kept] = [each for each in bring(crew, server, (FILES / name).read_text("utf-8")) if each.texts]
     assert (kept.is_here, kept.is_over, kept.status) == (False, True, "Actual")
     with translation.override("fr"):
-        said = queries.read_alert(kept)
+        said = queries.localize_alert(kept)
     assert said.headline and said.sender
     if name == "meteo-france-orages-2022-08-10.xml":
         assert (said.headline, said.sender, said.language) == ("Vigilance jaune orages", "METEO-FRANCE", "fr-fr")
         with translation.override("en"):
-            assert queries.read_alert(kept).headline == "Moderate thunderstorm warning"
+            assert queries.localize_alert(kept).headline == "Moderate thunderstorm warning"
 
 
 @pytest.mark.shared
 @pytest.mark.parametrize(("name", "count"), [("flux-etats-unis.atom.xml", 2), ("flux-omm-australie.rss.xml", 1)])
 def test_real_feeds_of_alerts_lead_to_their_alerts(name: str, count: int) -> None:
-    feed = feeds.read_feed((FILES / name).read_bytes(), "https://example.org/")
+    feed = feeds.parse_feed((FILES / name).read_bytes(), "https://example.org/")
     assert feed is not None
-    assert len([entry.alert for entry in feed.entries if entry.alert and entry.zone.words]) == count
+    assert len([entry.alert_url for entry in feed.entries if entry.alert_url and entry.zone.description]) == count
 
 
 # What applies here
@@ -107,11 +110,11 @@ def test_an_alert_is_shown_where_it_applies_and_told_in_the_log(crew: Crew, serv
 
 def test_the_pages_of_a_commune_are_made_anew_when_its_metropole_is_warned(crew: Crew, server: Web) -> None:
     around = contributions.metropole()
-    sources.watch(around, server.address("/cap"), SourceVariety.ALERTS)
+    sources.watch(around, server.address("/cap"), SourceType.ALERTS)
     server.pages["/cap"] = Reply(sources.alert("a").encode())
     place = crew.room.situation.territory
     before = Territory.objects.get(pk=place.pk).revision
-    reading.read_due_sources()
+    poller.poll_due_sources()
     assert Territory.objects.get(pk=place.pk).revision > before
     assert list_headlines(place) == ["Vigilance orange orages"]
 
@@ -119,7 +122,7 @@ def test_the_pages_of_a_commune_are_made_anew_when_its_metropole_is_warned(crew:
 def test_only_the_parts_that_concern_us_are_kept(crew: Crew, server: Web) -> None:
     parts = [{"severity": "Extreme", "area": BREST, "event": "Tempête"}, {"severity": "Minor", "event": "Vent"}]
     [alert] = bring(crew, server, sources.alert("a", info=parts))
-    assert (alert.severity, queries.read_alert(alert).event, alert.area) == ("Minor", "Vent", "Bron")
+    assert (alert.severity, queries.localize_alert(alert).event, alert.area) == ("Minor", "Vent", "Bron")
 
 
 def test_an_alert_without_an_area_concerns_everybody_whom_it_reaches(crew: Crew, server: Web) -> None:
@@ -160,11 +163,11 @@ def test_an_alert_ends_in_its_time_and_its_pages_are_made_anew(crew: Crew, serve
     soon = (clock.now() + timedelta(hours=1)).isoformat()
     bring(crew, server, sources.alert("a", info=[{"expires": soon}]))
     place = crew.room.situation.territory
-    assert outside_alerts.end_alerts() == 0
-    with clock.at(clock.now() + timedelta(hours=2)):
+    assert external_alerts.expire_alerts() == 0
+    with clock.freeze(clock.now() + timedelta(hours=2)):
         assert list_headlines(place) == []
         before = Territory.objects.get(pk=place.pk).revision
-        assert outside_alerts.end_alerts() == 1
+        assert external_alerts.expire_alerts() == 1
         assert Territory.objects.get(pk=place.pk).revision > before
 
 
@@ -217,13 +220,13 @@ def write_index(server: Web, *zones: tuple[str, str]) -> Reply:
 
 def test_only_alerts_of_our_zones_are_read_and_each_once(crew: Crew, server: Web) -> None:
     place = crew.room.situation.territory
-    source = sources.watch(place, server.address("/flux"), SourceVariety.ALERTS)
+    source = sources.watch(place, server.address("/flux"), SourceType.ALERTS)
     server.pages["/flux"] = write_index(server, ("/1", "FR716"), ("/1", "FR715"), ("/2", "FR522"), ("/3", "FR716"))
     server.pages["/1"] = Reply(sources.alert("1", info=[{"area": BRON}]).encode())
     server.pages["/3"] = Reply(b"<html>Maintenance</html>")
     for _time in range(2):
         Source.objects.update(next_at=clock.now())
-        reading.read_due_sources()
+        poller.poll_due_sources()
     assert [asked.path for asked in server.asked] == ["/flux", "/1", "/3", "/flux", "/3"]
     assert list_headlines(place) == ["Vigilance orange orages"]
     source.refresh_from_db()
@@ -232,14 +235,14 @@ def test_only_alerts_of_our_zones_are_read_and_each_once(crew: Crew, server: Web
 
 def test_the_list_of_be_alert_leads_to_its_alerts(crew: Crew, server: Web) -> None:
     place = crew.room.situation.territory
-    sources.watch(place, server.address("/CapGateway/feed"), SourceVariety.ALERTS)
+    sources.watch(place, server.address("/CapGateway/feed"), SourceType.ALERTS)
     points = [{"x": 4.8, "y": 45.6}, {"x": 5.0, "y": 45.6}, {"x": 5.0, "y": 45.8}, {"x": 4.8, "y": 45.6}]
     area = [{"type": "Polygon", "coordinates": [{"type": "LineString", "coordinates": points}]}]
     item = {"guid": "6a80", "title": "Incendie", "expirationDate": "2030-01-01T00:00:00Z", "area": area}
     far = {**item, "guid": "6a81", "area": [{"type": "Polygon", "coordinates": []}]}
     server.pages["/CapGateway/feed"] = Reply(orjson.dumps({"items": [item, far]}))
     server.pages["/CapGateway/alert/6a80"] = Reply(sources.alert("6a80", info=[{"event": "Incendie"}]).encode())
-    reading.read_due_sources()
+    poller.poll_due_sources()
     assert list_headlines(place) == ["Incendie"]
 
 
@@ -249,11 +252,11 @@ def test_entities_of_an_alert_are_not_opened(crew: Crew, server: Web, tmp_path: 
     declared = f'?><!DOCTYPE alert [<!ENTITY x SYSTEM "{secret.as_uri()}"><!ENTITY y "yyy">]><alert'
     text = sources.alert("a", info=[{"event": "Vent &x;&y;"}]).replace("?><alert", declared)
     [alert] = bring(crew, server, text)
-    assert queries.read_alert(alert).event == "Vent &x;&y;"
+    assert queries.localize_alert(alert).event == "Vent &x;&y;"
 
 
 def test_alerts_of_other_places_are_forgotten_a_while_after_their_end(crew: Crew, server: Web) -> None:
     bring(crew, server, sources.alert("a"), sources.alert("b", info=[{"area": BREST}]))
-    with clock.at(clock.now() + timedelta(days=500)):
-        outside_alerts.end_alerts()
-        assert outside_alerts.forget_alerts() == 1
+    with clock.freeze(clock.now() + timedelta(days=500)):
+        external_alerts.expire_alerts()
+        assert external_alerts.purge_alerts() == 1

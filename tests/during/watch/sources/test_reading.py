@@ -6,14 +6,15 @@ from datetime import timedelta
 import pytest
 from django.db import IntegrityError, transaction
 
-from boucle.during.watch.enums import SourceVariety
+from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Message, Source
-from boucle.during.watch.sources import asking, reading
-from boucle.foundation.core import clock, outside
-from boucle.foundation.situations import actions as situations
+from boucle.during.watch.sources import fetchers
+from boucle.during.watch.sources.actions import poller
+from boucle.foundation.core import clock, http_client
+from boucle.foundation.situations import actions as situations_actions
 from tests import scenes
 from tests.factories import contributions, sources, watch
-from tests.factories import situations as factory_situations
+from tests.factories import situations as situations_factories
 from tests.factories.sources import Mastodon
 from tests.factories.watch import Crew
 from tests.factories.web import Reply, Web
@@ -40,25 +41,25 @@ def test_news_reach_the_room_once_and_an_unchanged_feed_is_not_sent_again(crew: 
     feed = sources.rss(("1", "Pont coupé"), ("2", "École fermée"))
     tagged = Reply(feed.content, headers={"ETag": '"a"', "Last-Modified": "Tue, 13 Jul 2021 12:00:00 GMT"})
     server.pages["/flux"] = lambda asked: Reply(status=304) if "if-none-match" in asked.headers else tagged
-    assert reading.read_due_sources() == 1
-    assert reading.read_due_sources() == 0  # not before its time
+    assert poller.poll_due_sources() == 1
+    assert poller.poll_due_sources() == 0  # not before its time
     assert list_texts() == ["École fermée", "Pont coupé"]
     assert wait_minutes(source) == 5
-    with clock.at(clock.now() + LATER):
-        assert reading.read_due_sources() == 1
+    with clock.freeze(clock.now() + LATER):
+        assert poller.poll_due_sources() == 1
     asked = server.asked[1].headers
     assert (asked["if-none-match"], asked["if-modified-since"]) == ('"a"', "Tue, 13 Jul 2021 12:00:00 GMT")
     assert asked["user-agent"].startswith("Boucle (+http")
     server.pages["/flux"] = sources.rss(("3", "Eau coupée"), ("1", "Pont coupé"))
-    with clock.at(clock.now() + 2 * LATER):
-        reading.read_due_sources()
+    with clock.freeze(clock.now() + 2 * LATER):
+        poller.poll_due_sources()
     assert list_texts()[2:] == ["Eau coupée"]
 
 
 def test_a_message_says_where_it_comes_from_and_nobodys_name(crew: Crew, server: Web) -> None:
     source = sources.watch(crew.room.situation.territory, server.address("/flux"))
     server.pages["/flux"] = sources.rss(("1", "Pont coup&eacute; & route barr&eacute;e"))
-    reading.read_due_sources()
+    poller.poll_due_sources()
     message = Message.objects.get()
     assert (message.text, message.address) == ("Pont coupé & route barrée", "https://bron.example/1")
     assert (message.source, message.origin) == (source, "watched")
@@ -69,15 +70,15 @@ def test_nothing_is_asked_while_no_situation_is_lived(server: Web) -> None:
     crew = watch.crew(is_exercise=True)
     place = crew.room.situation.territory
     sources.watch(place, server.address("/flux"))
-    sources.watch(place, server.address("/alertes"), SourceVariety.ALERTS)
-    reading.read_due_sources()
+    sources.watch(place, server.address("/alertes"), SourceType.ALERTS)
+    poller.poll_due_sources()
     assert [asked.path for asked in server.asked] == ["/alertes"]  # warnings come before the crisis
 
 
 def test_old_news_stay_out_of_a_new_situation(crew: Crew, server: Web) -> None:
     sources.watch(crew.room.situation.territory, server.address("/flux"))
     server.pages["/flux"] = sources.rss(("1", "Vide-grenier"), date="<pubDate>Mon, 05 Jan 2026 10:00:00 GMT</pubDate>")
-    reading.read_due_sources()
+    poller.poll_due_sources()
     assert list_texts() == []
 
 
@@ -86,16 +87,16 @@ def test_an_encoding_that_lies_is_seen_through(crew: Crew, server: Web) -> None:
     for path, encoding, said in (("/a", "cp1252", "utf-8"), ("/b", "utf-8", "iso-8859-1"), ("/c", "utf-16", "utf-8")):
         server.pages[path] = sources.rss((path, f"Inondé{path}"), encoding=encoding, said=said)
         sources.watch(place, server.address(path))
-    reading.read_due_sources()
+    poller.poll_due_sources()
     assert sorted(list_texts()) == ["Inondé/a", "Inondé/b", "Inondé/c"]
 
 
 def test_two_territories_that_watch_one_feed_ask_it_once(crew: Crew, server: Web) -> None:
-    other = factory_situations.situation(contributions.commune("Oullins"))
+    other = situations_factories.situation(contributions.commune("Oullins"))
     for situation in (crew.room.situation, other):
         sources.watch(situation.territory, server.address("/flux"))
     server.pages["/flux"] = sources.rss(("1", "Pont coupé"))
-    assert reading.read_due_sources() == 1
+    assert poller.poll_due_sources() == 1
     assert len(server.asked) == 1
     assert set(Message.objects.values_list("room", flat=True)) == {crew.room.pk, other.pk}
 
@@ -117,7 +118,7 @@ def test_what_goes_wrong_is_noted_and_the_source_left_alone_for_a_while(
 ) -> None:
     source = sources.watch(crew.room.situation.territory, server.address("/flux"))
     server.pages["/flux"] = reply
-    reading.read_due_sources()
+    poller.poll_due_sources()
     assert wait_minutes(source) == minutes
     assert (source.trouble, source.is_on) == (trouble, is_on)
 
@@ -127,37 +128,37 @@ def test_a_source_that_keeps_failing_is_asked_ever_less_and_is_well_after_one_an
     waits = []
     for _time in range(8):
         Source.objects.update(next_at=clock.now())
-        reading.read_due_sources()
+        poller.poll_due_sources()
         waits.append(wait_minutes(source))
     assert waits == [10, 20, 40, 80, 160, 320, 360, 360]
     server.pages["/flux"] = sources.rss(("1", "Pont coupé"))
     Source.objects.update(next_at=clock.now())
-    reading.read_due_sources()
+    poller.poll_due_sources()
     assert (wait_minutes(source), source.failures, source.trouble) == (5, 0, "")
 
 
 def test_a_feed_that_hangs_or_sends_too_much_costs_its_own_turn(
     crew: Crew, server: Web, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(asking, "MOST_BYTES", 1000)
+    monkeypatch.setattr(fetchers, "MAX_BYTES", 1000)
     source = sources.watch(crew.room.situation.territory, server.address("/flux"))
     server.pages["/flux"] = Reply(b"<rss>" + b" " * 2000)
-    reading.read_due_sources()
+    poller.poll_due_sources()
     assert (wait_minutes(source), source.trouble) == (10, "heavy")
 
 
 def test_a_feed_that_moved_for_good_is_asked_at_its_new_address(crew: Crew, server: Web) -> None:
     source = sources.watch(crew.room.situation.territory, server.address("/flux"))
     server.pages |= {"/flux": Reply(status=301, headers={"Location": "/b"}), "/b": sources.rss(("1", "Pont coupé"))}
-    reading.read_due_sources()
+    poller.poll_due_sources()
     source.refresh_from_db()
     assert source.address == server.address("/b")
 
 
 def test_this_machine_is_never_a_source(crew: Crew, server: Web, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(asking, "allows", outside.is_public)
+    monkeypatch.setattr(fetchers, "is_allowed_address", http_client.is_public_ip)
     source = sources.watch(crew.room.situation.territory, server.address("/flux"))
-    reading.read_due_sources()
+    poller.poll_due_sources()
     source.refresh_from_db()
     assert (source.trouble, server.asked) == ("inner", [])
 
@@ -172,8 +173,8 @@ def test_a_source_is_watched_once(crew: Crew, server: Web) -> None:
 def test_messages_stop_when_the_situation_closes(crew: Crew, server: Web) -> None:
     situation = crew.room.situation
     sources.watch(situation.territory, server.address("/flux"))
-    situations.close(situation=situation, by=crew.mayor, report={})
-    assert reading.read_due_sources() == 0
+    situations_actions.close(situation=situation, by=crew.mayor, report={})
+    assert poller.poll_due_sources() == 0
     assert server.asked == []
 
 
@@ -182,13 +183,13 @@ def test_messages_stop_when_the_situation_closes(crew: Crew, server: Web) -> Non
 
 def test_posts_with_a_word_are_read_page_after_page_from_the_latest_that_is_known(crew: Crew, server: Web) -> None:
     mastodon = Mastodon(server, count=60)
-    source = sources.watch(crew.room.situation.territory, server.address(""), SourceVariety.MASTODON, "inondation")
-    reading.read_due_sources()
+    source = sources.watch(crew.room.situation.territory, server.address(""), SourceType.MASTODON, "inondation")
+    poller.poll_due_sources()
     assert len(list_texts()) == 40  # the latest page: older posts are no news
     assert list_texts()[-1] == "Rue 60 sous l'eau\n#inondation"
     mastodon.posts += [mastodon.write(number) for number in range(61, 161)]
     Source.objects.update(next_at=clock.now())
-    reading.read_due_sources()
+    poller.poll_due_sources()
     source.refresh_from_db()
     assert (len(list_texts()), source.cursor, len(server.asked)) == (140, "160", 4)
     assert wait_minutes(source) == 2
@@ -196,10 +197,10 @@ def test_posts_with_a_word_are_read_page_after_page_from_the_latest_that_is_know
 
 def test_an_account_is_looked_up_once(crew: Crew, server: Web) -> None:
     Mastodon(server, count=3)
-    source = sources.watch(crew.room.situation.territory, server.address(""), SourceVariety.MASTODON, "@mairie")
+    source = sources.watch(crew.room.situation.territory, server.address(""), SourceType.MASTODON, "@mairie")
     for _time in range(2):
         Source.objects.update(next_at=clock.now())
-        reading.read_due_sources()
+        poller.poll_due_sources()
     source.refresh_from_db()
     assert (len(list_texts()), source.cursor) == (3, "42 3")
     assert [asked.path.rpartition("/")[2] for asked in server.asked] == ["lookup", "statuses", "statuses"]
@@ -207,11 +208,11 @@ def test_an_account_is_looked_up_once(crew: Crew, server: Web) -> None:
 
 def test_a_quota_that_is_nearly_spent_is_respected(crew: Crew, server: Web) -> None:
     reset = (clock.now() + timedelta(minutes=4)).isoformat()
-    source = sources.watch(crew.room.situation.territory, server.address(""), SourceVariety.MASTODON, "inondation")
+    source = sources.watch(crew.room.situation.territory, server.address(""), SourceType.MASTODON, "inondation")
     server.pages["/api/v1/timelines/tag/inondation"] = Reply(
         b"[]", headers={"X-RateLimit-Remaining": "3", "X-RateLimit-Reset": reset}
     )
-    reading.read_due_sources()
+    poller.poll_due_sources()
     assert wait_minutes(source) == 4
 
 
@@ -221,7 +222,7 @@ def test_recorded_answers_of_mastodon_are_read(crew: Crew, server: Web) -> None:
     answer = next(each for each in recorded if "/timelines/tag/" in each["demande"])
     content = json.dumps(answer["reponse"]).replace("http://localhost:3000", server.address("")).encode()
     server.pages["/api/v1/timelines/tag/hoot"] = Reply(content, headers=answer["entetes"])
-    sources.watch(crew.room.situation.territory, server.address(""), SourceVariety.MASTODON, "hoot")
-    with clock.at(clock.now()):
-        reading.read_due_sources()
+    sources.watch(crew.room.situation.territory, server.address(""), SourceType.MASTODON, "hoot")
+    with clock.freeze(clock.now()):
+        poller.poll_due_sources()
     assert Source.objects.get().cursor == answer["reponse"][0]["id"]

@@ -7,9 +7,9 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.during.watch.enums import SourceVariety
+from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import LogEntry, Message, Source
-from boucle.during.watch.sources import reading
+from boucle.during.watch.sources.actions import poller
 from tests import scenes
 from tests.factories import sources, watch
 from tests.factories.sources import Mastodon
@@ -52,7 +52,7 @@ def test_an_address_is_pasted_looked_at_and_watched(crew: Crew, server: Web) -> 
     for _twice in range(2):
         client.post(find(crew, "add_source"), found)
     assert Source.objects.get().address == found["address"]
-    reading.read_due_sources()
+    poller.poll_due_sources()
     page = client.get(find(crew, "sources")).content.decode()
     assert "1 message" in page and "Mairie" in page
 
@@ -128,8 +128,8 @@ def test_the_list_of_sources_has_a_fixed_number_of_queries(
     place = crew.room.situation.territory
     server.pages["/cap"] = Reply(sources.alert("a").encode())
     for number in range(6):
-        sources.watch(place, server.address("/cap"), SourceVariety.ALERTS, query=str(number))
-    reading.read_due_sources()
+        sources.watch(place, server.address("/cap"), SourceType.ALERTS, query=str(number))
+    poller.poll_due_sources()
     with django_assert_max_num_queries(30):  # type: ignore[operator]
         page = client.get(find(crew, "sources")).content.decode()
     assert page.count("Vigilance orange orages") == 1

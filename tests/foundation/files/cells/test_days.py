@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 from django.utils import translation
 
-from boucle.foundation.files import queries as files
-from boucle.foundation.files.cells import days
+from boucle.foundation.files import queries as files_queries
+from boucle.foundation.files.cells import dates
 
 THIRD = date(2026, 12, 3)
 
@@ -31,7 +31,7 @@ THIRD = date(2026, 12, 3)
     ],
 )
 def test_a_whole_day_is_read_without_a_word(cell: str) -> None:
-    assert days.read_day(cell) == days.Reading(THIRD)
+    assert dates.parse_date(cell) == dates.ParsedCell(THIRD)
 
 
 @pytest.mark.parametrize(
@@ -45,36 +45,36 @@ def test_a_whole_day_is_read_without_a_word(cell: str) -> None:
     ],
 )
 def test_what_was_understood_is_told(cell: str, day: date | None, sentence: str) -> None:
-    reading = days.read_day(cell)
+    reading = dates.parse_date(cell)
     assert (reading.value, str(reading), reading.is_unclear) == (day, sentence, False)
 
 
 def test_a_month_that_ends_something_means_its_last_day() -> None:
-    assert days.read_day("févr. 2028", is_end=True).value == date(2028, 2, 29)
-    assert days.read_day("2027", is_end=True).value == date(2027, 12, 31)
+    assert dates.parse_date("févr. 2028", is_end=True).value == date(2028, 2, 29)
+    assert dates.parse_date("2027", is_end=True).value == date(2027, 12, 31)
 
 
 def test_a_day_without_its_year_is_the_nearest_one() -> None:
-    assert days.read_day("5 janvier", near=date(2026, 12, 23)).value == date(2027, 1, 5)
-    assert days.read_day("5 janvier").is_unclear
+    assert dates.parse_date("5 janvier", near=date(2026, 12, 23)).value == date(2027, 1, 5)
+    assert dates.parse_date("5 janvier").is_unclear
 
 
 def test_the_column_says_whether_the_day_or_the_month_comes_first() -> None:
-    assert days.find_day_order(["01/02/2026", "25/02/2026"]) == days.DAY_FIRST
-    assert days.find_day_order(["01/02/2026", "02/25/2026"]) == days.MONTH_FIRST
-    assert days.find_day_order(["01/02/2026"]) == days.DAY_FIRST
-    assert days.read_day("01/02/2026", days.MONTH_FIRST).value == date(2026, 1, 2)
-    assert days.read_day("01/02/2026").value == date(2026, 2, 1)
+    assert dates.detect_date_order(["01/02/2026", "25/02/2026"]) == dates.DAY_FIRST
+    assert dates.detect_date_order(["01/02/2026", "02/25/2026"]) == dates.MONTH_FIRST
+    assert dates.detect_date_order(["01/02/2026"]) == dates.DAY_FIRST
+    assert dates.parse_date("01/02/2026", dates.MONTH_FIRST).value == date(2026, 1, 2)
+    assert dates.parse_date("01/02/2026").value == date(2026, 2, 1)
 
 
 @pytest.mark.parametrize("cell", ["31/02/2026", "bientôt", "99999", "32 décembre 2026"])
 def test_what_is_no_day_is_unclear(cell: str) -> None:
-    assert days.read_day(cell) == days.Reading(is_unclear=True)
+    assert dates.parse_date(cell) == dates.ParsedCell(is_unclear=True)
 
 
 def test_what_was_understood_is_said_in_the_readers_language() -> None:
     with translation.override("fr"):
-        said = files.say_reading(days.read_day("déc-26"))
+        said = files_queries.format_cell_note(dates.parse_date("déc-26"))
     assert said == "« déc-26 » ne donne pas de jour : lu comme le 1 décembre 2026.".replace(" :", "\u00a0:").replace(
         "« ", "«\u00a0"
     ).replace(" »", "\u00a0»")

@@ -2,13 +2,13 @@
 
 import pytest
 
-from boucle.foundation.files.cells import marks
+from boucle.foundation.files.cells import scalars
 
 
 def test_yes_and_no_are_read_in_both_languages_and_the_rest_is_neither() -> None:
-    assert [marks.read_truth(cell) for cell in ("Oui", "x", "1", "VRAI")] == [True] * 4
-    assert [marks.read_truth(cell) for cell in ("non", "0", "Faux", "-")] == [False] * 4
-    assert [marks.read_truth(cell) for cell in ("", "peut-être")] == [None] * 2
+    assert [scalars.parse_boolean(cell) for cell in ("Oui", "x", "1", "VRAI")] == [True] * 4
+    assert [scalars.parse_boolean(cell) for cell in ("non", "0", "Faux", "-")] == [False] * 4
+    assert [scalars.parse_boolean(cell) for cell in ("", "peut-être")] == [None] * 2
 
 
 @pytest.mark.parametrize(
@@ -27,11 +27,11 @@ def test_yes_and_no_are_read_in_both_languages_and_the_rest_is_neither() -> None
     ],
 )
 def test_a_telephone_gets_its_zero_back_and_two_stay_two(cell: str, country: str, phones: list[str]) -> None:
-    assert marks.read_phones(cell, country) == phones
+    assert scalars.parse_phones(cell, country) == phones
 
 
 def test_a_postal_code_of_four_digits_may_have_lost_its_zero() -> None:
-    assert marks.list_postal_codes("1000") == ["1000", "01000"]
-    assert marks.list_postal_codes("69 100") == ["69100"]
-    assert marks.list_postal_codes("1000.0") == ["1000", "01000"]
-    assert marks.list_postal_codes("") == []
+    assert scalars.list_postal_codes("1000") == ["1000", "01000"]
+    assert scalars.list_postal_codes("69 100") == ["69100"]
+    assert scalars.list_postal_codes("1000.0") == ["1000", "01000"]
+    assert scalars.list_postal_codes("") == []

@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from boucle.foundation.files.cells import moments
+from boucle.foundation.files.cells import datetimes
 
 PARIS = ZoneInfo("Europe/Paris")
 FIVE_PAST_TWO = datetime(2021, 7, 13, 12, 5, tzinfo=UTC)  # in Paris
@@ -29,12 +29,12 @@ FIVE_PAST_TWO = datetime(2021, 7, 13, 12, 5, tzinfo=UTC)  # in Paris
     ],
 )
 def test_a_day_and_its_hour_are_read_however_they_are_written(cell: str) -> None:
-    assert moments.read_moment(cell, PARIS, near=date(2021, 7, 13)).value == FIVE_PAST_TWO
+    assert datetimes.parse_datetime(cell, PARIS, near=date(2021, 7, 13)).value == FIVE_PAST_TWO
 
 
 @pytest.mark.parametrize(
     ("cell", "is_unclear"), [("", False), ("n/a", False), ("hier", True), ("31/02/2021 25:00", True)]
 )
 def test_what_names_no_moment_gives_none(cell: str, is_unclear: bool) -> None:
-    reading = moments.read_moment(cell, PARIS)
+    reading = datetimes.parse_datetime(cell, PARIS)
     assert (reading.value, reading.is_unclear) == (None, is_unclear)

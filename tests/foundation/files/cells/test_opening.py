@@ -2,7 +2,7 @@
 
 import pytest
 
-from boucle.foundation.files.cells import opening
+from boucle.foundation.files.cells import opening_hours
 
 
 @pytest.mark.parametrize(
@@ -32,21 +32,21 @@ from boucle.foundation.files.cells import opening
     ],
 )
 def test_hours_are_read_as_one_says_them(cell: str, expression: str) -> None:
-    assert opening.read_opening(cell) == opening.Reading(expression)
+    assert opening_hours.parse_opening_hours(cell) == opening_hours.ParsedCell(expression)
 
 
 @pytest.mark.parametrize("cell", ["sur rendez-vous", "tous les jours", "7j/7", "samedi"])
 def test_what_names_no_hours_is_a_remark_and_opens_nothing(cell: str) -> None:
-    reading = opening.read_opening(cell)
+    reading = opening_hours.parse_opening_hours(cell)
     assert (reading.value, reading.is_unclear) == (f'"{cell}"', False)
     assert str(reading) == f"“{cell}” gives no hours: it is kept as a remark."
 
 
 @pytest.mark.parametrize("cell", ["le matin", "1er mercredi du mois 9h-12h", "25h-26h", 'voir "la porte"'])
 def test_what_cannot_be_read_loses_nothing(cell: str) -> None:
-    reading = opening.read_opening(cell)
+    reading = opening_hours.parse_opening_hours(cell)
     assert (reading.value, reading.is_unclear) == ('"' + cell.replace('"', "'") + '"', True)
 
 
 def test_an_empty_cell_says_nothing_of_hours() -> None:
-    assert opening.read_opening(" ") == opening.Reading()
+    assert opening_hours.parse_opening_hours(" ") == opening_hours.ParsedCell()

@@ -5,7 +5,7 @@ from django.test import Client
 from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.foundation.territories.addresses import finding
+from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import addresses, territories
@@ -21,7 +21,7 @@ def lyon() -> Territory:
 
 
 def only(text: str, inside: Territory | None) -> str:
-    address = finding.find_address(text, inside=inside).only
+    address = geocoder.geocode(text, inside=inside).only
     return address.label if address else ""
 
 
@@ -51,7 +51,7 @@ def test_an_address_is_known_however_it_is_typed(lyon: Territory, text: str, lab
 
 
 def test_a_choice_shows_the_likeliest_first(lyon: Territory) -> None:
-    answer = finding.find_address("10 gambetta", inside=lyon)
+    answer = geocoder.geocode("10 gambetta", inside=lyon)
     assert [address.label for address in answer.addresses] == [
         "10 Rue Gambetta, 69003 Lyon",
         "10 Rue Gambetta, 69100 Villeurbanne",
@@ -59,7 +59,7 @@ def test_a_choice_shows_the_likeliest_first(lyon: Territory) -> None:
 
 
 def test_a_house_that_is_not_known_is_put_beside_the_next_one(lyon: Territory) -> None:
-    address = finding.find_address("7 rue de la République", inside=lyon).only
+    address = geocoder.geocode("7 rue de la République", inside=lyon).only
     assert address is not None
     assert (address.line, address.is_exact, address.lat, address.lon) == (
         "7 Rue de la République",
@@ -71,7 +71,7 @@ def test_a_house_that_is_not_known_is_put_beside_the_next_one(lyon: Territory) -
 
 def test_an_address_of_elsewhere_is_not_found_here(lyon: Territory) -> None:
     bron = Territory.objects.get(code="69029")
-    assert finding.find_address("3 rue de la République", inside=bron) == finding.Answer()
+    assert geocoder.geocode("3 rue de la République", inside=bron) == geocoder.GeocodeResult()
     assert only("3 rue de la République", None) == "3 Rue de la République, 69100 Villeurbanne"
 
 
@@ -84,15 +84,15 @@ def test_an_address_takes_few_queries(lyon: Territory, django_assert_max_num_que
 
 def test_whether_addresses_are_known_is_asked_again_after_a_load(db: None) -> None:
     home = territories.metropole()
-    assert not finding.has_addresses(home)
+    assert not geocoder.has_addresses(home)
     addresses.load()
-    assert finding.has_addresses(Territory.objects.get(pk=home.pk))
+    assert geocoder.has_addresses(Territory.objects.get(pk=home.pk))
 
 
 def test_a_point_is_typed_as_coordinates_or_as_an_address(lyon: Territory) -> None:
-    assert finding.find_point("45.77, 4.88", inside=lyon) == (45.77, 4.88)
-    assert finding.find_point("3bis rue de la république", inside=lyon) == BIS
-    assert finding.find_point("10 rue gambetta", inside=lyon) is None
+    assert geocoder.find_point("45.77, 4.88", inside=lyon) == (45.77, 4.88)
+    assert geocoder.find_point("3bis rue de la république", inside=lyon) == BIS
+    assert geocoder.find_point("10 rue gambetta", inside=lyon) is None
 
 
 def test_the_choice_below_a_form_says_what_is_understood(lyon: Territory, client: Client) -> None:

@@ -11,7 +11,8 @@ from django.core.management import CommandError, call_command
 from django.utils import translation
 
 from boucle.foundation.territories import actions
-from boucle.foundation.territories.addresses import files, finding, loading
+from boucle.foundation.territories.addresses import actions as addresses_actions
+from boucle.foundation.territories.addresses import files, geocoder
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.models import Street, StreetWord, StreetWordUse, Territory
 from tests.factories import addresses, territories
@@ -61,7 +62,7 @@ def test_an_interrupted_load_leaves_what_was_there(db: None, tmp_path: Path, mon
     def stop(*_words: object) -> None:
         raise KeyboardInterrupt
 
-    monkeypatch.setattr(loading, "learn_words", stop)
+    monkeypatch.setattr(addresses_actions, "insert_words", stop)
     with pytest.raises(KeyboardInterrupt):
         addresses.load([("1", "", "Rue Neuve", *addresses.VILLEURBANNE, 45.77, 4.88)])
     assert list(Street.objects.order_by("pk").values_list("pk", "names")) == before
@@ -100,7 +101,7 @@ def best_line(house: str, box: str, point: str, status: str = "current") -> str:
 
 
 def test_a_belgian_file_has_boxes_two_languages_and_houses_without_a_place(db: None, tmp_path: Path) -> None:
-    actions.load(places=[Place("BE", "Belgique", "country", "BE"), SAINT_GILLES, EUPEN])
+    actions.load_territories(places=[Place("BE", "Belgique", "country", "BE"), SAINT_GILLES, EUPEN])
     lines = [
         addresses.BEST_HEADER,
         best_line("2", "", "50.83,4.34"),
@@ -116,10 +117,10 @@ def test_a_belgian_file_has_boxes_two_languages_and_houses_without_a_place(db: N
         "1 address has no position in the file: it is found by its street.",
     ]
     for line in ("2 rue de la victoire", "Overwinningstraat 2 bus 3, 1060 Sint-Gillis"):
-        answer = finding.find_address(line).only
+        answer = geocoder.geocode(line).only
         assert answer is not None
         assert (answer.lat, answer.lon, answer.is_exact) == (50.83, 4.34, True)
-    german = finding.find_address("klosterstr. 1, 4700 eupen").only
+    german = geocoder.geocode("klosterstr. 1, 4700 eupen").only
     assert german is not None
     assert german.label == "1 Klosterstraße, 4700 Eupen"
 
@@ -139,7 +140,7 @@ def test_a_commune_that_merged_is_found_by_its_name(db: None, tmp_path: Path) ->
         "Arbignieu is now part of Arboys en Bugey: its addresses are there.",
         "1 address was set aside: its commune is not known here (Atlantis).",
     ]
-    answer = finding.find_address("1 rue du lac arbignieu").only
+    answer = geocoder.geocode("1 rue du lac arbignieu").only
     assert answer is not None
     assert answer.label == "1 Rue du Lac, Arbignieu, 01300 Arboys en Bugey"
 
@@ -213,8 +214,8 @@ def test_a_list_saved_in_excel_keeps_its_accents(tmp_path: Path) -> None:
 @pytest.mark.shared
 def test_a_whole_commune_of_the_national_file_is_taken(db: None) -> None:
     here = Place("93010", "Bondy", "commune", within=("FR",), lat=48.9, lon=2.48, postal_codes=("93140",))
-    actions.load(places=[Place("FR", "France", "country"), here])
-    report = loading.load_addresses(paths=[SHARED / "adresses-bondy-ban/adresses-93010.csv"])
+    actions.load_territories(places=[Place("FR", "France", "country"), here])
+    report = addresses_actions.load_addresses(paths=[SHARED / "adresses-bondy-ban/adresses-93010.csv"])
     assert (report.addresses, report.without_point) == (8411, 0)  # two stand under two spellings of their street
 
 

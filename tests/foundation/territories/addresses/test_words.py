@@ -2,7 +2,7 @@
 
 import pytest
 
-from boucle.foundation.territories.addresses import likeness, numbers, typed, words
+from boucle.foundation.territories.addresses import address_parser, house_numbers, similarity, tokens
 
 
 @pytest.mark.parametrize(
@@ -18,12 +18,12 @@ from boucle.foundation.territories.addresses import likeness, numbers, typed, wo
     ],
 )
 def test_two_writings_of_a_street_are_one(one: str, other: str) -> None:
-    assert words.read_words(one) == words.read_words(other)
+    assert tokens.tokenize_street(one) == tokens.tokenize_street(other)
 
 
 def test_the_initial_of_a_first_name_is_no_street() -> None:
-    assert words.read_words("12 r hugo") == ["12", "rue", "hugo"]
-    assert words.read_words("r. R. Salengro") == ["rue", "r", "salengro"]
+    assert tokens.tokenize_street("12 r hugo") == ["12", "rue", "hugo"]
+    assert tokens.tokenize_street("r. R. Salengro") == ["rue", "r", "salengro"]
 
 
 @pytest.mark.parametrize(
@@ -42,7 +42,7 @@ def test_the_initial_of_a_first_name_is_no_street() -> None:
 def test_a_typed_address_is_taken_apart(
     line: str, said: tuple[str, ...], suffixes: dict[str, str], codes: tuple[str, ...]
 ) -> None:
-    asked = typed.read_typed(line)
+    asked = address_parser.parse_address(line)
     assert (asked.words, asked.suffixes, asked.postal_codes) == (said, suffixes, codes)
 
 
@@ -55,22 +55,28 @@ def test_a_typed_address_is_taken_apart(
     ],
 )
 def test_the_name_of_a_place_before_an_address_is_dropped(line: str, rest: str) -> None:
-    assert typed.drop_beginning(line) == rest
+    assert address_parser.strip_venue_name(line) == rest
 
 
 def test_a_word_is_known_by_its_slips_and_by_its_sound() -> None:
-    assert likeness.compare_words("republique", "republique") == 1
-    assert likeness.compare_words("repulbique", "republique") > 0.8
-    assert likeness.compare_words("republik", "republique") > 0.8
-    assert likeness.compare_words("lyon", "dijon") == 0
-    assert likeness.compare_words("12", "13") == 0
+    assert similarity.compute_word_similarity("republique", "republique") == 1
+    assert similarity.compute_word_similarity("repulbique", "republique") > 0.8
+    assert similarity.compute_word_similarity("republik", "republique") > 0.8
+    assert similarity.compute_word_similarity("lyon", "dijon") == 0
+    assert similarity.compute_word_similarity("12", "13") == 0
 
 
 def test_houses_are_packed_and_found_again() -> None:
     houses = [(1, "", 45.0, 4.0), (3, "", 45.001, 4.001), (3, "bis", 45.002, 4.002), (3, "", 9.0, 9.0)]
-    lat, lon, packed = numbers.pack(houses)
+    lat, lon, packed = house_numbers.pack_houses(houses)
     assert (lat, lon, packed) == (45.001, 4.001, "1,-100,-100 3,0,0 3bis,100,100")
-    assert numbers.locate(packed, (lat, lon), 3, "b") == numbers.Spot(45.002, 4.002, is_exact=True)
-    assert numbers.locate(packed, (lat, lon), 1, "") == numbers.Spot(45.0, 4.0, is_exact=True)
-    assert numbers.locate(packed, (lat, lon), 9, "") == numbers.Spot(45.001, 4.001, is_exact=False)
-    assert numbers.locate(packed, (lat, lon), None, "") == numbers.Spot(45.001, 4.001, is_exact=False)
+    assert house_numbers.locate_house(packed, (lat, lon), 3, "b") == house_numbers.Location(
+        45.002, 4.002, is_exact=True
+    )
+    assert house_numbers.locate_house(packed, (lat, lon), 1, "") == house_numbers.Location(45.0, 4.0, is_exact=True)
+    assert house_numbers.locate_house(packed, (lat, lon), 9, "") == house_numbers.Location(
+        45.001, 4.001, is_exact=False
+    )
+    assert house_numbers.locate_house(packed, (lat, lon), None, "") == house_numbers.Location(
+        45.001, 4.001, is_exact=False
+    )

@@ -8,7 +8,7 @@ import shapely
 from hypothesis import given
 from hypothesis import strategies as st
 
-from boucle.foundation.territories.basemap import building, drawing
+from boucle.foundation.territories.basemap import builder, tile_svg
 
 BOX = (np.array([0, 0]), np.array([100, 100]))
 
@@ -18,7 +18,7 @@ def test_a_cut_ring_covers_what_the_surface_covers_in_the_box(x: float, y: float
     turns = np.linspace(0, 2 * math.pi, len(reaches), endpoint=False)
     points = np.column_stack([x + np.cos(turns) * reaches, y + np.sin(turns) * reaches])
     ring = np.vstack([points, points[:1]])
-    cut = drawing.clip_ring(ring, *BOX)
+    cut = tile_svg.clip_ring(ring, *BOX)
     expected = shapely.Polygon(ring).buffer(0).intersection(shapely.box(0, 0, 100, 100)).area
     across, down = (cut - [50, 50]).T if len(cut) else np.zeros((2, 2))
     area = abs(float(np.sum(across[:-1] * down[1:] - across[1:] * down[:-1]))) / 2
@@ -27,7 +27,7 @@ def test_a_cut_ring_covers_what_the_surface_covers_in_the_box(x: float, y: float
 
 def test_a_hole_runs_against_its_outside() -> None:
     rings = shapely.linearrings([[(0, 0), (9, 0), (9, 9)], [(1, 1), (2, 1), (2, 2)], [(0, 0), (9, 9), (9, 0)]])
-    turned = building.turned(
+    turned = builder.orient_rings(
         shapely.linestrings([shapely.get_coordinates(ring) for ring in rings]), np.array([False, True, False])
     )
     assert shapely.is_ccw(turned).tolist() == [False, True, False]
@@ -35,7 +35,7 @@ def test_a_hole_runs_against_its_outside() -> None:
 
 def test_a_path_is_written_in_short_steps() -> None:
     points = np.array([(10, 10), (10, 10.2), (14, 7), (14, 9), (0, 0), (0, 0.1)])
-    line = drawing.path_data(drawing.Pieces(points, np.array([4, 2])), is_closed=False)
+    line = tile_svg.build_path_data(tile_svg.TileGeometry(points, np.array([4, 2])), is_closed=False)
     assert line == "M10 10l4-3 0 2"
-    ring = drawing.Pieces(np.array([(0, 0), (5, 0), (5, 5), (0, 0)]), np.array([4]))
-    assert drawing.path_data(ring, is_closed=True) == "M0 0l5 0 0 5z"
+    ring = tile_svg.TileGeometry(np.array([(0, 0), (5, 0), (5, 5), (0, 0)]), np.array([4]))
+    assert tile_svg.build_path_data(ring, is_closed=True) == "M0 0l5 0 0 5z"

@@ -14,7 +14,7 @@ from django.core.management import CommandError, call_command
 
 from boucle.foundation.core import tiles
 from boucle.foundation.territories import actions
-from boucle.foundation.territories.basemap import building, tilefile
+from boucle.foundation.territories.basemap import builder, tilefile
 from tests import conftest
 from tests.factories import streets, territories
 
@@ -23,9 +23,9 @@ from tests.factories import streets, territories
 def no_basemap_before(settings: object, tmp_path: Path) -> Iterator[None]:
     settings.DATA = tmp_path / "data"  # type: ignore[attr-defined]  # pytest-django's
     (tmp_path / "data").mkdir()
-    tilefile.forget_basemap()
+    tilefile.clear_basemap_cache()
     yield
-    tilefile.forget_basemap()
+    tilefile.clear_basemap_cache()
 
 
 def load(path: Path) -> str:
@@ -36,10 +36,10 @@ def load(path: Path) -> str:
 
 def drawn_at(zoom: int, lat: float, lon: float) -> str:
     """The SVG of the tile of a place, empty when there is none."""
-    basemap = tilefile.current()
+    basemap = tilefile.get_basemap()
     assert basemap is not None
-    found = basemap.drawing(zoom, *tiles.column_row(lat, lon, zoom))
-    return gzip.decompress(found.packed).decode() if found else ""
+    found = basemap.get_tile(zoom, *tiles.to_column_row(lat, lon, zoom))
+    return gzip.decompress(found.gzipped).decode() if found else ""
 
 
 def texts(svg: str) -> list[str]:
@@ -71,13 +71,13 @@ def test_a_name_goes_on_from_one_tile_to_the_next(db: None, tmp_path: Path) -> N
 )
 def test_a_file_that_is_no_extract_is_told_and_changes_nothing(db: None, tmp_path: Path, content: bytes) -> None:
     load(streets.write_extract(tmp_path / "bron.osm"))
-    before = tilefile.path().read_bytes()
+    before = tilefile.get_path().read_bytes()
     wrong = tmp_path / "wrong.osm.pbf"
     wrong.write_bytes(content)
     with pytest.raises(CommandError, match=r"wrong\.osm\.pbf n’est pas un extrait complet d’OpenStreetMap"):
         load(wrong)
-    assert tilefile.path().read_bytes() == before
-    assert [path.name for path in tilefile.path().parent.iterdir()] == [tilefile.NAME]
+    assert tilefile.get_path().read_bytes() == before
+    assert [path.name for path in tilefile.get_path().parent.iterdir()] == [tilefile.FILE_NAME]
 
 
 def test_a_missing_file_is_told(db: None, tmp_path: Path) -> None:
@@ -90,9 +90,9 @@ def test_an_extract_of_another_country_is_told(db: None, tmp_path: Path) -> None
     actions.open_territory(territory=territories.load()["69029"])
     with pytest.raises(CommandError, match="ne contient aucune rue des territoires ouverts ici"):
         load(streets.write_extract(tmp_path / "malta.osm", south=35.9, west=14.4))
-    assert tilefile.current() is None
+    assert tilefile.get_basemap() is None
     load(streets.write_extract(tmp_path / "bron.osm"))
-    assert tilefile.current() is not None
+    assert tilefile.get_basemap() is not None
 
 
 def test_a_crowded_tile_is_drawn_more_coarsely_and_stays_light(db: None, tmp_path: Path) -> None:
@@ -103,9 +103,9 @@ def test_a_crowded_tile_is_drawn_more_coarsely_and_stays_light(db: None, tmp_pat
         for y in range(60)
     ]
     load(streets.write_extract(tmp_path / "crowd.osm", [*streets.WAYS, *houses]))
-    with sqlite3.connect(tilefile.path()) as file:
+    with sqlite3.connect(tilefile.get_path()) as file:
         heaviest = file.execute("SELECT max(length(packed)) FROM drawing").fetchone()[0]
-    assert 1000 < heaviest <= building.HEAVIEST
+    assert 1000 < heaviest <= builder.MAX_TILE_BYTES
 
 
 def test_streets_of_a_town_hall_are_enough(db: None, tmp_path: Path) -> None:
@@ -127,8 +127,8 @@ def test_streets_of_a_town_hall_are_enough(db: None, tmp_path: Path) -> None:
 def test_the_map_can_be_removed(db: None, tmp_path: Path) -> None:
     load(streets.write_extract(tmp_path / "bron.osm"))
     call_command("basemap", "remove", stdout=StringIO())
-    tilefile.forget_basemap()
-    assert tilefile.current() is None
+    tilefile.clear_basemap_cache()
+    assert tilefile.get_basemap() is None
 
 
 @pytest.mark.shared
@@ -137,8 +137,8 @@ def test_the_two_forms_of_one_extract_give_the_same_map(db: None) -> None:
     versions = []
     for name in ("bondy-nord.osm", "bondy-nord.osm.pbf"):
         load(folder / name)
-        basemap = tilefile.current()
+        basemap = tilefile.get_basemap()
         assert basemap is not None
-        versions.append(basemap.facts["version"])
+        versions.append(basemap.metadata["version"])
     assert versions[0] == versions[1]
     assert "Canal de l'Ourcq" in texts(drawn_at(16, 48.9098, 2.4845))

@@ -9,7 +9,7 @@ import pytest
 from django.test import Client
 
 from boucle.foundation.core import tiles
-from boucle.foundation.territories.basemap import ground, loading, serving, tilefile
+from boucle.foundation.territories.basemap import loader, tile_server, tile_source, tilefile
 from tests.factories import streets
 
 
@@ -17,10 +17,10 @@ from tests.factories import streets
 def address(db: None, settings: Any, tmp_path: Path) -> Iterator[str]:
     """Of a tile with streets."""
     settings.DATA = tmp_path
-    loading.load_basemap(streets.write_extract(tmp_path / "bron.osm"), lambda *said: None)
-    column, row = tiles.column_row(streets.SOUTH + 0.003, streets.WEST + 0.009, 16)
-    yield str(ground.find_ground()["tiles"]).format(z=16, x=column, y=row)
-    tilefile.forget_basemap()
+    loader.load_basemap(streets.write_extract(tmp_path / "bron.osm"), lambda *said: None)
+    column, row = tiles.to_column_row(streets.SOUTH + 0.003, streets.WEST + 0.009, 16)
+    yield str(tile_source.get_tile_config()["tiles"]).format(z=16, x=column, y=row)
+    tilefile.clear_basemap_cache()
 
 
 def test_a_tile_is_sent_as_it_is_kept_and_asked_for_once(client: Client, address: str) -> None:
@@ -41,14 +41,14 @@ def test_the_server_answers_the_same_without_django(client: Client, address: str
         raise AssertionError(environ["PATH_INFO"])
 
     environ = {"PATH_INFO": address, "REQUEST_METHOD": "GET", "HTTP_ACCEPT_ENCODING": "gzip"}
-    body = b"".join(serving.Tiles(never)(environ, lambda *said: begun.extend(said)))
+    body = b"".join(tile_server.TileMiddleware(never)(environ, lambda *said: begun.extend(said)))
     expected = client.get(address, headers={"accept-encoding": "gzip"})
     assert (begun[0], body) == ("200 OK", expected.content)
     assert dict(begun[1])["ETag"] == expected["ETag"]
 
 
 def test_a_map_that_was_replaced_is_not_kept_for_long(client: Client, address: str) -> None:
-    version = str(ground.find_ground()["tiles"]).split("/")[3]
+    version = str(tile_source.get_tile_config()["tiles"]).split("/")[3]
     assert client.get(address.replace(version, "before"))["Cache-Control"] == "public, max-age=60"
 
 
@@ -64,7 +64,7 @@ def test_what_is_no_tile_is_not_found(client: Client, address: str, rest: str) -
 
 
 def test_without_a_map_there_is_no_tile(client: Client, address: str) -> None:
-    tilefile.path().write_bytes(b"damaged")
-    tilefile.forget_basemap()
+    tilefile.get_path().write_bytes(b"damaged")
+    tilefile.clear_basemap_cache()
     assert client.get(address).status_code == 404
-    assert ground.find_ground() == {"tiles": "", "attribution": "", "zooms": "", "version": ""}
+    assert tile_source.get_tile_config() == {"tiles": "", "attribution": "", "zooms": "", "version": ""}

@@ -42,9 +42,9 @@ def test_alpha_is_one_when_all_agree_and_not_defined_without_variety() -> None:
 
 
 def test_percent_counts_pairs_of_coders() -> None:
-    assert agreement.percent([("a", "a"), ("a", "b")]) == 0.5
-    assert agreement.percent([("a", "a", "b")]) == pytest.approx(1 / 3)
-    assert agreement.percent([("a", None)]) is None
+    assert agreement.percent_agreement([("a", "a"), ("a", "b")]) == 0.5
+    assert agreement.percent_agreement([("a", "a", "b")]) == pytest.approx(1 / 3)
+    assert agreement.percent_agreement([("a", None)]) is None
 
 
 def test_kappa_worked_by_hand() -> None:

@@ -24,7 +24,7 @@ def test_greedy_skips_what_does_not_fit_and_goes_on() -> None:
     assert found.winners == ("a", "c")
     assert found.spent == 100
     assert reasons(found) == {"a": "funded", "b": "over_left", "c": "funded"}
-    assert found.explained["b"].figures() == {
+    assert found.explained["b"].as_dict() == {
         "id": "b", "reason": "over_left", "votes": 2, "points": 2, "cost": 50, "place": 2, "left_before": 40,
     }  # fmt: skip
 

@@ -21,21 +21,21 @@ def codes(ballot: ballots.Ballot, asked: ballots.Rule) -> list[str]:
 def test_two_dots_may_go_on_one_item_where_the_rule_lets_them() -> None:
     assert codes({"a": 2}, rule(ballots.DOTS, most=2)) == []
     faults = ballots.check({"a": 2}, rule(ballots.DOTS, most=2, most_on_one=1))
-    assert faults == [ballots.Fault("too_many_on_one", "a", 2, 1)]
+    assert faults == [ballots.Violation("too_many_on_one", "a", 2, 1)]
 
 
 def test_a_third_dot_is_told_with_what_is_allowed() -> None:
     faults = ballots.check({"a": 1, "b": 2}, rule(ballots.DOTS, most=2))
-    assert faults == [ballots.Fault("too_many", "", 3, 2)]
+    assert faults == [ballots.Violation("too_many", "", 3, 2)]
 
 
 def test_a_negative_number_buys_no_dots_elsewhere() -> None:
     faults = ballots.check({"a": -1, "b": 3}, rule(ballots.CUMULATIVE, most=2))
-    assert faults == [ballots.Fault("negative", "a", -1), ballots.Fault("too_many", "", 3, 2)]
+    assert faults == [ballots.Violation("negative", "a", -1), ballots.Violation("too_many", "", 3, 2)]
 
 
 def test_an_unknown_item_is_named() -> None:
-    assert ballots.check(["z"], rule(ballots.APPROVAL)) == [ballots.Fault("unknown_item", "z")]
+    assert ballots.check(["z"], rule(ballots.APPROVAL)) == [ballots.Violation("unknown_item", "z")]
 
 
 def test_one_approval_more_than_allowed_is_too_many() -> None:
@@ -45,7 +45,9 @@ def test_one_approval_more_than_allowed_is_too_many() -> None:
 
 def test_a_knapsack_may_be_filled_to_the_last_unit_and_not_beyond() -> None:
     assert ballots.check(["a", "b"], rule(ballots.KNAPSACK, budget=30)) == []
-    assert ballots.check(["a", "c"], rule(ballots.KNAPSACK, budget=39)) == [ballots.Fault("over_budget", "", 40, 39)]
+    assert ballots.check(["a", "c"], rule(ballots.KNAPSACK, budget=39)) == [
+        ballots.Violation("over_budget", "", 40, 39)
+    ]
 
 
 def test_a_knapsack_needs_every_cost() -> None:
@@ -85,7 +87,7 @@ def test_the_first_of_three_places_has_three_points() -> None:
 
 
 def test_places_that_the_rule_limits_give_as_many_points() -> None:
-    assert ballots.points(["c", "a"], rule(ballots.RANKING, most=2)) == {"c": 2, "a": 1}
+    assert ballots.compute_points(["c", "a"], rule(ballots.RANKING, most=2)) == {"c": 2, "a": 1}
 
 
 @settings(max_examples=50)

@@ -35,18 +35,18 @@ def test_all_codes_together_are_so_many_decisions() -> None:
 
 def test_a_code_that_nobody_used_shows_agreement_that_means_nothing() -> None:
     found = coding.compare({"anne": {"v1": []}, "bruno": {"v1": []}}, ["sirens"])
-    assert found.codes == (coding.Code("sirens", 1, {"anne": 0, "bruno": 0}, 1.0, None, None),)
+    assert found.codes == (coding.CodeAgreement("sirens", 1, {"anne": 0, "bruno": 0}, 1.0, None, None),)
     assert (found.percent, found.alpha) == (1.0, None)
 
 
 def test_one_coder_agrees_with_nobody() -> None:
     found = coding.compare({"anne": ANNE}, ["shelter"])
     assert (found.answers, found.percent, found.alpha) == (0, None, None)
-    assert found.codes == (coding.Code("shelter", 0, {"anne": 0}, None, None, None),)
+    assert found.codes == (coding.CodeAgreement("shelter", 0, {"anne": 0}, None, None, None),)
 
 
 def test_nobody_has_coded_nothing() -> None:
-    assert coding.compare({}) == coding.Coding((), 0, (), None, None)
+    assert coding.compare({}) == coding.CodingAgreement((), 0, (), None, None)
 
 
 def test_three_coders_have_alpha_but_no_kappa_and_may_miss_an_answer() -> None:

@@ -5,8 +5,8 @@ from typing import Any
 import pytest
 
 from boucle.together.consultations.engine import delphi, delphi_groups, delphi_interval, delphi_rule, delphi_verdict
-from boucle.together.consultations.engine.delphi_summary import Summary, spread_allowed, summary
-from boucle.together.consultations.engine.delphi_terms import Rule, Verdict
+from boucle.together.consultations.engine.delphi_summary import Summary, compute_ipras, summarize
+from boucle.together.consultations.engine.delphi_types import Rule, Verdict
 
 USUAL: dict[str, Any] = {
     "scale": [1, 9],
@@ -25,7 +25,7 @@ def verdict(answers: list[float | None], **keys: Any) -> Verdict:
 
 
 def test_figures_of_ten_answers_worked_by_hand() -> None:
-    found = summary([2, 5, 6, 7, 7, 8, 8, 8, 9, None, 9, None], rule(seventy_fifteen={}))
+    found = summarize([2, 5, 6, 7, 7, 8, 8, 8, 9, None, 9, None], rule(seventy_fifteen={}))
     assert (found.n, found.no_opinion) == (10, 2)
     assert (found.min, found.q1, found.median, found.q3, found.max, found.iqr) == (2, 6.25, 7.5, 8, 9, 1.75)
     assert found.distribution == (0, 1, 0, 0, 1, 1, 2, 3, 2)
@@ -42,25 +42,25 @@ def test_figures_of_ten_answers_worked_by_hand() -> None:
 
 def test_ipras_gives_the_published_example() -> None:
     """BMJ Open 2012;2:e001431: centre 7.5 gives 6.1, which needs the constant 2.35."""
-    assert spread_allowed(7, 8) == pytest.approx(6.1)
+    assert compute_ipras(7, 8) == pytest.approx(6.1)
 
 
 def test_ipras_sees_disagreement_between_two_camps() -> None:
-    found = summary([1, 1, 1, 1, 9, 9, 9, 9], rule())
+    found = summarize([1, 1, 1, 1, 9, 9, 9, 9], rule())
     assert (found.ipr, found.ipras, found.is_ipras_disagreement) == (8, 2.35, True)
 
 
 def test_ipras_is_not_claimed_on_another_scale() -> None:
-    found = summary([1, 2, 5], rule(scale=[1, 7]))
+    found = summarize([1, 2, 5], rule(scale=[1, 7]))
     assert (found.ipras, found.is_ipras_disagreement) == (None, None)
 
 
 def test_an_answer_between_two_marks_counts_for_the_nearest() -> None:
-    assert summary([1, 1.4, 1.5, 9], rule()).distribution == (2, 1, 0, 0, 0, 0, 0, 0, 1)
+    assert summarize([1, 1.4, 1.5, 9], rule()).distribution == (2, 1, 0, 0, 0, 0, 0, 0, 1)
 
 
 def test_nobody_gives_nothing_but_counts() -> None:
-    assert summary([], rule()) == Summary(0, 0, (0,) * 9)
+    assert summarize([], rule()) == Summary(0, 0, (0,) * 9)
     found = delphi.scale([None, None, float("nan")], rule())
     assert found == delphi.Item(Summary(0, 3, (0,) * 9), Verdict.TOO_FEW, None)
 
@@ -80,15 +80,15 @@ def test_the_same_answer_from_all_is_an_agreement_without_spread() -> None:
 
 def test_a_coefficient_of_variation_needs_a_mean_above_zero() -> None:
     zero = rule(scale=[-5, 5], agreement={"median_at_least": 3}, disagreement={"median_at_most": -3})
-    assert summary([-2, 2], zero).coefficient_of_variation is None
-    assert summary([-2, -1], zero).coefficient_of_variation is None
-    assert summary([0, 5e-324], zero).coefficient_of_variation is None
+    assert summarize([-2, 2], zero).coefficient_of_variation is None
+    assert summarize([-2, -1], zero).coefficient_of_variation is None
+    assert summarize([0, 5e-324], zero).coefficient_of_variation is None
 
 
 @pytest.mark.parametrize("answers", [[0, 5], [5, 10], [float("inf"), 5]])
 def test_an_answer_off_the_scale_is_refused(answers: list[float]) -> None:
     with pytest.raises(ValueError, match=r"An answer (lies between 1 and 9|is a finite number)"):
-        summary(answers, rule())
+        summarize(answers, rule())
 
 
 def test_each_verdict_has_its_answers() -> None:
@@ -156,11 +156,11 @@ def test_rounds_end_for_a_reason_of_the_rule() -> None:
 
 
 def test_a_small_group_is_hidden_and_so_is_the_one_that_would_tell_it() -> None:
-    assert delphi_groups.shown({"a": 9, "b": 8, "c": 7}, 5) == {"a", "b", "c"}
-    assert delphi_groups.shown({"a": 9, "b": 8, "c": 2}, 5) == {"a"}
-    assert delphi_groups.shown({"a": 9, "b": 3, "c": 2}, 5) == {"a"}
-    assert delphi_groups.shown({"a": 9, "c": 2}, 5) == frozenset()
-    assert delphi_groups.shown({"a": 9, "c": 0}, 5) == {"a"}
+    assert delphi_groups.select_visible_groups({"a": 9, "b": 8, "c": 7}, 5) == {"a", "b", "c"}
+    assert delphi_groups.select_visible_groups({"a": 9, "b": 8, "c": 2}, 5) == {"a"}
+    assert delphi_groups.select_visible_groups({"a": 9, "b": 3, "c": 2}, 5) == {"a"}
+    assert delphi_groups.select_visible_groups({"a": 9, "c": 2}, 5) == frozenset()
+    assert delphi_groups.select_visible_groups({"a": 9, "c": 0}, 5) == {"a"}
 
 
 def test_groups_have_their_own_figures() -> None:

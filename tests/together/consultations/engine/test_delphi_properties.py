@@ -7,8 +7,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from boucle.together.consultations.engine import delphi, delphi_rule, delphi_verdict, quantiles
-from boucle.together.consultations.engine.delphi_summary import Summary, summary
-from boucle.together.consultations.engine.delphi_terms import Consensus, Rule, Verdict
+from boucle.together.consultations.engine.delphi_summary import Summary, summarize
+from boucle.together.consultations.engine.delphi_types import Consensus, Rule, Verdict
 
 ANSWER = st.none() | st.integers(1, 9) | st.floats(1, 9)
 PANEL = st.lists(ANSWER, max_size=30)
@@ -36,7 +36,7 @@ USUAL = delphi_rule.parse(
 @settings(max_examples=60)
 @given(PANEL, RULES, st.randoms())
 def test_the_order_of_answers_never_matters(answers, rule, random) -> None:
-    assert summary(random.sample(answers, len(answers)), rule) == summary(answers, rule)
+    assert summarize(random.sample(answers, len(answers)), rule) == summarize(answers, rule)
 
 
 @settings(max_examples=10)
@@ -53,7 +53,7 @@ def test_the_order_of_answers_never_matters_to_groups_and_interval(answers, rand
 @settings(max_examples=60)
 @given(PANEL, RULES)
 def test_figures_keep_their_bounds(answers, rule) -> None:
-    found = summary(answers, rule)
+    found = summarize(answers, rule)
     assert found.n + found.no_opinion == len(answers)
     assert sum(found.distribution) == found.n
     if found.n:
@@ -68,8 +68,8 @@ def test_figures_keep_their_bounds(answers, rule) -> None:
 @settings(max_examples=80)
 @given(PANEL, RULES)
 def test_every_panel_has_one_verdict(answers, rule) -> None:
-    stats = summary(answers, rule)
-    found = delphi_verdict.verdict(stats, rule)
+    stats = summarize(answers, rule)
+    found = delphi_verdict.compute_verdict(stats, rule)
     assert found in set(Verdict)
     assert (found is Verdict.TOO_FEW) == (stats.n < rule.minimum_answers)
 
@@ -85,7 +85,7 @@ FIGURE = st.none() | st.floats(allow_nan=False)
     RULES,
 )  # fmt: skip
 def test_every_summary_has_a_verdict_even_one_that_no_panel_gives(stats: Summary, rule: Rule) -> None:
-    assert delphi_verdict.verdict(stats, rule) in set(Verdict)
+    assert delphi_verdict.compute_verdict(stats, rule) in set(Verdict)
 
 
 @settings(max_examples=60)
@@ -101,7 +101,7 @@ def test_a_scale_turned_round_turns_the_verdict_round(answers) -> None:
 @settings(max_examples=40)
 @given(st.lists(st.integers(1, 9), min_size=2, max_size=15), st.integers(0, 3))
 def test_no_opinion_changes_no_figure(answers, silent) -> None:
-    assert replace(summary([*answers, *[None] * silent], USUAL), no_opinion=0) == summary(answers, USUAL)
+    assert replace(summarize([*answers, *[None] * silent], USUAL), no_opinion=0) == summarize(answers, USUAL)
 
 
 @settings(max_examples=60)
@@ -110,7 +110,7 @@ def test_what_is_hidden_cannot_be_had_by_subtraction(counts, minimum) -> None:
     from boucle.together.consultations.engine import delphi_groups
 
     named = {str(place): count for place, count in enumerate(counts)}
-    visible = delphi_groups.shown(named, minimum)
+    visible = delphi_groups.select_visible_groups(named, minimum)
     hidden = sum(count for name, count in named.items() if name not in visible)
     assert all(named[name] >= minimum for name in visible)
     assert hidden == 0 or hidden >= minimum or not visible
@@ -122,5 +122,5 @@ def test_a_rule_of_no_condition_finds_no_consensus() -> None:
 
 
 def test_two_marks_may_be_the_commonest() -> None:
-    found = summary([3, 3, 5, 5], USUAL)
+    found = summarize([3, 3, 5, 5], USUAL)
     assert (found.commonest, found.commonest_share) == ((3.0, 5.0), pytest.approx(0.5))

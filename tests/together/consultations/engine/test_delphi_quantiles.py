@@ -39,7 +39,7 @@ def test_an_unknown_method_is_refused_by_name(method: object) -> None:
     with pytest.raises(
         ValueError, match=r"“quantile”: no quantile method is called “.*”\. Known: linear, inverted_cdf"
     ):
-        quantiles.check(method)
+        quantiles.validate_method(method)
 
 
 def test_an_infinite_answer_is_refused() -> None:

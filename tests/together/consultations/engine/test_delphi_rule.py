@@ -8,8 +8,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from boucle.together.consultations.engine import delphi_rule
-from boucle.together.consultations.engine.delphi_terms import Consensus, Rule, SeventyFifteen, Stability, Stop, Verdict
-from boucle.together.consultations.engine.sentences import Refusal
+from boucle.together.consultations.engine.delphi_types import Consensus, Rule, SeventyFifteen, Stability, Stop, Verdict
+from boucle.together.consultations.engine.errors import TranslatableError
 
 USUAL: dict[str, Any] = {
     "scale": [1, 9],
@@ -158,9 +158,9 @@ def test_a_rule_that_is_no_object_is_refused(written: Any) -> None:
 
 
 def test_a_refusal_keeps_its_sentence_apart_from_its_values() -> None:
-    with pytest.raises(Refusal) as caught:
+    with pytest.raises(TranslatableError) as caught:
         delphi_rule.parse({**USUAL, "iqr": 3})
-    assert str(caught.value) == caught.value.sentence % caught.value.values
+    assert str(caught.value) == caught.value.message % caught.value.values
     assert caught.value.values["key"] == "iqr"
 
 
@@ -180,5 +180,5 @@ JSON = st.recursive(
 def test_whatever_a_key_holds_the_rule_is_read_or_refused_by_its_name(key: str, value: Any) -> None:
     try:
         assert isinstance(delphi_rule.parse({**USUAL, key: value}), Rule)
-    except Refusal as refusal:
+    except TranslatableError as refusal:
         assert str(refusal).startswith(tuple(f"“{known}" for known in KEYS))

@@ -69,7 +69,9 @@ def test_half_of_the_budget_goes_to_the_half_that_is_outnumbered() -> None:
 
 def test_more_points_pay_more() -> None:
     # 3 points against 1: 9 and 3 of 12.
-    purse = payments.shared(payments.Count(allocation.problem({"a": 12}, [{"a": 3}, {"a": 1}], 20), "number"), 10)
+    purse = payments.run_count(
+        payments.SharesProblem(allocation.problem({"a": 12}, [{"a": 3}, {"a": 1}], 20), "number"), 10
+    )
     assert purse.payments[0].paid.tolist() == [9, 3]
 
 
@@ -93,7 +95,7 @@ def test_thresholds_and_zeros_are_as_in_greedy() -> None:
     problem = allocation.problem({"a": 0, "b": 0, "c": 5, "d": 9}, [{"a": 1, "c": 1}, {"c": 1, "d": 1}], 6, threshold=1)
     found = equal_shares.allocate(problem)
     assert reasons(found) == {"c": "funded", "a": "funded", "d": "over_budget", "b": "no_votes"}
-    assert allocation.set_aside(allocation.problem({"a": 1}, [{"a": 1}], 9, threshold=2), 0) is not None
+    assert allocation.find_exclusion(allocation.problem({"a": 1}, [{"a": 1}], 9, threshold=2), 0) is not None
 
 
 @pytest.mark.parametrize(("costs", "ballots", "budget"), [({}, [], 5), ({"a": 5}, [], 5), ({"a": 5}, [{}], 0)])
@@ -178,8 +180,8 @@ def exact(cost: int, worth: dict[int, int], left: list[Fraction]) -> Fraction:
 def test_each_winner_is_paid_exactly_and_nobody_pays_more_than_their_share(case: Case, satisfaction: str) -> None:
     costs, ballots, budget = case
     problem = allocation.problem(costs, ballots, budget)
-    count = payments.Count(problem, satisfaction)
-    purse = equal_shares.raised(count)
+    count = payments.SharesProblem(problem, satisfaction)
+    purse = equal_shares.raise_shares(count)
     spent = np.zeros(len(ballots))
     for payment in purse.payments:
         assert payment.paid.sum() == pytest.approx(problem.costs[payment.at])

@@ -1,6 +1,6 @@
 import pytest
 
-from boucle.together.consultations.engine import pabulib, sentences
+from boucle.together.consultations.engine import errors, pabulib
 
 FILE = """META
 key;value
@@ -22,7 +22,7 @@ b;
 
 
 def refusal(text: str) -> str:
-    with pytest.raises(sentences.Refusal) as caught:
+    with pytest.raises(errors.TranslatableError) as caught:
         pabulib.read(text)
     return str(caught.value)
 
@@ -46,7 +46,7 @@ def test_a_file_is_read_with_its_quotes_and_its_cents() -> None:
         ("2", 405, "Bench"),
     ]
     assert found.given == ({"1": 1, "2": 1}, {})
-    assert (found.money(600), found.money(405)) == (60, 40.5)
+    assert (found.to_currency(600), found.to_currency(405)) == (60, 40.5)
 
 
 def test_a_mark_of_byte_order_and_lines_of_windows_change_nothing() -> None:
@@ -113,5 +113,5 @@ def test_an_empty_file_has_no_section() -> None:
 
 
 def test_points_in_halves_are_refused() -> None:
-    with pytest.raises(sentences.Refusal, match=r"“1\.5”"):
+    with pytest.raises(errors.TranslatableError, match=r"“1\.5”"):
         votes("scoring", "voter_id;vote;points", "a;2;1.5")

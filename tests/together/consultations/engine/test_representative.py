@@ -32,7 +32,7 @@ def table(columns: list[list[tuple[int, int, int]]]) -> Counts:
 
 
 def test_a_case_by_hand() -> None:
-    found = representative.measure(HAND)
+    found = representative.compute_measures(HAND)
     assert found.p[0, 0] == pytest.approx(8 / 10)
     assert found.ratio[0, 0] == pytest.approx((8 / 10) / (3 / 12))
     assert found.z_p[0, 0] == pytest.approx(2 * 3 * (8 / 9 - 1 / 2))  # 2.333
@@ -40,8 +40,8 @@ def test_a_case_by_hand() -> None:
         (8 / 9 - 3 / 11) / math.sqrt(0.05)
     )  # 11/20 · 9/20 · (1/9 + 1/11) = 0.05
     assert found.rank[0, 0] == pytest.approx(16.4599, abs=1e-4)
-    assert bridges.consensus(HAND).tolist() == pytest.approx([8 / 10 * 3 / 12, 8 / 10 * 10 / 12])
-    assert bridges.consensus(HAND, "disagree").tolist() == pytest.approx([2 / 10 * 7 / 12, 1 / 10 * 1 / 12])
+    assert bridges.compute_consensus(HAND).tolist() == pytest.approx([8 / 10 * 3 / 12, 8 / 10 * 10 / 12])
+    assert bridges.compute_consensus(HAND, "disagree").tolist() == pytest.approx([2 / 10 * 7 / 12, 1 / 10 * 1 / 12])
 
 
 def test_what_speaks_for_a_group_is_not_what_all_share() -> None:
@@ -66,7 +66,7 @@ def test_at_most_five_speak_for_a_group_the_strongest_first() -> None:
 
 def test_where_all_said_the_same_no_group_stands_out() -> None:
     alike = counts([[5], [7]], [[0], [0]], [[0], [0]])
-    assert representative.measure(alike).z_ratio.tolist() == [[0], [0]]
+    assert representative.compute_measures(alike).z_ratio.tolist() == [[0], [0]]
     assert representative.chosen(alike) == [[], []]
 
 
@@ -74,7 +74,7 @@ def test_a_statement_nobody_voted_on_speaks_for_nobody() -> None:
     unseen = counts([[0], [0]], [[0], [0]], [[0], [0]])
     assert representative.chosen(unseen) == [[], []]
     assert bridges.bridges(unseen) == []
-    assert bridges.consensus(unseen).tolist() == [0.25]
+    assert bridges.compute_consensus(unseen).tolist() == [0.25]
     assert [one.tolist() for one in representative.interval(unseen.agree[0], unseen.seen[0])] == [[0], [1]]
 
 
@@ -115,7 +115,7 @@ def test_every_choice_is_sure_and_no_statement_comes_twice(columns: list[list[tu
 @settings(max_examples=40)
 def test_consensus_goes_from_nothing_to_one_and_both_ways_never_more(columns: list[list[tuple[int, int, int]]]) -> None:
     seen = table(columns)
-    agree, disagree = bridges.consensus(seen), bridges.consensus(seen, "disagree")
+    agree, disagree = bridges.compute_consensus(seen), bridges.compute_consensus(seen, "disagree")
     assert ((agree > 0) & (agree < 1) & (disagree > 0) & (disagree < 1)).all()
     assert (agree + disagree <= 1 + 1e-12).all()
     for bridge in bridges.bridges(seen, shown=1000):
@@ -152,8 +152,8 @@ def test_real_groups_measure_as_a_slow_count_of_the_lines(name: str) -> None:
     for who, what, value, _ in sorted(conversations.lines(name), key=lambda line: line[3]):
         last[who, what] = value
     seen = representative.tally(found.matrix, np.array(labels), len(groups))
-    consensus = {way: bridges.consensus(seen, way) for way in ("agree", "disagree")}
-    measured = {way: representative.measure(seen, way) for way in ("agree", "disagree")}
+    consensus = {way: bridges.compute_consensus(seen, way) for way in ("agree", "disagree")}
+    measured = {way: representative.compute_measures(seen, way) for way in ("agree", "disagree")}
     speaks: dict[int, list[tuple[float, int, str]]] = {group: [] for group in groups}
     for column, statement in enumerate(found.statements):
         said = {(group, value): 0 for group in groups for value in (-1, 0, 1)}

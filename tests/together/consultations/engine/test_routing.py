@@ -40,24 +40,27 @@ def test_everybody_ends_by_seeing_everything_once() -> None:
     statements: list[Id] = [3, 5, 8, "a"]
     weights = np.array([1.0, 100.0, 0.01, 5.0])
     seen: list[Id] = []
-    while (found := routing.draw(statements, weights, seen=seen, participant="p")) is not None:
+    while (found := routing.pick_next_statement(statements, weights, seen=seen, participant="p")) is not None:
         seen.append(found)
     assert sorted(map(str, seen)) == ["3", "5", "8", "a"]
-    assert routing.draw([], np.array([]), seen=(), participant="p") is None
+    assert routing.pick_next_statement([], np.array([]), seen=(), participant="p") is None
 
 
 def test_asked_twice_it_answers_alike_and_each_person_has_their_own_draw() -> None:
     statements: list[Id] = list(range(20))
     weights = np.ones(20)
-    drawn = [routing.draw(statements, weights, seen={1, 2}, participant=one) for one in range(50)]
-    assert drawn == [routing.draw(statements, weights, seen={2, 1}, participant=one) for one in range(50)]
+    drawn = [routing.pick_next_statement(statements, weights, seen={1, 2}, participant=one) for one in range(50)]
+    assert drawn == [
+        routing.pick_next_statement(statements, weights, seen={2, 1}, participant=one) for one in range(50)
+    ]
     assert len(set(drawn)) > 10
     assert not {1, 2} & set(drawn)
 
 
 def test_draws_follow_the_weights() -> None:
     drawn = Counter(
-        routing.draw(["a", "b", "c"], np.array([1.0, 3.0, 6.0]), seen=(), participant=one) for one in range(4000)
+        routing.pick_next_statement(["a", "b", "c"], np.array([1.0, 3.0, 6.0]), seen=(), participant=one)
+        for one in range(4000)
     )
     assert [drawn[one] / 4000 for one in "abc"] == pytest.approx([0.1, 0.3, 0.6], abs=0.03)
 
@@ -76,5 +79,5 @@ def test_every_statement_left_can_come_and_none_that_was_seen(
     assert np.isfinite(weights).all()
     statements: list[Id] = list(range(len(rows)))
     seen = data.draw(st.sets(st.sampled_from(statements)))
-    found = routing.draw(statements, weights, seen=seen, participant=participant)
+    found = routing.pick_next_statement(statements, weights, seen=seen, participant=participant)
     assert found in set(statements) - seen if len(seen) < len(rows) else found is None

@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from scipy import optimize
 
-from boucle.together.consultations.engine import quotas, sentences, sortition
+from boucle.together.consultations.engine import errors, quotas, sortition
 
 # Eight women and two men; a panel of four with as many men as women: every man is on it.
 LOPSIDED = {str(at): ("man" if at < 2 else "woman",) for at in range(10)}
@@ -45,8 +45,8 @@ def test_another_seed_may_draw_another_panel_and_the_same_seed_never() -> None:
 def test_draws_come_as_often_as_their_probabilities_say() -> None:
     asked = (quotas.Quota("g", "a", 1, 2), quotas.Quota("g", "b", 1, 2))
     people = pool({"1": ("a",), "2": ("a",), "3": ("a",), "4": ("b",), "5": ("b",)}, "g")
-    lots = sortition.lottery(people, asked, 3)
-    drawn = [name for seed in range(2000) for name in sortition.chosen(lots, seed)]
+    lots = sortition.build_lottery(people, asked, 3)
+    drawn = [name for seed in range(2000) for name in sortition.pick_members(lots, seed)]
     for name, chance in sortition.draw(people, asked, 0).probabilities.items():
         assert drawn.count(name) / 2000 == pytest.approx(chance, abs=0.05)
 
@@ -66,11 +66,11 @@ def test_a_public_with_a_quota_and_nobody_in_the_pool_is_absent() -> None:
 
 def test_quotas_that_cannot_be_held_say_the_smallest_change() -> None:
     asked = (quotas.Quota("gender", "man", 3, 3), quotas.Quota("gender", "woman", 2, 2))
-    with pytest.raises(quotas.Infeasible) as caught:
+    with pytest.raises(quotas.InfeasibleError) as caught:
         sortition.draw(pool(LOPSIDED), asked, 1)
     assert caught.value.relaxed == (
-        quotas.Relaxed("gender", "man", "min", 3, 2),
-        quotas.Relaxed("gender", "woman", "max", 2, 3),
+        quotas.Relaxation("gender", "man", "min", 3, 2),
+        quotas.Relaxation("gender", "woman", "max", 2, 3),
     )
     assert str(caught.value).endswith("gender / man, min 3 → 2, gender / woman, max 2 → 3.")
 
@@ -85,14 +85,14 @@ def test_the_panel_is_replaced_with_people_who_keep_its_quotas() -> None:
     assert second.probabilities == dict.fromkeys(
         sorted(set(LOPSIDED) - set(first.panel)), pytest.approx(1 / 6, abs=1e-8)
     )
-    assert quotas.broken([*(set(first.panel) - {gone}), new], pool(LOPSIDED), HALVES) == []
+    assert quotas.list_violated_quotas([*(set(first.panel) - {gone}), new], pool(LOPSIDED), HALVES) == []
 
 
 def test_a_man_who_leaves_cannot_be_replaced_where_there_is_no_other() -> None:
     first = sortition.draw(pool(LOPSIDED), HALVES, 5)
-    with pytest.raises(quotas.Infeasible) as caught:
+    with pytest.raises(quotas.InfeasibleError) as caught:
         sortition.replace(pool(LOPSIDED), HALVES, first.panel, ["0"], 6)
-    assert quotas.Relaxed("gender", "man", "min", 1, 0) in caught.value.relaxed
+    assert quotas.Relaxation("gender", "man", "min", 1, 0) in caught.value.relaxed
 
 
 def test_who_cannot_come_is_not_asked_again() -> None:
@@ -101,13 +101,13 @@ def test_who_cannot_come_is_not_asked_again() -> None:
     women = [name for name in first.panel if LOPSIDED[name] == ("woman",)]
     second = sortition.replace(pool(LOPSIDED), HALVES, first.panel, women[:1], 6, unavailable=out)
     assert second.panel == tuple(name for name in LOPSIDED if name not in first.panel and name not in out)
-    with pytest.raises(sentences.Refusal, match="1 people, the panel needs 2"):
+    with pytest.raises(errors.TranslatableError, match="1 people, the panel needs 2"):
         sortition.replace(pool(LOPSIDED), HALVES, first.panel, women, 6, unavailable=out)
 
 
 def test_where_nobody_leaves_nobody_is_replaced() -> None:
     first = sortition.draw(pool(LOPSIDED), HALVES, 5)
-    with pytest.raises(sentences.Refusal, match="Nobody leaves"):
+    with pytest.raises(errors.TranslatableError, match="Nobody leaves"):
         sortition.replace(pool(LOPSIDED), HALVES, first.panel, [], 6)
 
 
@@ -118,7 +118,7 @@ def pools(draw: st.DrawFn) -> tuple[quotas.Pool, tuple[quotas.Quota, ...], int]:
     people = {str(at): values for at, values in enumerate(draw(st.lists(traits, min_size=3, max_size=8)))}
     size = draw(st.integers(1, len(people)))
     found = quotas.Pool(("first", "second"), people)
-    counts = quotas.tally(draw(st.permutations(sorted(people)))[:size], found)
+    counts = quotas.count_by_value(draw(st.permutations(sorted(people)))[:size], found)
     asked = []
     for category, value in (("first", "a"), ("first", "b"), ("second", "x"), ("second", "y")):
         there = counts[category, value]
@@ -135,7 +135,7 @@ def test_the_lottery_is_as_fair_as_can_be_holds_the_quotas_and_knows_no_order(
 ) -> None:
     people, asked, size = case
     found = sortition.draw(people, asked, seed, size)
-    assert quotas.broken(found.panel, people, asked) == []
+    assert quotas.list_violated_quotas(found.panel, people, asked) == []
     assert len(found.panel) == size
     assert sum(found.probabilities.values()) == pytest.approx(size, abs=1e-7)
     assert found.maximin == pytest.approx(slow(people, asked, size), abs=2e-5)
@@ -162,7 +162,9 @@ def slow(people: quotas.Pool, asked: tuple[quotas.Quota, ...], size: int) -> flo
 
 
 def feasible(people: quotas.Pool, asked: tuple[quotas.Quota, ...], size: int) -> Iterator[tuple[str, ...]]:
-    return (panel for panel in combinations(people.people, size) if not quotas.broken(panel, people, asked))
+    return (
+        panel for panel in combinations(people.people, size) if not quotas.list_violated_quotas(panel, people, asked)
+    )
 
 
 @settings(max_examples=30)
@@ -175,21 +177,21 @@ def test_no_smaller_change_of_the_quotas_would_do(
     least = min(violations(panel, people, crowded) for panel in combinations(people.people, size))
     try:
         sortition.draw(people, crowded, seed, size)
-        relaxed: tuple[quotas.Relaxed, ...] = ()
-    except quotas.Infeasible as refusal:
+        relaxed: tuple[quotas.Relaxation, ...] = ()
+    except quotas.InfeasibleError as refusal:
         relaxed = refusal.relaxed
     assert sum(abs(one.needed - one.asked) for one in relaxed) == least
     held = tuple(changed(quota, relaxed) for quota in crowded)
-    assert quotas.broken(sortition.draw(people, held, seed, size).panel, people, held) == []
+    assert quotas.list_violated_quotas(sortition.draw(people, held, seed, size).panel, people, held) == []
 
 
 def violations(panel: tuple[str, ...], people: quotas.Pool, asked: tuple[quotas.Quota, ...]) -> int:
-    counts = quotas.tally(panel, people)
+    counts = quotas.count_by_value(panel, people)
     there = ((quota, counts[quota.category, quota.value]) for quota in asked)
     return sum(max(0, quota.least - number, number - quota.most) for quota, number in there)
 
 
-def changed(quota: quotas.Quota, relaxed: tuple[quotas.Relaxed, ...]) -> quotas.Quota:
+def changed(quota: quotas.Quota, relaxed: tuple[quotas.Relaxation, ...]) -> quotas.Quota:
     bounds = {(one.category, one.value, one.bound): one.needed for one in relaxed}
     least = bounds.get((quota.category, quota.value, "min"), quota.least)
     return quotas.Quota(

@@ -1,6 +1,6 @@
 import pytest
 
-from boucle.together.consultations.engine import quotas, sentences
+from boucle.together.consultations.engine import errors, quotas
 
 COLUMNS = ("category", "value", "min", "max")
 
@@ -40,18 +40,18 @@ def test_quotas_and_people_are_sorted() -> None:
     ],
 )
 def test_a_quota_that_makes_no_sense_is_told_with_its_line(line: str, said: str) -> None:
-    with pytest.raises(sentences.Refusal) as caught:
+    with pytest.raises(errors.TranslatableError) as caught:
         parsed(line)
     assert str(caught.value) == said
 
 
 def test_a_value_has_one_quota() -> None:
-    with pytest.raises(sentences.Refusal, match="line 3: “man” of “gender” has a quota already"):
+    with pytest.raises(errors.TranslatableError, match="line 3: “man” of “gender” has a quota already"):
         parsed("gender,man,1,2", "gender,man,1,3")
 
 
 def test_no_quota_at_all_is_refused() -> None:
-    with pytest.raises(sentences.Refusal, match="has no line"):
+    with pytest.raises(errors.TranslatableError, match="has no line"):
         parsed()
 
 
@@ -66,13 +66,13 @@ def test_no_quota_at_all_is_refused() -> None:
     ],
 )
 def test_a_person_who_cannot_be_placed_is_told_with_their_line(lines: list[str], said: str) -> None:
-    with pytest.raises(sentences.Refusal) as caught:
+    with pytest.raises(errors.TranslatableError) as caught:
         people(*lines)
     assert str(caught.value) == said
 
 
 def test_the_size_is_between_the_minima_and_the_maxima_of_every_category() -> None:
-    assert quotas.sizes(ASKED) == (2, 5)
+    assert quotas.compute_size_range(ASKED) == (2, 5)
     assert quotas.choose_size(ASKED, None, 9) == 3
     assert quotas.choose_size(ASKED, 5, 9) == 5
 
@@ -86,18 +86,18 @@ def test_the_size_is_between_the_minima_and_the_maxima_of_every_category() -> No
     ],
 )
 def test_a_size_that_does_not_fit_is_told(size: int, pool: int, said: str) -> None:
-    with pytest.raises(sentences.Refusal) as caught:
+    with pytest.raises(errors.TranslatableError) as caught:
         quotas.choose_size(ASKED, size, pool)
     assert str(caught.value) == said
 
 
 def test_two_categories_that_want_different_sizes_are_named() -> None:
-    with pytest.raises(sentences.Refusal, match="“age” asks for 5 people or more, “gender” leaves room for 4"):
-        quotas.sizes(parsed("gender,man,1,2", "gender,woman,1,2", "age,old,5,6"))
+    with pytest.raises(errors.TranslatableError, match="“age” asks for 5 people or more, “gender” leaves room for 4"):
+        quotas.compute_size_range(parsed("gender,man,1,2", "gender,woman,1,2", "age,old,5,6"))
 
 
 def test_a_panel_of_nobody_is_refused() -> None:
-    with pytest.raises(sentences.Refusal, match="a panel of nobody"):
+    with pytest.raises(errors.TranslatableError, match="a panel of nobody"):
         quotas.choose_size(parsed("gender,man,0,0"), None, 9)
 
 

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from scipy import stats
 
 from boucle.together.consultations.engine import delphi_rounds, delphi_rule, dropout, stability
-from boucle.together.consultations.engine.delphi_terms import Rule
+from boucle.together.consultations.engine.delphi_types import Rule
 
 USUAL: dict[str, Any] = {"scale": [1, 9], "agreement": {"median_at_least": 7}, "consensus": {"iqr_at_most": 3}}
 
@@ -77,19 +77,21 @@ def test_wilcoxon_is_exact_for_few_people() -> None:
 @pytest.mark.parametrize("moves", [[1, 2, -3, 4, -5, 6, 7], [1, 1, -1, 2, 2, -2, 3], [-1, -1, 2, 3], [2, -2, 2, -2]])
 def test_wilcoxon_is_the_one_that_goes_through_all_signs(moves: list[float]) -> None:
     slow = stats.wilcoxon(moves, method=stats.PermutationMethod()).pvalue
-    assert stability.exact_p(np.array(moves, dtype=float)) == pytest.approx(slow)
+    assert stability.compute_exact_p(np.array(moves, dtype=float)) == pytest.approx(slow)
 
 
 @pytest.mark.parametrize("size", [20, 50])
 def test_wilcoxon_is_the_tabulated_one_without_ties(size: int) -> None:
     moves = np.arange(1, size + 1) * np.where(np.arange(size) % 3, 1.0, -1.0)
-    assert stability.exact_p(moves) == pytest.approx(stats.wilcoxon(moves, method="exact").pvalue)
+    assert stability.compute_exact_p(moves) == pytest.approx(stats.wilcoxon(moves, method="exact").pvalue)
 
 
 def test_wilcoxon_of_very_many_people_comes_near_the_exact_one() -> None:
     moves = np.tile([1.0, 2, 2, -1, 3, -2, -3, -3], 26)
-    assert len(moves) > stability.EXACT_AT_MOST
-    assert stability.wilcoxon(np.zeros(len(moves)), moves) == pytest.approx(stability.exact_p(moves), abs=0.01)
+    assert len(moves) > stability.MAX_EXACT_CHANGES
+    assert stability.compute_wilcoxon_p(np.zeros(len(moves)), moves) == pytest.approx(
+        stability.compute_exact_p(moves), abs=0.01
+    )
 
 
 def test_mcnemar_is_exact() -> None:
@@ -101,8 +103,8 @@ def test_mcnemar_is_exact() -> None:
 
 def test_agreeing_is_read_from_the_high_band_where_the_rule_has_no_median() -> None:
     banded = rule(agreement=None, seventy_fifteen={})
-    assert stability.agreement_from(banded) == 7
-    assert stability.agreement_from(rule(agreement=None)) is None
+    assert stability.get_agreement_threshold(banded) == 7
+    assert stability.get_agreement_threshold(rule(agreement=None)) is None
     assert stability.stability(said([5]), said([8]), rule(agreement=None)).mcnemar_p is None
 
 
@@ -127,24 +129,24 @@ def test_stayers_are_set_against_leavers() -> None:
     """1 to 9, quartiles 3 and 7: of the leavers 1, 2, 9 all three dissent; of the stayers 3 to 8 one does, 8."""
     before = said([3, 4, 5, 6, 7, 8, 1, 2, 9])
     found = dropout.dropout(before, said([3, 4, None, 6, 7, 8]), "linear")
-    assert found.stayers == dropout.Part(6, 5.5, 1)
-    assert found.leavers == dropout.Part(3, 2, 3)
+    assert found.stayers == dropout.Cohort(6, 5.5, 1)
+    assert found.leavers == dropout.Cohort(3, 2, 3)
     assert (found.difference, found.is_hidden) == (-3.5, False)
 
 
 def test_few_leavers_are_counted_and_hidden() -> None:
     found = dropout.dropout(said([5, 5, 5, 5, 5, 1]), said([5, 5, 5, 5, 5]), "linear", minimum_cell=3)
-    assert found == dropout.Dropout(dropout.Part(5, None, None), dropout.Part(1, None, None), None, True)
+    assert found == dropout.Dropout(dropout.Cohort(5, None, None), dropout.Cohort(1, None, None), None, True)
 
 
 def test_when_nobody_leaves_there_is_no_difference() -> None:
     found = dropout.dropout(said([5, 6]), said([5, 6]), "linear")
-    assert (found.leavers, found.difference, found.is_hidden) == (dropout.Part(0, None, None), None, False)
-    assert dropout.dropout({}, {}, "linear").stayers == dropout.Part(0, None, None)
+    assert (found.leavers, found.difference, found.is_hidden) == (dropout.Cohort(0, None, None), None, False)
+    assert dropout.dropout({}, {}, "linear").stayers == dropout.Cohort(0, None, None)
 
 
 def test_a_panel_counts_who_stayed_left_and_joined() -> None:
-    assert dropout.panel(["a", "b"], ["b", "c", "d"]) == dropout.Panel(stayed=1, left=1, joined=2)
+    assert dropout.compare_panels(["a", "b"], ["b", "c", "d"]) == dropout.PanelChange(stayed=1, left=1, joined=2)
 
 
 def test_consensus_stability_and_dropout_are_three_results() -> None:
@@ -157,7 +159,7 @@ def test_consensus_stability_and_dropout_are_three_results() -> None:
     assert (first.item.verdict, second.item.verdict) == ("no_consensus", "agreed")
     assert second.stability is not None and second.stability.stable is True
     assert second.dropout is not None and second.dropout.difference == -7
-    assert found[2].panel == dropout.Panel(stayed=6, left=6, joined=0)
+    assert found[2].panel == dropout.PanelChange(stayed=6, left=6, joined=0)
 
 
 def test_an_item_is_compared_with_the_latest_round_that_asked_it() -> None:

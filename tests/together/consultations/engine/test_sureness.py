@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from boucle.together.consultations.engine import opinions, outlines, representative, sureness, votes
+from boucle.together.consultations.engine import convex_hull, opinions, representative, sureness, votes
 
 LIMITS = opinions.Limits(smallest=5, resamples=8)
 
@@ -20,7 +20,7 @@ def camps(sizes: list[int], statements: int = 12, noise: float = 0.05, seed: int
     return votes.collect(people.ravel(), texts.ravel(), matrix.ravel(), np.arange(matrix.size))
 
 
-def measured(cast: votes.Votes) -> tuple[opinions.Map, sureness.Sureness]:
+def measured(cast: votes.Votes) -> tuple[opinions.Map, sureness.BootstrapResult]:
     found = opinions.chart(cast, LIMITS)
     return found, sureness.measure(cast, found, LIMITS)
 
@@ -70,7 +70,7 @@ def test_the_same_votes_give_the_same_sureness() -> None:
 @settings(max_examples=40)
 def test_a_consensus_lies_between_its_ends(groups: list[tuple[int, int, int]]) -> None:
     counts = votes.Counts(*(np.array([[group[part]] for group in groups], np.int64) for part in range(3)))
-    low, high = sureness.consensus_interval(counts, 0, representative.AGREE, seed=1)
+    low, high = sureness.compute_consensus_interval(counts, 0, representative.AGREE, seed=1)
     shares = [(agree + 1) / (agree + disagree + passed + 2) for agree, disagree, passed in groups]
     assert 0 <= low <= high <= 1
     if all(agree in (0, agree + disagree + passed) for agree, disagree, passed in groups):
@@ -80,8 +80,8 @@ def test_a_consensus_lies_between_its_ends(groups: list[tuple[int, int, int]]) -
 @given(st.lists(st.tuples(st.floats(-1, 1), st.floats(-1, 1)), min_size=1, max_size=30))
 @settings(max_examples=60)
 def test_an_outline_turns_one_way_and_holds_every_place(places: list[tuple[float, float]]) -> None:
-    corners = outlines.outline(places)
+    corners = convex_hull.compute_hull(places)
     assert len(corners) >= 3
     for at, corner in enumerate(corners):
         after = corners[(at + 1) % len(corners)]
-        assert all(outlines.turn(corner, after, place) >= -1e-9 for place in places)
+        assert all(convex_hull.cross_product(corner, after, place) >= -1e-9 for place in places)

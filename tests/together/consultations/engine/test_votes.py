@@ -5,7 +5,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from boucle.together.consultations.engine import sentences, votes
+from boucle.together.consultations.engine import errors, votes
 from tests.together.consultations.engine import conversations
 from tests.together.consultations.engine.conversations import Line
 
@@ -24,7 +24,7 @@ def test_the_last_vote_stands_and_every_vote_is_counted() -> None:
     found = conversations.collected([("a", 1, 1, 30), ("a", 1, -1, 10), ("a", 1, 0, 20)])
     assert found.matrix.tolist() == [[1]]
     assert [part.tolist() for part in (found.events.agree, found.events.disagree, found.events.passed)] == [[1]] * 3
-    assert votes.count(found.matrix).seen.tolist() == [1]
+    assert votes.count_latest(found.matrix).seen.tolist() == [1]
 
 
 def test_of_two_votes_at_the_same_moment_the_greater_stands_whichever_line_is_first() -> None:
@@ -61,7 +61,7 @@ def test_no_vote_is_a_matrix_of_nothing() -> None:
     ],
 )
 def test_a_line_that_is_no_vote_is_refused_with_its_number(columns: tuple[list[int], ...], sentence: str) -> None:
-    with pytest.raises(sentences.Refusal) as caught:
+    with pytest.raises(errors.TranslatableError) as caught:
         votes.collect(*columns)
     assert str(caught.value) == sentence
 

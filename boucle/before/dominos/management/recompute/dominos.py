@@ -1,6 +1,6 @@
-"""`boucle recompute dominos services.csv dependencies.csv schedule.csv`: what falls, when, for whom, and why.
+"""`boucle recompute dominos services.csv dependencies.csv schedule.csv`: simulate a run from files.
 
-The columns and the keys are described in docs/reference/recompute-dominos.md.
+Columns and output keys: docs/reference/recompute-dominos.md.
 """
 
 from argparse import ArgumentParser, ArgumentTypeError
@@ -13,19 +13,19 @@ import numpy as np
 from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
-from boucle.before.dominos.engine import cells, model, reading, reading_plan, sheets
-from boucle.before.dominos.engine import run as engine
+from boucle.before.dominos.engine import cells, model, reading, reading_plan, table_reader
+from boucle.before.dominos.engine import run as dominos_run
 from boucle.before.dominos.engine.measures import Measure
 from boucle.before.dominos.engine.model import Model
 from boucle.before.dominos.engine.timeline import NEVER
-from boucle.before.dominos.management.recompute import shapes
-from boucle.foundation.core import sentences
+from boucle.before.dominos.management.recompute import serializers
+from boucle.foundation.core import errors
 
-Found = TypeVar("Found")
+Parsed = TypeVar("Parsed")
 
 HELP = "What fails when something is cut, how long after, for whom and why, from three CSV files."
-DAY = 24 * 60  # minutes after the last outage, by default
-LONGEST = 10 * 366 * DAY
+DAY_MINUTES = 24 * 60
+MAX_HORIZON_MINUTES = 10 * 366 * DAY_MINUTES
 COLUMNS = {
     "services": "id, name, kind, network, place, people, vulnerability, restart, tranche, vital",
     "dependencies": "service, supplier, gate, k, group, autonomy, autonomy_min, autonomy_max, failure, refill",
@@ -34,13 +34,13 @@ COLUMNS = {
 
 
 @dataclass(frozen=True)
-class Question:
-    """What was read: the territory, what is cut, and what may be changed."""
+class Inputs:
+    """The parsed territory, outages and measures."""
 
     town: Model
     plan: reading_plan.Plan
     measures: list[Measure]
-    problems: dict[str, list[sheets.Problem]]
+    problems: dict[str, list[table_reader.Problem]]
 
 
 def add_arguments(parser: ArgumentParser) -> None:
@@ -49,92 +49,101 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument(
         "--measures", type=Path, metavar="FILE", help="columns: measure, service, change, value, supplier, price"
     )
-    parser.add_argument("--hours", type=minutes, help="how long one looks; 24 hours after the last outage by default")
-    parser.add_argument("--draws", type=natural, default=0, metavar="N", help="draws of the autonomies (0)")
-    parser.add_argument("--seed", type=natural, default=0, metavar="N", help="of the draws (0)")
-    parser.add_argument("--rank", type=natural, default=0, metavar="N", help="the N services that cost most alone")
+    parser.add_argument(
+        "--hours", type=_parse_horizon, help="how long one looks; 24 hours after the last outage by default"
+    )
+    parser.add_argument("--draws", type=_parse_natural, default=0, metavar="N", help="draws of the autonomies (0)")
+    parser.add_argument("--seed", type=_parse_natural, default=0, metavar="N", help="of the draws (0)")
+    parser.add_argument(
+        "--rank", type=_parse_natural, default=0, metavar="N", help="the N services that cost most alone"
+    )
     parser.add_argument("--tornado", action="store_true", help="which autonomies matter most")
     parser.add_argument("--why", action="append", default=[], metavar="ID", help="the chain behind its first loss")
-    parser.add_argument("--workers", type=natural, default=1, metavar="N", help="processes; 0: one per processor (1)")
+    parser.add_argument(
+        "--workers", type=_parse_natural, default=1, metavar="N", help="processes; 0: one per processor (1)"
+    )
 
 
-def natural(text: str) -> int:
+def _parse_natural(text: str) -> int:
     if not (text.isascii() and text.isdigit() and len(text) < 10):
         raise ArgumentTypeError(_("“%(value)s” is not a whole number, 0 or more.") % {"value": text})
     return int(text)
 
 
-def minutes(text: str) -> int:
-    found = cells.hour(text) * 60
-    if not 1 <= found <= LONGEST:
+def _parse_horizon(text: str) -> int:
+    found = cells.parse_hour(text) * 60
+    if not 1 <= found <= MAX_HORIZON_MINUTES:
         raise ArgumentTypeError(_("“%(value)s” is no number of hours, from a minute to ten years.") % {"value": text})
     return round(found)
 
 
 def run(options: Mapping[str, Any]) -> dict[str, Any]:
-    """What is printed as JSON. Raises CommandError with a sentence for a file that cannot be read."""
-    question = read_question(options)
-    horizon = options["hours"] or find_usual_horizon(question.plan)
-    losses = engine.run(question.town, question.plan.outages, horizon)
+    """Return the JSON to print. Raises CommandError for an unreadable file."""
+    inputs = _load_inputs(options)
+    horizon = options["hours"] or _compute_default_horizon(inputs.plan)
+    losses = dominos_run.run(inputs.town, inputs.plan.outages, horizon)
     how = {"workers": options["workers"] or None}
-    found = shapes.shape_run(question.town, question.plan, losses)
+    found = serializers.serialize_run(inputs.town, inputs.plan, losses)
     found["set_aside"] = {
-        name: [shapes.shape_problem(problem) for problem in problems] for name, problems in question.problems.items()
+        name: [serializers.serialize_problem(problem) for problem in problems]
+        for name, problems in inputs.problems.items()
     }
     if options["measures"]:
-        found["measures"] = shapes.shape_measures(question.town, question.plan, horizon, question.measures)
+        found["measures"] = serializers.serialize_measures(inputs.town, inputs.plan, horizon, inputs.measures)
     if options["draws"]:
-        found["bands"] = shapes.shape_bands(
-            question.town, question.plan, horizon, options["draws"], options["seed"], how
+        found["bands"] = serializers.serialize_bands(
+            inputs.town, inputs.plan, horizon, options["draws"], options["seed"], how
         )
     if options["rank"]:
-        found["ranking"] = shapes.shape_ranking(question.town, horizon, options["rank"], how)
+        found["ranking"] = serializers.serialize_ranking(inputs.town, horizon, options["rank"], how)
     if options["tornado"]:
-        found["tornado"] = shapes.shape_tornado(question.town, question.plan, horizon)
+        found["tornado"] = serializers.serialize_tornado(inputs.town, inputs.plan, horizon)
     if options["why"]:
         found["why"] = {
-            one: shapes.shape_causes(question.town, question.plan, losses, find_row(question.town, one))
-            for one in options["why"]
+            service_id: serializers.serialize_causes(
+                inputs.town, inputs.plan, losses, _get_service_row(inputs.town, service_id)
+            )
+            for service_id in options["why"]
         }
     return found
 
 
-def read_question(options: Mapping[str, Any]) -> Question:
-    territory = open_input(
+def _load_inputs(options: Mapping[str, Any]) -> Inputs:
+    territory = _parse_file(
         options["services"],
-        lambda first: open_input(options["dependencies"], lambda second: reading.territory(first, second)),
+        lambda first: _parse_file(options["dependencies"], lambda second: reading.territory(first, second)),
     )
     problems = dict(territory.problems)
-    plan = open_input(options["schedule"], lambda file: reading_plan.schedule(file, territory.services))
+    plan = _parse_file(options["schedule"], lambda file: reading_plan.schedule(file, territory.services))
     problems["schedule"] = plan.problems
     measures: list[Measure] = []
     if path := options["measures"]:
-        measures, problems["measures"] = open_input(
+        measures, problems["measures"] = _parse_file(
             path, lambda file: reading_plan.read_measures(file, territory.services)
         )
-    return Question(model.compile(territory.services, territory.dependencies), plan, measures, problems)
+    return Inputs(model.compile(territory.services, territory.dependencies), plan, measures, problems)
 
 
-def open_input(path: Path, take: Callable[[BinaryIO], Found]) -> Found:
+def _parse_file(path: Path, parse: Callable[[BinaryIO], Parsed]) -> Parsed:
     try:
         with path.open("rb") as file:
-            return take(file)
+            return parse(file)
     except OSError as error:
-        sentence = _("“%(path)s” cannot be read: %(reason)s.")
-        raise CommandError(sentence % {"path": error.filename or path, "reason": error.strerror}) from None
-    except sentences.Refusal as refusal:
-        said = _(refusal.sentence) % refusal.values
-        raise CommandError(_("“%(path)s”: %(said)s") % {"path": path, "said": said}) from None
+        message = _("“%(path)s” cannot be read: %(reason)s.")
+        raise CommandError(message % {"path": error.filename or path, "reason": error.strerror}) from None
+    except errors.TranslatableError as parse_error:
+        reason = _(parse_error.message) % parse_error.values
+        raise CommandError(_("“%(path)s”: %(said)s") % {"path": path, "said": reason}) from None
 
 
-def find_usual_horizon(plan: reading_plan.Plan) -> int:
-    """A day after the last beginning or end of an outage, in minutes."""
+def _compute_default_horizon(plan: reading_plan.Plan) -> int:
+    """One day after the last outage starts or ends, in minutes."""
     ends = np.where(plan.outages.end == NEVER, plan.outages.start, plan.outages.end)
-    return int(ends.max(initial=0)) + DAY
+    return int(ends.max(initial=0)) + DAY_MINUTES
 
 
-def find_row(town: Model, one: str) -> int:
+def _get_service_row(town: Model, service_id: str) -> int:
     try:
-        return town.services.ids.index(one)
+        return town.services.ids.index(service_id)
     except ValueError:
-        raise CommandError(_("No service has the id “%(value)s”.") % {"value": one}) from None
+        raise CommandError(_("No service has the id “%(value)s”.") % {"value": service_id}) from None

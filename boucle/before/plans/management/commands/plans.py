@@ -1,4 +1,4 @@
-"""`boucle plans`: what an installation knows about emergency plans."""
+"""`boucle plans`: inspect the reference data for emergency plans."""
 
 from argparse import ArgumentParser
 from importlib import import_module
@@ -6,7 +6,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-SUBJECTS = ("regimes",)
+SUBCOMMANDS = ("regimes",)
 
 
 class Command(BaseCommand):
@@ -15,13 +15,13 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         subjects = parser.add_subparsers(dest="subject", required=True)
-        for name in SUBJECTS:
-            subject = find_subject(name)
+        for name in SUBCOMMANDS:
+            subject = _load_subcommand(name)
             subject.add_arguments(subjects.add_parser(name, help=subject.HELP))
 
     def handle(self, *args: Any, **options: Any) -> None:
-        find_subject(options["subject"]).run(options, self.stdout.write)
+        _load_subcommand(options["subject"]).run(options, self.stdout.write)
 
 
-def find_subject(name: str) -> Any:
+def _load_subcommand(name: str) -> Any:
     return import_module(f"boucle.before.plans.management.plans.{name}")

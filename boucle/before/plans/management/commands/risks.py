@@ -1,4 +1,4 @@
-"""`boucle risks import FILE --plan SLUG`: the risks of a plan's communes, from the national list of their country."""
+"""`boucle risks import FILE --plan SLUG`: import the risks of a plan's communes from the national register."""
 
 import json
 from pathlib import Path
@@ -7,12 +7,12 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.entries import lists as entries_lists
-from boucle.before.plans.entries import risks
+from boucle.before.plans.entries import queries as entries_queries
+from boucle.before.plans.entries import risk_import
 from boucle.before.plans.entries.importer import ImportReport
 from boucle.before.plans.models import Section
 from boucle.commons.opendata.enums import Outcome
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
 class Command(BaseCommand):
@@ -20,18 +20,22 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: CommandParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="import")
-        bring = verbs.add_parser("import", help="takes the rows of the plan's communes, says what became of each row")
-        bring.add_argument("file", type=Path, help="CSV of Géorisques, any usual encoding and delimiter")
-        bring.add_argument("--plan", required=True, metavar="SLUG", help="the plan, as in its address")
-        bring.add_argument("--section", default="", metavar="REFERENCE", help="default: the first that lists risks")
-        bring.add_argument("--dry-run", action="store_true", help="looks at every row, writes nothing")
-        bring.add_argument("--json", action="store_true", help="prints the report as JSON")
+        import_parser = verbs.add_parser(
+            "import", help="takes the rows of the plan's communes, says what became of each row"
+        )
+        import_parser.add_argument("file", type=Path, help="CSV of Géorisques, any usual encoding and delimiter")
+        import_parser.add_argument("--plan", required=True, metavar="SLUG", help="the plan, as in its address")
+        import_parser.add_argument(
+            "--section", default="", metavar="REFERENCE", help="default: the first that lists risks"
+        )
+        import_parser.add_argument("--dry-run", action="store_true", help="looks at every row, writes nothing")
+        import_parser.add_argument("--json", action="store_true", help="prints the report as JSON")
 
     def handle(self, *args: Any, **options: Any) -> None:
         try:
-            section = find_section(options["plan"], options["section"])
-            report = import_file(options["file"], section, options["dry_run"])
-        except NotPossible as error:
+            section = _get_section(options["plan"], options["section"])
+            report = _import_file(options["file"], section, options["dry_run"])
+        except NotAllowedError as error:
             raise CommandError(str(error)) from None
         self.print_json(report) if options["json"] else self.print_lines(report)
 
@@ -41,33 +45,33 @@ class Command(BaseCommand):
             {"row": row.line, "outcome": row.outcome.value, "title": row.title, "sentence": row.sentence}
             for row in report.rows
         ]
-        told = {"dry_run": report.is_trial, "total": len(rows), "counts": counts, "rows": rows}
-        self.stdout.write(json.dumps(told, ensure_ascii=False))
+        payload = {"dry_run": report.is_dry_run, "total": len(rows), "counts": counts, "rows": rows}
+        self.stdout.write(json.dumps(payload, ensure_ascii=False))
 
     def print_lines(self, report: ImportReport) -> None:
         for row in report.rows:
-            if row.outcome == Outcome.ASIDE:
+            if row.outcome == Outcome.SKIPPED:
                 self.stdout.write(f"{row.line}\t{row.title}\t{row.sentence}")
-        words = ", ".join(f"{outcome.label} {count}" for outcome, count in report.counts())
-        self.stdout.write(_("%(total)s rows: %(words)s.") % {"total": len(report.rows), "words": words})
+        summary = ", ".join(f"{outcome.label} {count}" for outcome, count in report.counts())
+        self.stdout.write(_("%(total)s rows: %(words)s.") % {"total": len(report.rows), "words": summary})
 
 
-def find_section(slug: str, reference: str) -> Section:
-    plan = entries_lists.find_plan(slug)
+def _get_section(slug: str, reference: str) -> Section:
+    plan = entries_queries.find_plan(slug)
     if plan is None:
         raise CommandError(_("No plan has the address “%(slug)s”.") % {"slug": slug})
     if not reference:
-        return risks.find_risk_section(plan)
+        return risk_import.get_risk_section(plan)
     section = plan.sections.select_related("plan__territory").filter(contribution__reference=reference).first()
     if section is None:
         raise CommandError(_("The plan has no section “%(reference)s”.") % {"reference": reference})
     return section
 
 
-def import_file(path: Path, section: Section, is_trial: bool) -> ImportReport:
+def _import_file(path: Path, section: Section, is_trial: bool) -> ImportReport:
     try:
         with path.open("rb") as file:
-            return risks.import_risks(section=section, user=None, file=file, is_trial=is_trial)
+            return risk_import.import_risks(section=section, user=None, file=file, is_trial=is_trial)
     except OSError as error:
         raise CommandError(
             _("%(file)s cannot be read: %(why)s.") % {"file": error.filename, "why": error.strerror}

@@ -1,1 +1,1 @@
-"""Subjects of `boucle plans`: each has a HELP, adds its arguments and runs."""
+"""Subcommands of `boucle plans`; each module defines HELP, add_arguments and run."""

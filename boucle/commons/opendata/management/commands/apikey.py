@@ -1,4 +1,4 @@
-"""`boucle apikey create NAME`: makes the key of a program, shown once. `boucle apikey revoke NAME` ends it."""
+"""`boucle apikey create|revoke|list`: manage API keys. A secret is printed only once."""
 
 from typing import Any
 
@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.opendata import actions, rules
 from boucle.commons.opendata.models import ApiKey
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 
 
 class Command(BaseCommand):
@@ -26,12 +26,12 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         try:
             getattr(self, options["verb"])(options)
-        except rules.Refused as error:
+        except rules.ImportRefusedError as error:
             raise CommandError(str(error)) from None
 
     def create(self, options: dict[str, Any]) -> None:
         code = options["territory"]
-        territory = territories.by_code(code) or territories.by_slug(code) if code else None
+        territory = territories_queries.find_by_code(code) or territories_queries.find_by_slug(code) if code else None
         if code and territory is None:
             raise CommandError(_("No territory has the code “%(code)s”.") % {"code": code})
         self.stdout.write(actions.create_key(name=options["name"], territory=territory, per_hour=options["per_hour"]))

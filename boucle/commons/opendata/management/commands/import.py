@@ -1,4 +1,4 @@
-"""`boucle import FILE --territory CODE --situation NAME`: takes a file in, says of every row what became of it."""
+"""`boucle import FILE --territory CODE --situation NAME`: import a file and report on its rows."""
 
 import json
 from pathlib import Path
@@ -13,11 +13,11 @@ from boucle.commons.opendata import actions, queries, rules
 from boucle.commons.opendata.enums import Outcome
 from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.accounts.models import User
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
-KIND = "initiative"
+DEFAULT_KIND = "initiative"
 
 
 class Command(BaseCommand):
@@ -27,7 +27,7 @@ class Command(BaseCommand):
         parser.add_argument("file", type=Path, help="xlsx, xls, ods, CSV, GeoJSON, KML or a JSON list")
         parser.add_argument("--territory", required=True, metavar="CODE", help="code or slug of the territory")
         parser.add_argument("--situation", default="", metavar="NAME", help="name or slug; left out: none")
-        parser.add_argument("--kind", default=KIND, help="kind of contribution")
+        parser.add_argument("--kind", default=DEFAULT_KIND, help="kind of contribution")
         parser.add_argument(
             "--sheet", default="", metavar="NAME", help="of a workbook; default: the one that is a list"
         )
@@ -51,29 +51,29 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         try:
-            run = read(options)
-        except rules.Refused as error:
+            run = _create_run(options)
+        except rules.ImportRefusedError as error:
             raise CommandError(str(error)) from None
-        (actions.try_run if options["dry_run"] else actions.go)(run=run)
-        while actions.take_batch(run_id=run.pk, limit=200):
+        (actions.start_dry_run if options["dry_run"] else actions.start_import)(run=run)
+        while actions.process_batch(run_id=run.pk, limit=200):
             if options["verbosity"] > 1:
-                self.stderr.write(f"{run.total - queries.counts(run)['waiting']} / {run.total}")
+                self.stderr.write(f"{run.total - queries.count_outcomes(run)['waiting']} / {run.total}")
         run.refresh_from_db(fields=["stage"])
         self.print_json(run) if options["json"] else self.print_lines(run)
         if options["dry_run"]:
-            actions.drop_run(run=run)
+            actions.delete_run(run=run)
 
     def print_json(self, run: ImportRun) -> None:
-        """One object; its rows are written one by one, whatever their number."""
+        """Print one JSON object, streaming its rows."""
         head = {
             "file": run.file_name,
             "total": run.total,
-            "counts": counted(run),
+            "counts": _count_processed(run),
             "columns": run.mapping,
-            "notes": queries.say_notes(run),
+            "notes": queries.format_notes(run),
         }
         self.stdout.write(json.dumps(head, ensure_ascii=False)[:-1] + ', "rows": [', ending="")
-        for place, row in enumerate(queries.report(run)):
+        for index, row in enumerate(queries.iter_report_rows(run)):
             line = {
                 "row": row.number,
                 "outcome": row.outcome,
@@ -81,26 +81,26 @@ class Command(BaseCommand):
                 "sentence": row.sentence,
                 "reference": row.contribution.reference if row.contribution else None,
             }
-            self.stdout.write(("," if place else "") + "\n" + orjson.dumps(line).decode(), ending="")
+            self.stdout.write(("," if index else "") + "\n" + orjson.dumps(line).decode(), ending="")
         self.stdout.write("\n]}")
 
     def print_lines(self, run: ImportRun) -> None:
-        for note in queries.say_notes(run):
+        for note in queries.format_notes(run):
             self.stdout.write(note)
-        for row in queries.report(run):
-            if row.outcome == Outcome.ASIDE or (row.has_personal_data and row.sentence):
+        for row in queries.iter_report_rows(run):
+            if row.outcome == Outcome.SKIPPED or (row.has_personal_data and row.sentence):
                 self.stdout.write(f"{row.number}\t{row.title}\t{row.sentence}")
-        words = ", ".join(f"{Outcome(name).label} {count}" for name, count in counted(run).items())
-        self.stdout.write(_("%(total)s rows: %(words)s.") % {"total": run.total, "words": words})
+        summary = ", ".join(f"{Outcome(name).label} {count}" for name, count in _count_processed(run).items())
+        self.stdout.write(_("%(total)s rows: %(words)s.") % {"total": run.total, "words": summary})
 
 
-def read(options: dict[str, Any]) -> ImportRun:
-    territory = territory_of(options["territory"])
-    if options["kind"] not in {kind.code for kind in queries.importable_kinds()}:
+def _create_run(options: dict[str, Any]) -> ImportRun:
+    territory = _resolve_territory(options["territory"])
+    if options["kind"] not in {kind.code for kind in queries.list_importable_kinds()}:
         raise CommandError(_("The kind “%(kind)s” is not known.") % {"kind": options["kind"]})
-    chosen = mapping_of(options["mapping"])
-    user = user_of(options["user"], territory)
-    choices = actions.Choices(
+    chosen = _load_mapping(options["mapping"])
+    user = _resolve_user(options["user"], territory)
+    choices = actions.ImportChoices(
         columns=chosen.get("columns", {}),
         themes=chosen.get("themes", {}),
         places=chosen.get("places", {}),
@@ -112,11 +112,11 @@ def read(options: dict[str, Any]) -> ImportRun:
     )
     try:
         with options["file"].open("rb") as file:
-            return actions.read_file(
+            return actions.create_run(
                 file=file,
                 name=options["file"].name,
                 territory=territory,
-                situation=situation_of(options["situation"], territory),
+                situation=_resolve_situation(options["situation"], territory),
                 kind=options["kind"],
                 user=user,
                 choices=choices,
@@ -128,17 +128,17 @@ def read(options: dict[str, Any]) -> ImportRun:
         ) from None
 
 
-def territory_of(code: str) -> Territory:
+def _resolve_territory(code: str) -> Territory:
     territory = Territory.objects.filter(Q(code=code) | Q(slug=code)).order_by("id").first()
     if territory is None:
         raise CommandError(_("No territory has the code “%(code)s”.") % {"code": code})
     return territory
 
 
-def situation_of(name: str, territory: Territory) -> Situation | None:
+def _resolve_situation(name: str, territory: Territory) -> Situation | None:
     if not name:
         return None
-    for situation in situations.active(territory):
+    for situation in situations_queries.list_active_situations(territory):
         if name in (situation.name, situation.slug):
             return situation
     raise CommandError(
@@ -146,12 +146,13 @@ def situation_of(name: str, territory: Territory) -> Situation | None:
         % {
             "territory": territory.name,
             "name": name,
-            "known": ", ".join(situation.name for situation in situations.active(territory)) or "–",
+            "known": ", ".join(situation.name for situation in situations_queries.list_active_situations(territory))
+            or "–",
         }
     )
 
 
-def user_of(email: str, territory: Territory) -> User | None:
+def _resolve_user(email: str, territory: Territory) -> User | None:
     if not email:
         return None
     user = User.objects.filter(email=email.lower()).first()
@@ -160,7 +161,7 @@ def user_of(email: str, territory: Territory) -> User | None:
     return user
 
 
-def mapping_of(path: Path | None) -> dict[str, Any]:
+def _load_mapping(path: Path | None) -> dict[str, Any]:
     if path is None:
         return {}
     try:
@@ -172,5 +173,5 @@ def mapping_of(path: Path | None) -> dict[str, Any]:
     return chosen
 
 
-def counted(run: ImportRun) -> dict[str, int]:
-    return {name: count for name, count in queries.counts(run).items() if name != "waiting"}
+def _count_processed(run: ImportRun) -> dict[str, int]:
+    return {name: count for name, count in queries.count_outcomes(run).items() if name != "waiting"}

@@ -1,13 +1,13 @@
-"""boucle reindex"""
+"""`boucle reindex`: rebuild the search index."""
 
 from typing import Any
 
 from django.core.management.base import BaseCommand
 from django.utils.translation import ngettext
 
-from boucle.commons.search.indexing import rebuild
+from boucle.commons.search.indexing.actions import rebuild
 
-STEP = 20_000
+PROGRESS_STEP = 20_000
 
 
 class Command(BaseCommand):
@@ -18,5 +18,5 @@ class Command(BaseCommand):
         self.stdout.write(ngettext("%(count)d fiche indexed.", "%(count)d fiches indexed.", count) % {"count": count})
 
     def progress(self, done: int, total: int) -> None:
-        if done % STEP == 0:
+        if done % PROGRESS_STEP == 0:
             self.stderr.write(f"{done} / {total}")

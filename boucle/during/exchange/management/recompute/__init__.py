@@ -1,1 +1,1 @@
-"""What `boucle recompute` gives again."""
+"""Subcommands of `boucle recompute`."""

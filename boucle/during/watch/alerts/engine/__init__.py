@@ -1,1 +1,1 @@
-"""Plain computation on alerts: their words in each language, their area, the file for other programs. No Django."""
+"""Pure computation on alerts: translated phrases, areas, texts to paste and CAP XML. No Django."""

@@ -1,1 +1,1 @@
-"""One shift hands over to the next, on one page."""
+"""Shift handover."""

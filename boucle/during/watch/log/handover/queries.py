@@ -1,4 +1,4 @@
-"""What a shift leaves to the next one: read in one minute, the most pressing first."""
+"""What one shift leaves to the next, most pressing first."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -9,26 +9,25 @@ from django.db.models import Exists, F, OuterRef, QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.during.watch.enums import STAY_OPEN, EntryKind, Priority
+from boucle.during.watch.enums import OPEN_ENTRY_KINDS, EntryKind, Priority
 from boucle.during.watch.models import LogEntry, Room, Seat, Tick
 from boucle.during.watch.open_items.queries import ItemGroup, list_open_items
-from boucle.foundation.core import clock
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import clock, text
 
-LAST_HOURS = timedelta(hours=6)  # an urgent line that is older is known, or open
+URGENT_WINDOW = timedelta(hours=6)  # older urgent entries are already known, or still listed as open
 
 
 @dataclass(frozen=True)
-class Asked:
-    """A line, and the roles that have still to tick it."""
+class PendingTick:
+    """A log entry and the roles that have yet to tick it."""
 
     line: LogEntry
     roles: list[str]
 
 
 @dataclass(frozen=True)
-class Place:
-    """A role of the room. Several may fill it; `left`: the last who did, where nobody does now."""
+class RoleSeats:
+    """A role and its current seats. If it is vacant, `last_seat` is the most recent one."""
 
     role: str
     seats: list[Seat]
@@ -40,19 +39,19 @@ class Handover:
     decisions: list[LogEntry]
     promises: list[LogEntry]
     questions: list[LogEntry]
-    asked: list[Asked]
+    asked: list[PendingTick]
     urgent: list[LogEntry]
-    groups: list[ItemGroup]  # everything else that is open
+    groups: list[ItemGroup]  # all other open items
     now: datetime
 
     @property
     def count(self) -> int:
-        """Of what is open. An urgent line is news."""
-        return sum(number for number, _words in self.tally)
+        """Number of open items; urgent entries are not counted."""
+        return sum(number for number, _label in self.tally)
 
     @property
     def tally(self) -> list[tuple[int, str]]:
-        """What is open, by sort, in words; sorts of which nothing is open are left out."""
+        """(count, label) for each kind that has open items."""
         ticks = len(self.asked)
         counts = [
             (len(self.decisions), ngettext("%(count)s decision", "%(count)s decisions", len(self.decisions))),
@@ -60,63 +59,62 @@ class Handover:
             (len(self.questions), ngettext("%(count)s question", "%(count)s questions", len(self.questions))),
             (ticks, ngettext("%(count)s line to tick", "%(count)s lines to tick", ticks)),
         ]
-        entries = [(count, words % {"count": count}) for count, words in counts if count]
+        entries = [(count, label % {"count": count}) for count, label in counts if count]
         return entries + [(group.count, f"{group.label.lower()} ({group.count})") for group in self.groups]
 
     @property
     def summary(self) -> str:
-        """`2 decisions, 1 question`."""
-        return ", ".join(words for _count, words in self.tally) or _("nothing")
+        """For example `2 decisions, 1 question`."""
+        return ", ".join(label for _count, label in self.tally) or _("nothing")
 
 
-def read_handover(room: Room) -> Handover:
+def load_handover(room: Room) -> Handover:
     now = clock.now()
-    lines = list(select_open_lines(room))
-    by_kind = {kind: [line for line in lines if line.kind == kind] for kind in STAY_OPEN}
+    lines = list(select_open_entries(room))
+    by_kind = {kind: [entry for entry in lines if entry.kind == kind] for kind in OPEN_ENTRY_KINDS}
     return Handover(
         decisions=by_kind[EntryKind.DECISION],
         promises=by_kind[EntryKind.PROMISE],
         questions=by_kind[EntryKind.QUESTION],
-        asked=list_asked(room),
-        urgent=list_urgent(room, now, but=lines),
+        asked=_list_pending_ticks(room),
+        urgent=_list_recent_urgent(room, now, exclude=lines),
         groups=[group for group in list_open_items(situation=room.situation, limit=10) if group.kind != "log_entry"],
         now=now,
     )
 
 
-def select_open_lines(room: Room) -> QuerySet[LogEntry]:
-    """What no line settles; a line that was struck out settles nothing. By when they are due, then the oldest."""
+def select_open_entries(room: Room) -> QuerySet[LogEntry]:
+    """Return unsettled entries by priority, due date, then age. A struck-out entry settles nothing."""
     settled = LogEntry.objects.filter(settles=OuterRef("pk"), strike=None)
-    lines = room.entries.filter(~Exists(settled), kind__in=STAY_OPEN, strike=None)
+    lines = room.entries.filter(~Exists(settled), kind__in=OPEN_ENTRY_KINDS, strike=None)
     return lines.order_by("-priority", F("due_at").asc(nulls_last=True), "number")
 
 
-def list_asked(room: Room) -> list[Asked]:
-    """In the order of the log."""
+def _list_pending_ticks(room: Room) -> list[PendingTick]:
     found = []
     asked = room.entries.filter(strike=None).exclude(asked_roles=[])
     ticked = set(Tick.objects.filter(entry__in=asked).order_by().values_list("entry", "role"))
-    for line in asked.order_by("number"):
-        roles = [role for role in line.asked_roles if (line.pk, role) not in ticked]
+    for entry in asked.order_by("number"):
+        roles = [role for role in entry.asked_roles if (entry.pk, role) not in ticked]
         if roles:
-            found.append(Asked(line, roles))
+            found.append(PendingTick(entry, roles))
     return found
 
 
-def list_urgent(room: Room, now: datetime, *, but: Iterable[LogEntry] = ()) -> list[LogEntry]:
-    """Of the last hours, the latest first; without those that stand elsewhere on the page."""
-    lines = room.entries.filter(priority=Priority.URGENT, happened_at__gte=now - LAST_HOURS, strike=None)
-    return list(lines.exclude(pk__in=[line.pk for line in but]).order_by("-happened_at", "-number"))
+def _list_recent_urgent(room: Room, now: datetime, *, exclude: Iterable[LogEntry] = ()) -> list[LogEntry]:
+    """Return recent urgent entries, newest first, except those in `exclude`."""
+    lines = room.entries.filter(priority=Priority.URGENT, happened_at__gte=now - URGENT_WINDOW, strike=None)
+    return list(lines.exclude(pk__in=[entry.pk for entry in exclude]).order_by("-happened_at", "-number"))
 
 
-def list_places(room: Room) -> list[Place]:
-    """Who sits where, by role; roles that nobody fills now come last."""
+def list_role_seats(room: Room) -> list[RoleSeats]:
+    """Return the seats by role, vacant roles last."""
     seats: defaultdict[str, list[Seat]] = defaultdict(list)
     for seat in room.seats.select_related("user").order_by("since", "id"):
         seats[seat.role].append(seat)
     places = []
     for role in seats:
-        there = [seat for seat in seats[role] if seat.until is None]
-        left = None if there else max(seats[role], key=lambda seat: (seat.until, seat.pk))
-        places.append(Place(role, there, left))
-    return sorted(places, key=lambda place: (not place.seats, texts.fold(place.role)))
+        current = [seat for seat in seats[role] if seat.until is None]
+        last_seat = None if current else max(seats[role], key=lambda seat: (seat.until, seat.pk))
+        places.append(RoleSeats(role, current, last_seat))
+    return sorted(places, key=lambda place: (not place.seats, text.fold(place.role)))

@@ -1,4 +1,4 @@
-"""The page on which two shifts hand over."""
+"""The shift handover page."""
 
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
@@ -6,25 +6,29 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from boucle.during.watch.log.handover import actions, queries
-from boucle.during.watch.views import Inside, enter_room, for_members, render_room
-from boucle.foundation.lifecycle.views import attempts
+from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.lifecycle.views import form_actions
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_members
-def show_handover(request: HttpRequest, number: int) -> HttpResponseBase:
-    """What is open, who sits where, and a button for each place: I take over."""
-    inside = enter_room(request, number)
+@room_view
+def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show open items and who holds each role, and take over a role."""
+    inside = get_room_context(request, number)
     if request.method == "POST":
-        take_place(request, inside)
+        _handle_takeover(request, inside)
         return redirect("watch:handover", number)
-    places = queries.list_places(inside.room)
-    context = {"handover": queries.read_handover(inside.room), "places": places}
+    places = queries.list_role_seats(inside.room)
+    context = {"handover": queries.load_handover(inside.room), "places": places}
     return render_room(request, inside, "watch/handover/handover.html", context)
 
 
-def take_place(request: HttpRequest, inside: Inside) -> None:
-    role, typed = request.POST.get("place", ""), request.POST.get("seat", "")
-    seat = inside.room.seats.filter(pk=typed).first() if typed.isascii() and typed.isdigit() else None
-    done = _("The place is yours, and the log says so.")
-    attempts.act(request, done, lambda: actions.take_over(room=inside.room, user=inside.user, role=role, seat=seat))
+def _handle_takeover(request: HttpRequest, inside: RoomContext) -> None:
+    role, seat_id = request.POST.get("place", ""), request.POST.get("seat", "")
+    seat = inside.room.seats.filter(pk=seat_id).first() if seat_id.isascii() and seat_id.isdigit() else None
+    success_message = _("The place is yours, and the log says so.")
+    form_actions.run_with_message(
+        request,
+        success_message,
+        lambda: actions.take_over_role(room=inside.room, user=inside.user, role=role, seat=seat),
+    )

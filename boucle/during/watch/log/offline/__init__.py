@@ -1,1 +1,1 @@
-"""The log on a device without a network: lines are kept there, and leave later by themselves or in a file."""
+"""Offline logging: entries are queued on the device, then synced automatically or imported from a file."""

@@ -1,4 +1,4 @@
-"""What the browser asks for to keep the log of a room, and the page by which a file of lines comes back."""
+"""Offline log views: the service worker, the session check and the file import."""
 
 import io
 from functools import lru_cache
@@ -12,70 +12,79 @@ from django.utils.translation import ngettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.during.watch.log.offline import files, keys
-from boucle.during.watch.log.offline.files import Brought
-from boucle.during.watch.views import Inside, enter_room, for_members, render_room
+from boucle.during.watch.log.offline import actions, keys
+from boucle.during.watch.log.offline.actions import RowResult
+from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import NotPossible
+from boucle.foundation.lifecycle.rules import NotAllowedError
 
-WORKER = Path(__file__).parents[2] / "static" / "watch" / "offline_worker.js"
+SERVICE_WORKER_PATH = Path(__file__).parents[2] / "static" / "watch" / "offline_worker.js"
 
 
 @require_safe
-def serve_room_worker(request: HttpRequest) -> HttpResponseBase:
-    """The script stands under /room/: a browser lets it answer for these pages, and for no others."""
-    response = HttpResponse(read_room_worker(), content_type="text/javascript; charset=utf-8")
+def serve_service_worker(request: HttpRequest) -> HttpResponseBase:
+    """Serve the offline service worker. It lives under /room/, which limits its scope to those pages."""
+    response = HttpResponse(_load_service_worker(), content_type="text/javascript; charset=utf-8")
     patch_cache_control(response, no_cache=True)
     return response
 
 
 @lru_cache(maxsize=1)
-def read_room_worker() -> bytes:
-    return WORKER.read_bytes()
+def _load_service_worker() -> bytes:
+    return SERVICE_WORKER_PATH.read_bytes()
 
 
 @require_safe
 @never_cache
-def tell_reader(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Who is signed in at this moment, by a mark that names nobody; the token of their forms; the server's hour.
+def session_status(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Return the signed-in user's opaque identifier, a CSRF token and the server time.
 
-    A page that was read without a network, or before somebody else signed in, learns by it how to send its lines."""
+    A page loaded offline, or before another user signed in, needs them to sync its entries.
+    """
     if not request.user.is_authenticated:
         return JsonResponse({}, status=401)
-    inside = enter_room(request, number)
+    inside = get_room_context(request, number)
     now = round(clock.now().timestamp() * 1000)
-    return JsonResponse({"reader": keys.find_reader(inside.user), "token": get_token(request), "now": now})
+    return JsonResponse({"reader": keys.compute_user_fingerprint(inside.user), "token": get_token(request), "now": now})
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@for_members
-def bring_lines(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Lines that could not leave a device come by a file, from any other one."""
-    inside = enter_room(request, number)
-    refusal, brought = "", None
+@room_view
+def import_entries(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Import log entries from a file when their device cannot sync them."""
+    inside = get_room_context(request, number)
+    error_message, results = "", None
     if request.method == "POST":
         try:
-            brought = read_upload(request, inside)
-        except NotPossible as error:
-            refusal = str(error)
-    refused = [one for one in brought or [] if one.refusal]
-    context = {"refusal": refusal, "summary": count_brought(brought) if brought else "", "refused": refused}
-    return render_room(request, inside, "watch/offline/bring.html", context, status=422 if refusal else 200)
+            results = _import_upload(request, inside)
+        except NotAllowedError as error:
+            error_message = str(error)
+    rejected = [result for result in results or [] if result.refusal]
+    context = {
+        "refusal": error_message,
+        "summary": _format_import_summary(results) if results else "",
+        "refused": rejected,
+    }
+    return render_room(request, inside, "watch/offline/bring.html", context, status=422 if error_message else 200)
 
 
-def read_upload(request: HttpRequest, inside: Inside) -> list[Brought]:
+def _import_upload(request: HttpRequest, inside: RoomContext) -> list[RowResult]:
     upload = request.FILES.get("file")
     if upload is None:
-        raise NotPossible(_("Choose a file first."))
+        raise NotAllowedError(_("Choose a file first."))
     content = io.BytesIO(upload.read())
-    return files.bring_file(room=inside.room, file=content, name=upload.name or "", user=inside.user, role=inside.role)
+    return actions.import_entries(
+        room=inside.room, file=content, name=upload.name or "", user=inside.user, role=inside.role
+    )
 
 
-def count_brought(brought: list[Brought]) -> str:
-    """`10 lines written; 2 were there already.`"""
-    new = sum(one.number is not None and not one.was_there for one in brought)
-    there = sum(one.was_there for one in brought)
-    said = [ngettext("%(count)d line written", "%(count)d lines written", new) % {"count": new}]
-    if there:
-        said.append(ngettext("%(count)d was there already", "%(count)d were there already", there) % {"count": there})
-    return "; ".join(said)
+def _format_import_summary(results: list[RowResult]) -> str:
+    """For example `10 lines written; 2 were there already`."""
+    new = sum(result.number is not None and not result.is_duplicate for result in results)
+    duplicates = sum(result.is_duplicate for result in results)
+    parts = [ngettext("%(count)d line written", "%(count)d lines written", new) % {"count": new}]
+    if duplicates:
+        parts.append(
+            ngettext("%(count)d was there already", "%(count)d were there already", duplicates) % {"count": duplicates}
+        )
+    return "; ".join(parts)

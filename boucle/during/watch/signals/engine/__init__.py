@@ -1,1 +1,1 @@
-"""Which messages say the same thing, among many thousands: their telling words, how alike they are, who copies whom."""
+"""Incremental clustering of messages: feature extraction, similarity and duplicate detection."""

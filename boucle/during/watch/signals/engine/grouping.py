@@ -1,79 +1,83 @@
-"""Finds, for one message after another, the signal that says the same thing."""
+"""Match each incoming message to the most similar signal."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
-from boucle.during.watch.signals.engine.likeness import SAME, Rarity, is_copy, measure_likeness
-from boucle.during.watch.signals.engine.words import Sense
+from boucle.during.watch.signals.engine.similarity import MERGE_THRESHOLD, IdfWeights, compute_similarity, is_duplicate
+from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 
-COMMON = 100  # signals: a word that more of them have tells nothing apart
-LOOKED_AT = 8  # signals that share the most, compared message by message
-KEPT = 8  # messages of a signal that others are compared with: the first that copy none
+MAX_TOKEN_FREQUENCY = 100  # a token in more signals than this does not discriminate
+MAX_CANDIDATES = 8  # signals compared message by message
+MAX_MEMBERS = 8  # first non-duplicate messages of a signal, used for comparison
 
 
 class Member(NamedTuple):
     message: int
-    sense: Sense
+    features: TextFeatures
 
 
-class Found(NamedTuple):
-    """`copied`: the message whose words are repeated."""
+class SignalMatch(NamedTuple):
+    """`duplicate_of` is the id of the message that is repeated, if any."""
 
     signal: int
     score: float
-    copied: int | None
+    duplicate_of: int | None
 
 
-class Signals:
-    """`count`: how many there are in the room; `having`: of how many a word is; `holders`: which ones, for rare words.
-    Signals and messages are any numbers, those of a table or others."""
+class SignalIndex:
+    """In-memory index of a room's `count` signals; signal and message ids are arbitrary integers.
 
-    def __init__(self, count: int, having: Mapping[str, int], holders: Mapping[str, Iterable[int]]) -> None:
-        self.having = defaultdict(int, having)
-        self.holders = defaultdict(set, {word: set(signals) for word, signals in holders.items()})
-        self.rarity = Rarity(count, self.having)
+    It holds the number of signals that contain each token and, for rare tokens, which ones.
+    """
+
+    def __init__(self, count: int, frequencies: Mapping[str, int], postings: Mapping[str, Iterable[int]]) -> None:
+        self.frequencies = defaultdict(int, frequencies)
+        self.postings = defaultdict(set, {word: set(signals) for word, signals in postings.items()})
+        self.idf = IdfWeights(count, self.frequencies)
         self.denied: set[int] = set()
         self.members: dict[int, list[Member]] = defaultdict(list)
 
-    def list_likely(self, sense: Sense) -> list[int]:
-        """Those that share the most with a message."""
+    def list_candidates(self, features: TextFeatures) -> list[int]:
+        """Return the signals that share the most token weight with a message."""
         shared: dict[int, float] = defaultdict(float)
-        for word in sense.words:
-            signals = self.holders.get(word, ())
-            if len(signals) <= COMMON:
-                weight = self.rarity.weigh(word)
+        for word in features.tokens:
+            signals = self.postings.get(word, ())
+            if len(signals) <= MAX_TOKEN_FREQUENCY:
+                weight = self.idf.compute_weight(word)
                 for signal in signals:
                     shared[signal] += weight
-        return sorted(shared, key=lambda signal: (-shared[signal], signal))[:LOOKED_AT]
+        return sorted(shared, key=lambda signal: (-shared[signal], signal))[:MAX_CANDIDATES]
 
-    def find(self, sense: Sense) -> Found | None:
-        """The signal that a message belongs to; None: it says something new."""
-        found = self.rank(sense, SAME)
+    def find_match(self, features: TextFeatures) -> SignalMatch | None:
+        """Return the signal a message belongs to, or None if it is new."""
+        found = self.rank_matches(features, MERGE_THRESHOLD)
         return found[0] if found else None
 
-    def rank(self, sense: Sense, least: float) -> list[Found]:
-        """Signals that say much the same, the closest first."""
+    def rank_matches(self, features: TextFeatures, least: float) -> list[SignalMatch]:
+        """Return the signals that score at least `threshold`, best first."""
         ranked = []
-        for signal in self.list_likely(sense):
+        for signal in self.list_candidates(features):
             members = self.members[signal]
-            score = max((self._compare(sense, member.sense, signal) for member in members), default=0.0)
+            score = max((self._compare(features, member.features, signal) for member in members), default=0.0)
             if score >= least:
-                copied = next((member.message for member in members if is_copy(sense, member.sense)), None)
-                ranked.append(Found(signal, score, copied))
+                duplicate_of = next(
+                    (member.message for member in members if is_duplicate(features, member.features)), None
+                )
+                ranked.append(SignalMatch(signal, score, duplicate_of))
         return sorted(ranked, key=lambda found: (-found.score, found.signal))
 
-    def _compare(self, sense: Sense, other: Sense, signal: int) -> float:
+    def _compare(self, features: TextFeatures, other: TextFeatures, signal: int) -> float:
         if signal in self.denied:  # nobody is being rescued there, and whatever contradicts a denial must reach it
-            sense, other = replace(sense, is_urgent=False), replace(other, is_urgent=False)
-        return measure_likeness(sense, other, self.rarity)
+            features, other = replace(features, is_urgent=False), replace(other, is_urgent=False)
+        return compute_similarity(features, other, self.idf)
 
-    def add(self, signal: int, message: int, sense: Sense, *, is_copy: bool = False) -> None:
-        if not is_copy and len(self.members[signal]) < KEPT:
-            self.members[signal].append(Member(message, sense))
-        for word in sense.words:
-            holders = self.holders[word]
-            if signal not in holders:
-                holders.add(signal)
-                self.having[word] += 1
+    def add(self, signal: int, message: int, features: TextFeatures, *, is_copy: bool = False) -> None:
+        if not is_copy and len(self.members[signal]) < MAX_MEMBERS:
+            self.members[signal].append(Member(message, features))
+        for word in features.tokens:
+            postings = self.postings[word]
+            if signal not in postings:
+                postings.add(signal)
+                self.frequencies[word] += 1

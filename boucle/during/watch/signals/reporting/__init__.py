@@ -1,1 +1,1 @@
-"""What residents report: a form without an account, and the private page by which they follow what became of it."""
+"""Residents' reports: a form that needs no account, and a private page to follow the outcome."""

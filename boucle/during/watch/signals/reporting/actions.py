@@ -1,4 +1,4 @@
-"""A report comes in, is corrected, taken back or erased; its message in the room follows."""
+"""Submit, correct, withdraw and erase residents' reports, keeping their messages in the room in step."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -9,72 +9,77 @@ from django.db import transaction
 from django.db.models import F, Q
 from django.utils.translation import gettext as _
 
-from boucle.during.watch import actions as rooms
+from boucle.during.watch import actions
+from boucle.during.watch.classification import classifier
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import Message, Observation, Signal
-from boucle.during.watch.reading import first
-from boucle.during.watch.signals import arriving, belonging, queue
-from boucle.foundation.accounts import queries as accounts
+from boucle.during.watch.signals import queue
+from boucle.during.watch.signals.actions import ingest, membership
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
-from boucle.foundation.core.pictures import Picture
-from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.core.images import EncodedImage
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
-from boucle.foundation.lifecycle.actions.contact import KEPT_AFTER_SITUATION
+from boucle.foundation.lifecycle.actions.contact import RETENTION_AFTER_SITUATION
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Transition
-from boucle.foundation.messages import actions as messages
-from boucle.foundation.situations import queries as situations
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-ACCEPTED_AFTER_CLOSING = timedelta(days=2)  # from a form that was opened before
+ACCEPTED_AFTER_CLOSING = timedelta(days=2)  # for forms opened before the situation closed
 
 
-def take_observation(
+def submit_observation(
     *,
     territory: Territory,
     content: dict[str, Any],
-    photo: Picture | None,
-    contact: lifecycle.ContactDetails,
+    photo: EncodedImage | None,
+    contact: lifecycle_actions.ContactDetails,
     author: str,
     user: User | None = None,
     form_key: UUID | None = None,
     follow: Callable[[str], str],
     home: Territory | None = None,
     is_urgent: bool = False,
-) -> lifecycle.Proposed:
-    """`author`: by which the same voice is known again, when no telephone nor address was left. `follow`: the path of
-    the private page for a secret. `home`: where the form was opened. Raises NotPossible when no room can take it."""
+) -> lifecycle_actions.ProposalResult:
+    """Store a report and send it to the crisis room. Raises NotAllowedError if no room can take it.
+
+    `author` identifies a repeat author who left no phone or email. `follow` builds the private page's path from a
+    secret. `home` is the territory where the form was opened.
+    """
     situation = find_receiving_situation(territory, home or territory)
     if situation is None:
-        raise rules.NotPossible(_("Nobody follows reports here at the moment. In danger, call 112."))
+        raise rules.NotAllowedError(_("Nobody follows reports here at the moment. In danger, call 112."))
     with transaction.atomic():
-        made = lifecycle.propose(
+        proposed = lifecycle_actions.propose(
             kind="observation",
             territory=territory,
-            content={**content, "topic": first.classify_texts([content["text"]])[0].topic},
-            by=rules.By(user=user),
+            content={**content, "topic": classifier.classify_texts([content["text"]])[0].topic},
+            by=rules.Principal(user=user),
             situation=None if situation.is_closed else situation,
             contact=contact,
             form_key=form_key,
         )
-        if made.is_new:
+        if proposed.is_new:
             if photo is not None:
-                Observation.objects.filter(pk=made.contribution.pk).update(photo=photo.image)
-            tell_room(
-                made.contribution, situation, author=contact.phone or contact.email or author, is_urgent=is_urgent
+                Observation.objects.filter(pk=proposed.contribution.pk).update(photo=photo.image)
+            _ingest_observation(
+                proposed.contribution, situation, author=contact.phone or contact.email or author, is_urgent=is_urgent
             )
-    if made.is_new and contact.email:
-        messages.send_receipt(contribution=made.contribution, path=follow(made.secret))
-    return made
+    if proposed.is_new and contact.email:
+        messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
+    return proposed
 
 
 def find_receiving_situation(territory: Territory, home: Territory) -> Situation | None:
-    """The one under way there. Rather than lose a report: one elsewhere in `home`, or one that has just closed."""
-    if current := situations.current(territory):
+    """Return the territory's current situation or, rather than lose a report, one elsewhere in `home` or just
+    closed."""
+    if current := situations_queries.get_current_situation(territory):
         return current
     related = Situation.objects.filter(Q(territory__outward__outside=home) | Q(territory__inward__inside=territory))
     recent = related.filter(Q(closed_at=None) | Q(closed_at__gt=clock.now() - ACCEPTED_AFTER_CLOSING))
@@ -85,31 +90,33 @@ def find_receiving_situation(territory: Territory, home: Territory) -> Situation
 def belongs_elsewhere(territory: Territory, home: Territory) -> bool:
     """Whether the only room is that of another commune, while this one has members of its own to notify."""
     situation = find_receiving_situation(territory, home)
-    if situation is None or territory == home or territories.is_within(territory.pk, situation.territory_id):
+    if situation is None or territory == home or territories_queries.is_within(territory.pk, situation.territory_id):
         return False
-    return Scope.objects.filter(accounts.covering(territory.pk, None), can_see=True, user__is_active=True).exists()
+    return Scope.objects.filter(
+        accounts_queries.match_covering(territory.pk, None), can_see=True, user__is_active=True
+    ).exists()
 
 
-def tell_room(
+def _ingest_observation(
     contribution: Contribution, situation: Situation, *, author: str = "", is_urgent: bool = False
 ) -> Message:
-    draft = arriving.MessageDraft(
+    draft = ingest.MessageDraft(
         text=contribution.text,
         origin=Origin.RESIDENT,
         said_at=contribution.created_at,
         author=author,
         external_id=str(contribution.uid),
-        place=name_place(contribution, situation),
+        place=_format_place(contribution, situation),
         lat=contribution.lat,
         lon=contribution.lon,
         contribution=contribution,
         is_urgent=is_urgent,
     )
-    return arriving.receive_messages(room=rooms.open_room(situation), drafts=[draft])[0]
+    return ingest.ingest_messages(room=actions.get_or_create_room(situation), drafts=[draft])[0]
 
 
-def name_place(contribution: Contribution, situation: Situation) -> str:
-    """With its commune, where the room watches several."""
+def _format_place(contribution: Contribution, situation: Situation) -> str:
+    """Append the commune when the room covers several."""
     commune = contribution.territory.name
     is_known = contribution.territory_id == situation.territory_id or commune in contribution.address
     return ", ".join(filter(None, [contribution.address, "" if is_known else commune]))
@@ -120,37 +127,37 @@ def correct_observation(
     *,
     contribution: Contribution,
     content: dict[str, Any],
-    photo: Picture | None,
-    by: rules.By,
+    photo: EncodedImage | None,
+    by: rules.Principal,
     seen: int | None,
     is_urgent: bool = False,
 ) -> None:
-    """Those who follow the signal read the new words."""
-    revised = lifecycle.revise(contribution=contribution, content=content, by=by, seen=seen)
+    """Revise the report and its messages in the room."""
+    revised = lifecycle_actions.revise(contribution=contribution, content=content, by=by, seen=seen)
     if photo is not None:
         Observation.objects.filter(pk=contribution.pk).update(photo=photo.image)
     for message in contribution.messages.select_related("room__situation"):
-        belonging.correct_message(
+        membership.correct_message(
             message=message,
             text=revised.text,
-            place=name_place(revised, message.room.situation),
+            place=_format_place(revised, message.room.situation),
             lat=revised.lat,
             lon=revised.lon,
             is_urgent=is_urgent,
         )
 
 
-def follow_transition(transition_id: int) -> None:
-    """What was withdrawn leaves the room, and returns when it is restored."""
+def sync_after_transition(transition_id: int) -> None:
+    """Remove a withdrawn report from the room, and put it back when it is restored."""
     contribution = Transition.objects.select_related("contribution__situation").get(pk=transition_id).contribution
     if contribution.state != State.WITHDRAWN:
         Observation.objects.filter(pk=contribution.pk).update(awaits_erasure=False)
         place = contribution.territory
         situation = contribution.situation or find_receiving_situation(place, place)
         if contribution.erased_at is None and not contribution.messages.exists() and situation is not None:
-            tell_room(contribution, situation)
+            _ingest_observation(contribution, situation)
     elif not is_open_emergency(contribution):
-        forget_observation(contribution)
+        delete_observation_messages(contribution)
 
 
 def is_open_emergency(contribution: Contribution) -> bool:
@@ -159,33 +166,32 @@ def is_open_emergency(contribution: Contribution) -> bool:
 
 
 @transaction.atomic
-def defer_erasure(*, contribution: Contribution, by: rules.By) -> None:
+def defer_erasure(*, contribution: Contribution, by: rules.Principal) -> None:
     if contribution.state != State.WITHDRAWN:
-        lifecycle.withdraw(contribution=contribution, by=by)
+        lifecycle_actions.withdraw(contribution=contribution, by=by)
     Observation.objects.filter(pk=contribution.pk).update(awaits_erasure=True)
 
 
 def finish_withdrawals() -> int:
     """Remove the withdrawn emergencies that staff have since checked; returns how many."""
-    kept = Q(pk__in=Message.objects.values("contribution")) | Q(observation__awaits_erasure=True)
-    withdrawn = Contribution.objects.filter(kept, kind="observation", state=State.WITHDRAWN)
+    is_pending = Q(pk__in=Message.objects.values("contribution")) | Q(observation__awaits_erasure=True)
+    withdrawn = Contribution.objects.filter(is_pending, kind="observation", state=State.WITHDRAWN)
     checked = [each for each in withdrawn if not is_open_emergency(each)]
     for contribution in checked:
         if Observation.objects.filter(pk=contribution.pk, awaits_erasure=True).exists():
-            lifecycle.erase(contribution=contribution, by=rules.By(author_of=contribution.uid))
+            lifecycle_actions.erase(contribution=contribution, by=rules.Principal(author_of=contribution.uid))
         else:
-            forget_observation(contribution)
+            delete_observation_messages(contribution)
     return len(checked)
 
 
-def forget_observation(contribution: Contribution) -> None:
-    """Deletes its message."""
-    belonging.delete_messages(contribution.messages.all())
+def delete_observation_messages(contribution: Contribution) -> None:
+    membership.delete_messages(contribution.messages.all())
 
 
-def forget_photos() -> int:
-    """They may show faces: they go when the addresses of their authors do. Gives how many were deleted."""
-    before = clock.now() - KEPT_AFTER_SITUATION
-    is_old = Q(contribution__situation__closed_at__lt=before)
-    is_old |= Q(contribution__situation=None, contribution__created_at__lt=before)
+def purge_photos() -> int:
+    """Delete photos, which may show faces, when their authors' contacts expire. Returns the count."""
+    cutoff = clock.now() - RETENTION_AFTER_SITUATION
+    is_old = Q(contribution__situation__closed_at__lt=cutoff)
+    is_old |= Q(contribution__situation=None, contribution__created_at__lt=cutoff)
     return Observation.objects.filter(is_old, photo__isnull=False).update(photo=None)

@@ -1,4 +1,4 @@
-"""What a report adds to its contribution. Its photo stays out of the versions: it is too heavy."""
+"""A report's own content fields. The photo is too large to be versioned."""
 
 from typing import Any
 
@@ -10,11 +10,11 @@ from boucle.foundation.lifecycle.models import Contribution
 LABELS = {"title": _("Title"), "text": _("What happens"), "address": _("Where"), "topic": _("About")}
 
 
-def read_observation(contribution: Contribution) -> dict[str, Any]:
+def get_content(contribution: Contribution) -> dict[str, Any]:
     return {"topic": contribution.observation.topic}
 
 
-def write_observation(contribution: Contribution, content: dict[str, Any]) -> None:
-    own = Observation.objects.filter(pk=contribution.pk).first() or Observation(contribution=contribution)
-    own.topic = content.get("topic", own.topic)
-    own.save(force_insert=own._state.adding)
+def save_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    observation = Observation.objects.filter(pk=contribution.pk).first() or Observation(contribution=contribution)
+    observation.topic = content.get("topic", observation.topic)
+    observation.save(force_insert=observation._state.adding)

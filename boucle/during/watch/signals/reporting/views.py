@@ -1,4 +1,4 @@
-"""The form by which anybody reports what they see, and the private page that tells what became of it."""
+"""The public report form, and the private page where its author follows the outcome."""
 
 from dataclasses import replace
 from typing import Any, cast
@@ -11,25 +11,25 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.exchange.asking import actions as asking
-from boucle.during.exchange.asking.views import PAGES as NEED_PAGES
+from boucle.during.exchange.needs import actions as needs_actions
+from boucle.during.exchange.needs.views import PAGES as NEED_PAGES
 from boucle.during.watch.models import Observation
 from boucle.during.watch.signals.reporting import actions
 from boucle.during.watch.signals.reporting.forms import CorrectReportForm, ReportForm
 from boucle.during.watch.sources.rooms import list_open_situations
-from boucle.during.watch.views import find_watched
-from boucle.foundation.accounts.views import who
-from boucle.foundation.guard import rules as guard
+from boucle.during.watch.views import get_watched_territory
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries, rules
-from boucle.foundation.lifecycle.actions import Proposed
+from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.lifecycle.views import attempts
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
-from boucle.foundation.situations import queries as situations
-from boucle.foundation.situations.views import standing
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
 
 
@@ -51,13 +51,13 @@ class ReportPages(ContributionPages):
     )
 
     def find(self, request: HttpRequest, secret: str) -> Observation | None:
-        contribution = queries.by_secret(secret)
+        contribution = queries.find_by_secret(secret)
         if contribution is None or contribution.kind != "observation":
             return None
-        standing.dress(request, contribution.territory)
+        layout.set_nearest_page_context(request, contribution.territory)
         return Observation.objects.defer("photo").select_related("contribution").get(pk=contribution.pk)
 
-    def describe(self, own: Observation) -> dict[str, Any]:
+    def get_extra_context(self, own: Observation) -> dict[str, Any]:
         message = own.contribution.messages.select_related("signal").defer("photo").first()
         return {
             "signal": message.signal if message else None,
@@ -65,38 +65,38 @@ class ReportPages(ContributionPages):
             "is_emergency": actions.is_open_emergency(own.contribution),
         }
 
-    def make_form(self, request: HttpRequest, own: Observation) -> CorrectReportForm:
+    def build_form(self, request: HttpRequest, own: Observation) -> CorrectReportForm:
         row = own.contribution
         point = "" if row.lat is None else f"{row.lat}, {row.lon}"
-        initial = {"text": row.text, "address": row.address, "point": point, "seen": queries.last_number(row)}
+        initial = {"text": row.text, "address": row.address, "point": point, "seen": queries.get_version(row)}
         return CorrectReportForm(
-            attempts.typed(request), request.FILES or None, territory=row.territory, initial=initial
+            form_actions.get_post_data(request), request.FILES or None, territory=row.territory, initial=initial
         )
 
-    def save_form(self, own: Observation, form: CorrectReportForm, by: rules.By) -> None:
-        typed = form.cleaned_data
+    def save_form(self, own: Observation, form: CorrectReportForm, by: rules.Principal) -> None:
+        cleaned = form.cleaned_data
         actions.correct_observation(
             contribution=own.contribution,
-            content=form.content(),
-            photo=typed["photo"],
+            content=form.get_content(),
+            photo=cleaned["photo"],
             by=by,
-            seen=typed["seen"],
+            seen=cleaned["seen"],
             is_urgent=form.may_be_in_danger,
         )
 
     def ask(
-        self, request: HttpRequest, own: Observation, by: rules.By, secret: str, **options: Any
+        self, request: HttpRequest, own: Observation, by: rules.Principal, secret: str, **options: Any
     ) -> HttpResponseBase:
         what = options["what"]
         if what == "restore" or not actions.is_open_emergency(own.contribution):
             return super().ask(request, own, by, secret, **options)
         if request.method != "POST":
-            return self.render_own(request, "ask", own, secret, {"what": what, "is_emergency": True})
+            return self.render_with_row(request, "ask", own, secret, {"what": what, "is_emergency": True})
         act = actions.defer_erasure if what == "erase" else options["act"]
-        attempts.act(request, "", lambda: act(contribution=own.contribution, by=by))
-        return redirect(self.find_path(secret))
+        form_actions.run_with_message(request, "", lambda: act(contribution=own.contribution, by=by))
+        return redirect(self.build_private_path(secret))
 
-    def say_corrected(self, contribution: Contribution) -> str:
+    def get_revised_message(self, contribution: Contribution) -> str:
         return _("It is corrected.")
 
 
@@ -106,52 +106,54 @@ PAGES = ReportPages()
 @accepts_help_requests
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def report_signal(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """One page, no account. When nothing goes on, it says whom to call."""
-    named = find_watched(slug)
-    place, visitor = standing.dress(request, named), guard.visitor(request)
+def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Report an observation to the crisis room without an account. With no open situation, shows whom to call."""
+    requested = get_watched_territory(slug)
+    place, visitor = layout.set_nearest_page_context(request, requested), guard_rules.get_visitor(request)
     context: dict[str, Any] = {
         "title": _("Report what you see"),
-        "back": reverse("exchange:start", args=[territories.open_around(place).slug]),
+        "back": reverse("exchange:start", args=[territories_queries.find_nearest_open(place).slug]),
         "back_label": _("Help one another"),
     }
     inside = list_open_situations().filter(territory__outward__outside=place)
-    is_open = situations.current(place) is not None or inside.exists()
+    is_open = situations_queries.get_current_situation(place) is not None or inside.exists()
     if not is_open and (request.method != "POST" or actions.find_receiving_situation(place, place) is None):
         context |= {"place": place, "text": request.POST.get("text", "")}
-        return standing.render_page(request, "watch/reporting/nothing.html", context)
-    initial = {"commune": named.name} if named != place and named.level == Level.COMMUNE else {}
-    form = ReportForm(attempts.typed(request), request.FILES or None, territory=place, visitor=visitor, initial=initial)
+        return layout.render_page(request, "watch/reporting/nothing.html", context)
+    initial = {"commune": requested.name} if requested != place and requested.level == Level.COMMUNE else {}
+    form = ReportForm(
+        form_actions.get_post_data(request), request.FILES or None, territory=place, visitor=visitor, initial=initial
+    )
 
-    def write() -> Proposed | HttpResponse:
+    def write() -> ProposalResult | HttpResponse:
         if actions.belongs_elsewhere(form.place, place):
             return _receive_as_request(request, form, context)
-        return actions.take_observation(
+        return actions.submit_observation(
             territory=form.place,
-            content=form.content(),
+            content=form.get_content(),
             photo=form.cleaned_data["photo"],
             contact=form.contact(),
             author=visitor.network,
-            user=who.reader(request),
+            user=current_user.get_member_or_none(request),
             form_key=form.cleaned_data["key"],
-            follow=PAGES.find_path,
+            follow=PAGES.build_private_path,
             home=place,
             is_urgent=form.may_be_in_danger,
         )
 
-    return PAGES.receive_proposal(request, form, write, context)
+    return PAGES.handle_proposal(request, form, write, context)
 
 
 def _receive_as_request(request: HttpRequest, form: ReportForm, context: dict[str, Any]) -> HttpResponse:
     """No room covers the commune, so its own members get it among the requests for help, for review."""
-    content = form.content()
-    made = asking.take_need(
+    content = form.get_content()
+    proposed = needs_actions.submit_need(
         territory=form.place,
         content={**content, "title": _("Report outside a crisis room"), "address": ""},
         contact=replace(form.contact(), name=_("Author of the report"), street=content["address"]),
         form_key=form.cleaned_data["key"],
-        follow=NEED_PAGES.find_path,
+        follow=NEED_PAGES.build_private_path,
         alarm=content["text"] if form.may_be_in_danger else "",
         needs_review=True,
     )
-    return cast(HttpResponse, NEED_PAGES.give_receipt(request, made, {**context, "rerouted_from": form.place}))
+    return cast(HttpResponse, NEED_PAGES.render_receipt(request, proposed, {**context, "rerouted_from": form.place}))

@@ -1,1 +1,1 @@
-"""What other services write, as plain values: feeds, alerts, Mastodon's answers, pages that name their feed."""
+"""Parsers for external content: feeds, CAP alerts, Mastodon responses and feed links in HTML pages."""

@@ -1,4 +1,4 @@
-"""Whether an alert of others concerns a territory: by its surfaces, else by codes of zones, else by names."""
+"""Decide whether an external alert concerns a territory: by geometry, else by zone code, else by name."""
 
 import gzip
 import json
@@ -14,109 +14,115 @@ import shapely
 from shapely.geometry import base
 
 from boucle.during.watch.sources.engine.cap import Area, Info
-from boucle.foundation.core import text as texts
+from boucle.foundation.core import text
 
-ZONES = Path(__file__).parents[2] / "data" / "zones.json.gz"  # see ATTRIBUTION.md beside it
+ZONES_PATH = Path(__file__).parents[2] / "data" / "zones.json.gz"  # see ATTRIBUTION.md beside it
 POINT = re.compile(r"([-+]?\d+(?:\.\d+)?)\s*,\s*([-+]?\d+(?:\.\d+)?)")
-KM_OF_DEGREE = 111.2  # along a meridian
-SHARED = 0.1  # of the smaller of two surfaces: borders of zones are drawn roughly, and neighbours overlap a little
-COUNTRIES = ("EMMA_ID", "NUTS")  # systems whose codes begin with a country
-MOST_POINTS = 400
-PARTS = re.compile(r"[;,/\n]|\bet\b|\band\b")
-BEFORE_NAMES = frozenset(
+KM_PER_DEGREE = 111.2  # along a meridian
+MIN_OVERLAP = 0.1  # of the smaller shape: zone borders are rough, and neighbours overlap a little
+COUNTRY_CODE_SYSTEMS = ("EMMA_ID", "NUTS")  # systems whose codes begin with a country
+MAX_POINTS = 400
+NAME_SEPARATOR = re.compile(r"[;,/\n]|\bet\b|\band\b")
+NAME_STOP_WORDS = frozenset(
     "departement province region commune communes ville metropole agglomeration de du des la le les l d of the"
     " provincie".split()
 )
 
 
 @dataclass(frozen=True)
-class Home:
-    """A territory: `shape` in degrees, None where nothing is known of it; `names`: its own, and those around it."""
+class Footprint:
+    """A territory's `shape` in degrees (None if unknown), and the `names` of it and its ancestors."""
 
     shape: base.BaseGeometry | None
     names: frozenset[str]
     country: str
 
 
-def fold_place(name: str) -> str:
-    """`Département du Rhône` and `RHONE` are one place."""
-    return " ".join(word for word in texts.words(name) if word not in BEFORE_NAMES)
+def normalize_place_name(name: str) -> str:
+    """`Département du Rhône` and `RHONE` give the same result."""
+    return " ".join(word for word in text.tokenize(name) if word not in NAME_STOP_WORDS)
 
 
-def choose_infos(infos: Sequence[Info], home: Home) -> list[Info]:
-    """What concerns the territory; an alert without an area concerns everybody whom it reaches."""
-    return [info for info in infos if not info.areas or any(is_near(area, home) for area in info.areas)]
+def filter_relevant_infos(infos: Sequence[Info], footprint: Footprint) -> list[Info]:
+    """An info block without an area concerns every recipient."""
+    return [info for info in infos if not info.areas or any(is_area_relevant(area, footprint) for area in info.areas)]
 
 
-def is_near(area: Area, home: Home) -> bool:
-    drawn = draw_area(area)
-    if drawn is not None:
-        return home.shape is None or bool(drawn.intersects(home.shape))
-    zones = [zone for system, code in area.codes if (zone := find_zone(system, code)) is not None]
-    if zones and home.shape is not None:
-        return any(overlap(zone, home.shape) for zone in zones)
-    told = {code[:2] for system, code in area.codes if system.upper().startswith(COUNTRIES)}
-    if told and home.country not in told:
+def is_area_relevant(area: Area, footprint: Footprint) -> bool:
+    geometry = _build_area_geometry(area)
+    if geometry is not None:
+        return footprint.shape is None or bool(geometry.intersects(footprint.shape))
+    zones = [zone for system, code in area.codes if (zone := _find_zone(system, code)) is not None]
+    if zones and footprint.shape is not None:
+        return any(_has_significant_overlap(zone, footprint.shape) for zone in zones)
+    countries = {code[:2] for system, code in area.codes if system.upper().startswith(COUNTRY_CODE_SYSTEMS)}
+    if countries and footprint.country not in countries:
         return False
-    named = {fold_place(part) for part in PARTS.split(texts.fold(area.words))} - {""}
-    return bool(named & home.names) or not (area.words or area.codes)
+    place_names = {normalize_place_name(part) for part in NAME_SEPARATOR.split(text.fold(area.description))} - {""}
+    return bool(place_names & footprint.names) or not (area.description or area.codes)
 
 
-def is_shape_near(shape: dict[str, Any] | None, home: Home) -> bool:
-    """The same for what was kept of an alert, as GeoJSON; where nothing was drawn, it may be near."""
-    return shape is None or home.shape is None or overlap(shapely.geometry.shape(shape), home.shape)
+def is_shape_relevant(shape: dict[str, Any] | None, footprint: Footprint) -> bool:
+    """The same test for a stored GeoJSON shape; a missing shape counts as relevant."""
+    return (
+        shape is None
+        or footprint.shape is None
+        or _has_significant_overlap(shapely.geometry.shape(shape), footprint.shape)
+    )
 
 
-def overlap(zone: base.BaseGeometry, home: base.BaseGeometry) -> bool:
-    if not zone.intersects(home):
+def _has_significant_overlap(zone: base.BaseGeometry, footprint: base.BaseGeometry) -> bool:
+    if not zone.intersects(footprint):
         return False
-    smaller = min(zone.area, home.area)
-    return bool(zone.intersection(home).area >= SHARED * smaller)
+    smaller = min(zone.area, footprint.area)
+    return bool(zone.intersection(footprint).area >= MIN_OVERLAP * smaller)
 
 
-def draw_area(area: Area) -> base.BaseGeometry | None:
-    """The surfaces that an alert draws itself."""
-    shapes = [*map(draw_polygon, area.polygons), *map(draw_circle, area.circles)]
-    kept = [shape for shape in shapes if shape is not None and not shape.is_empty]
-    return shapely.union_all(kept) if kept else None
+def _build_area_geometry(area: Area) -> base.BaseGeometry | None:
+    """Return the union of the area's own polygons and circles."""
+    shapes = [*map(_parse_polygon, area.polygons), *map(_parse_circle, area.circles)]
+    valid = [shape for shape in shapes if shape is not None and not shape.is_empty]
+    return shapely.union_all(valid) if valid else None
 
 
-def draw_polygon(said: str) -> base.BaseGeometry | None:
-    """`lat,lon lat,lon …`; two points or one make a line or a point."""
-    points = list(dict.fromkeys(list_points(said)))
+def _parse_polygon(said: str) -> base.BaseGeometry | None:
+    """Parse `lat,lon lat,lon …`; two points give a line, and one a point."""
+    points = list(dict.fromkeys(_parse_points(said)))
     if len(points) > 2:
         return shapely.make_valid(shapely.Polygon(points))
     return shapely.LineString(points) if len(points) == 2 else shapely.Point(points[0]) if points else None
 
 
-def draw_circle(said: str) -> base.BaseGeometry | None:
-    """`lat,lon km`; a circle that is as wide as it is high on the ground."""
-    points = list(list_points(said))
+def _parse_circle(said: str) -> base.BaseGeometry | None:
+    """Parse `lat,lon km` into a shape that is circular on the ground."""
+    points = list(_parse_points(said))
     radius = said.split()[-1] if len(said.split()) > 1 else "0"
     if not points or not re.fullmatch(r"\d+(?:\.\d+)?", radius):
         return None
-    return make_circle(*points[0], float(radius))
+    return build_circle(*points[0], float(radius))
 
 
-def make_circle(lon: float, lat: float, km: float) -> base.BaseGeometry:
-    high = max(km, 0.01) / KM_OF_DEGREE
-    wide = high / max(math.cos(math.radians(lat)), 0.01)
-    turns = [math.tau * step / 32 for step in range(32)]
-    return shapely.Polygon([(lon + wide * math.cos(turn), lat + high * math.sin(turn)) for turn in turns])
+def build_circle(lon: float, lat: float, km: float) -> base.BaseGeometry:
+    lat_radius = max(km, 0.01) / KM_PER_DEGREE
+    lon_radius = lat_radius / max(math.cos(math.radians(lat)), 0.01)
+    angles = [math.tau * step / 32 for step in range(32)]
+    return shapely.Polygon(
+        [(lon + lon_radius * math.cos(angle), lat + lat_radius * math.sin(angle)) for angle in angles]
+    )
 
 
-def list_points(said: str) -> Iterator[tuple[float, float]]:
-    """Longitude first, as drawings want it; past the date line, it goes on."""
-    for lat, lon in POINT.findall(said):
+def _parse_points(text: str) -> Iterator[tuple[float, float]]:
+    """Yield (lon, lat); longitudes may continue past the antimeridian."""
+    for lat, lon in POINT.findall(text):
         if abs(float(lat)) <= 90 and abs(float(lon)) <= 360:
             yield float(lon), float(lat)
 
 
 @cache
-def load_zones() -> dict[tuple[str, str], base.BaseGeometry]:
-    held: dict[str, Any] = json.loads(gzip.decompress(ZONES.read_bytes()))
+def _load_zones() -> dict[tuple[str, str], base.BaseGeometry]:
+    data: dict[str, Any] = json.loads(gzip.decompress(ZONES_PATH.read_bytes()))
     zones = {}
-    for code, zone in held.items():
+    for code, zone in data.items():
         shape = shapely.make_valid(shapely.geometry.shape(zone["geometry"]))
         zones["EMMA_ID", code] = shape
         if zone["nuts"]:
@@ -124,21 +130,21 @@ def load_zones() -> dict[tuple[str, str], base.BaseGeometry]:
     return zones
 
 
-def find_zone(system: str, code: str) -> base.BaseGeometry | None:
-    return load_zones().get((system.upper(), code.upper()))
+def _find_zone(system: str, code: str) -> base.BaseGeometry | None:
+    return _load_zones().get((system.upper(), code.upper()))
 
 
-def draw_infos(infos: Iterable[Info]) -> dict[str, Any] | None:
-    """Everything that they cover, as light GeoJSON; None where it is said in words alone."""
+def build_geojson(infos: Iterable[Info]) -> dict[str, Any] | None:
+    """Return the covered area as simplified GeoJSON; None if it is only described in text."""
     shapes = []
     for area in {area for info in infos for area in info.areas}:
-        drawn = draw_area(area)
-        shapes += [drawn] if drawn is not None else [find_zone(*code) for code in area.codes]
-    kept = [shape for shape in shapes if shape is not None]
-    if not kept:
+        geometry = _build_area_geometry(area)
+        shapes += [geometry] if geometry is not None else [_find_zone(*code) for code in area.codes]
+    valid = [shape for shape in shapes if shape is not None]
+    if not valid:
         return None
-    whole, tolerance = shapely.union_all(kept), 0.0005
-    while shapely.get_num_coordinates(whole) > MOST_POINTS and tolerance < 1:
-        whole, tolerance = shapely.simplify(whole, tolerance), tolerance * 2
-    found: dict[str, Any] = json.loads(shapely.to_geojson(shapely.set_precision(whole, 0.0001)))
+    union, tolerance = shapely.union_all(valid), 0.0005
+    while shapely.get_num_coordinates(union) > MAX_POINTS and tolerance < 1:
+        union, tolerance = shapely.simplify(union, tolerance), tolerance * 2
+    found: dict[str, Any] = json.loads(shapely.to_geojson(shapely.set_precision(union, 0.0001)))
     return found

@@ -1,7 +1,7 @@
-"""Alerts of others: the Common Alerting Protocol 1.2 (OASIS, 2010), as it is written rather than as it should be.
+"""A lenient parser for the Common Alerting Protocol 1.2 (OASIS, 2010).
 
-Real alerts have their elements in any order, leave some out, or are not quite XML: an alert that can be understood is
-never refused for that."""
+Real alerts reorder or omit elements, or are malformed XML; none is rejected for that if it can be understood.
+"""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -10,19 +10,19 @@ from typing import Any
 
 from lxml import etree
 
-from boucle.during.watch.sources.engine import decoding
-from boucle.foundation.core import text as texts
-from boucle.foundation.files.cells import moments
+from boucle.during.watch.sources.engine import charsets
+from boucle.foundation.core import text as core_text
+from boucle.foundation.files.cells import datetimes
 from boucle.foundation.files.engine import markup
 
-MOST_ALERTS = 200  # in one file
+MAX_ALERTS = 200  # per document
 
 
 @dataclass(frozen=True)
 class Area:
-    """`polygons` and `circles` as CAP writes them: `lat,lon lat,lon …` and `lat,lon km`."""
+    """`polygons` and `circles` are in CAP format: `lat,lon lat,lon …` and `lat,lon km`."""
 
-    words: str = ""
+    description: str = ""
     polygons: tuple[str, ...] = ()
     circles: tuple[str, ...] = ()
     codes: tuple[tuple[str, str], ...] = ()  # the system (EMMA_ID, NUTS3…) and the code
@@ -30,7 +30,7 @@ class Area:
 
 @dataclass(frozen=True)
 class Info:
-    """What is said in one language, of one thing."""
+    """A CAP info block: one event in one language."""
 
     language: str
     event: str
@@ -48,7 +48,7 @@ class Info:
 
 @dataclass(frozen=True)
 class Reference:
-    """An earlier alert that this one replaces or ends."""
+    """An earlier alert that this one updates or cancels."""
 
     sender: str
     identifier: str
@@ -67,9 +67,9 @@ class Alert:
     infos: tuple[Info, ...]
 
 
-def read_alerts(content: bytes, type_said: str = "") -> list[Alert]:
-    """Every alert of a file, wherever it stands in it; none when it holds none."""
-    text = decoding.strip_declaration(decoding.decode_answer(content, type_said))
+def parse_alerts(content: bytes, content_type: str = "") -> list[Alert]:
+    """Return every alert in a document, at any depth."""
+    text = charsets.strip_declaration(charsets.decode_body(content, content_type))
     if "alert" not in text[:100_000] or not text.startswith("<"):
         return []
     parser = etree.XMLParser(
@@ -79,77 +79,82 @@ def read_alerts(content: bytes, type_said: str = "") -> list[Alert]:
     root = etree.fromstring(text.encode(), parser)
     if root is None:
         return []
-    found = [each for each in root.iter("{*}alert") if find(each, "identifier") is not None]
-    return [read_alert(each) for each in found[:MOST_ALERTS]]
+    found = [each for each in root.iter("{*}alert") if _find_child(each, "identifier") is not None]
+    return [_parse_alert(each) for each in found[:MAX_ALERTS]]
 
 
-def read_alert(alert: Any) -> Alert:
-    infos = tuple(read_info(each) for each in alert.iterchildren("{*}info"))
+def _parse_alert(alert: Any) -> Alert:
+    infos = tuple(_parse_info(each) for each in alert.iterchildren("{*}info"))
     begins = [info.begins_at for info in infos if info.begins_at]
     return Alert(
-        identifier=say(alert, "identifier"),
-        sender=say(alert, "sender"),
-        sent_at=read_time(say(alert, "sent")) or min(begins, default=datetime.fromtimestamp(0, UTC)),
-        status=say(alert, "status") or "Actual",
-        type=say(alert, "msgType") or "Alert",
-        scope=say(alert, "scope") or "Public",
-        references=tuple(list_references(say(alert, "references"))),
+        identifier=_get_child_text(alert, "identifier"),
+        sender=_get_child_text(alert, "sender"),
+        sent_at=_parse_datetime(_get_child_text(alert, "sent")) or min(begins, default=datetime.fromtimestamp(0, UTC)),
+        status=_get_child_text(alert, "status") or "Actual",
+        type=_get_child_text(alert, "msgType") or "Alert",
+        scope=_get_child_text(alert, "scope") or "Public",
+        references=tuple(_parse_references(_get_child_text(alert, "references"))),
         infos=infos,
     )
 
 
-def read_info(info: Any) -> Info:
-    effective, onset = read_time(say(info, "effective")), read_time(say(info, "onset"))
+def _parse_info(info: Any) -> Info:
+    effective, onset = (
+        _parse_datetime(_get_child_text(info, "effective")),
+        _parse_datetime(_get_child_text(info, "onset")),
+    )
     return Info(
-        language=say(info, "language") or "en-US",  # the default of the standard
-        event=say(info, "event"),
-        headline=say(info, "headline"),
-        description=say_all(info, "description"),
-        instruction=say_all(info, "instruction"),
-        sender_name=say(info, "senderName"),
-        web=say(info, "web"),
-        severity=say(info, "severity").capitalize(),
-        responses=tuple(texts.clean_line(each.text or "") for each in info.iterchildren("{*}responseType")),
+        language=_get_child_text(info, "language") or "en-US",  # CAP's default
+        event=_get_child_text(info, "event"),
+        headline=_get_child_text(info, "headline"),
+        description=_join_child_texts(info, "description"),
+        instruction=_join_child_texts(info, "instruction"),
+        sender_name=_get_child_text(info, "senderName"),
+        web=_get_child_text(info, "web"),
+        severity=_get_child_text(info, "severity").capitalize(),
+        responses=tuple(core_text.clean_line(each.text or "") for each in info.iterchildren("{*}responseType")),
         begins_at=onset or effective,
-        expires_at=read_time(say(info, "expires")),
-        areas=tuple(read_area(each) for each in info.iterchildren("{*}area")),
+        expires_at=_parse_datetime(_get_child_text(info, "expires")),
+        areas=tuple(_parse_area(each) for each in info.iterchildren("{*}area")),
     )
 
 
-def read_area(area: Any) -> Area:
-    codes = [(say(each, "valueName"), say(each, "value")) for each in area.iterchildren("{*}geocode")]
+def _parse_area(area: Any) -> Area:
+    codes = [
+        (_get_child_text(each, "valueName"), _get_child_text(each, "value")) for each in area.iterchildren("{*}geocode")
+    ]
     return Area(
-        words=say(area, "areaDesc"),
+        description=_get_child_text(area, "areaDesc"),
         polygons=tuple(each.text for each in area.iterchildren("{*}polygon") if each.text),
         circles=tuple(each.text for each in area.iterchildren("{*}circle") if each.text),
         codes=tuple((system, code) for system, codes in codes for code in codes.split()),
     )
 
 
-def list_references(said: str) -> Iterator[Reference]:
-    """`sender,identifier,sent`, with spaces between them; an identifier may itself hold commas."""
-    for each in said.split():
+def _parse_references(text: str) -> Iterator[Reference]:
+    """Parse space-separated `sender,identifier,sent` triples; an identifier may contain commas."""
+    for each in text.split():
         sender, _, rest = each.partition(",")
         identifier, _, sent = rest.rpartition(",")
         if identifier:
-            yield Reference(sender, identifier, read_time(sent))
+            yield Reference(sender, identifier, _parse_datetime(sent))
 
 
-def find(element: Any, name: str) -> Any:
+def _find_child(element: Any, name: str) -> Any:
     return next(element.iterchildren(f"{{*}}{name}"), None)
 
 
-def say(element: Any, name: str) -> str:
-    """The first of that name, on one line."""
-    found = find(element, name)
-    return texts.clean_line(markup.strip_tags("".join(found.itertext()))) if found is not None else ""
+def _get_child_text(element: Any, name: str) -> str:
+    """Return the text of the first child with that name, on one line."""
+    found = _find_child(element, name)
+    return core_text.clean_line(markup.strip_tags("".join(found.itertext()))) if found is not None else ""
 
 
-def say_all(element: Any, name: str) -> str:
-    """Some write a line in each element, where the standard allows one."""
+def _join_child_texts(element: Any, name: str) -> str:
+    """Some issuers write one element per line, where the standard allows only one element."""
     found = ["".join(each.itertext()) for each in element.iterchildren(f"{{*}}{name}")]
-    return "\n".join(filter(None, (texts.clean(markup.strip_tags(each)) for each in found)))
+    return "\n".join(filter(None, (core_text.clean(markup.strip_tags(each)) for each in found)))
 
 
-def read_time(said: str) -> datetime | None:
-    return moments.read_moment(said, UTC).value if said else None
+def _parse_datetime(text: str) -> datetime | None:
+    return datetimes.parse_datetime(text, UTC).value if text else None

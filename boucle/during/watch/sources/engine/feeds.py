@@ -1,4 +1,4 @@
-"""Atom, RSS and JSON feeds as entries."""
+"""Parse Atom, RSS and JSON feeds, and discover feeds in HTML pages."""
 
 import io
 from calendar import timegm
@@ -12,29 +12,29 @@ from urllib.parse import urljoin, urlsplit
 import feedparser
 import orjson
 
-from boucle.during.watch.sources.engine import decoding
-from boucle.foundation.core import text as texts
-from boucle.foundation.files.cells import moments
+from boucle.during.watch.sources.engine import charsets
+from boucle.foundation.core import text as core_text
+from boucle.foundation.files.cells import datetimes
 from boucle.foundation.files.engine import markup
 
-MOST_ENTRIES = 3000  # some feeds of alerts have an entry for each zone and language
+MAX_ENTRIES = 3000  # some alert feeds have an entry per zone and language
 CAP_TYPE = "application/cap+xml"
-CAP_ENDS = (".cap", ".cap.xml", ".xml")  # of the address of an alert, in a feed that does not say what it leads to
+CAP_SUFFIXES = (".cap", ".cap.xml", ".xml")  # of alert URLs, for feeds that do not declare link types
 FEED_TYPES = ("application/atom+xml", "application/rss+xml", "application/feed+json", "application/rdf+xml")
 
 
 @dataclass(frozen=True)
 class Zone:
-    """Where an alert applies, as its feed says it before it is read: none of it may be said."""
+    """An alert's area as given by its feed entry; every field may be empty."""
 
-    words: str = ""
+    description: str = ""
     codes: tuple[tuple[str, str], ...] = ()  # the system and the code
     polygons: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
 class Entry:
-    """`key`: by which it is known when it comes again. `alert`: address of the alert (CAP) that it stands for."""
+    """A feed item. `key` deduplicates it; `alert_url` links to its CAP alert, if any."""
 
     key: str
     title: str
@@ -42,90 +42,90 @@ class Entry:
     address: str = ""
     author: str = ""
     said_at: datetime | None = None
-    alert: str = ""
+    alert_url: str = ""
     zone: Zone = Zone()
 
     @property
-    def words(self) -> str:
-        """Its title and its text, said once."""
-        is_said = texts.clean_line(self.text).startswith(self.title.rstrip(" .…"))
-        return self.text if is_said else "\n".join(filter(None, [self.title, self.text]))
+    def full_text(self) -> str:
+        """The title and text, without the title if the text starts with it."""
+        repeats_title = core_text.clean_line(self.text).startswith(self.title.rstrip(" .…"))
+        return self.text if repeats_title else "\n".join(filter(None, [self.title, self.text]))
 
 
 @dataclass(frozen=True)
 class Feed:
-    """`minutes`: how long it asks to be left alone."""
+    """`ttl_minutes` is the feed's requested polling interval."""
 
     title: str
     entries: tuple[Entry, ...]
-    minutes: int = 0
+    ttl_minutes: int = 0
 
 
-def read_feed(content: bytes, address: str, type_said: str = "") -> Feed | None:
-    """None when it is no feed. Entries come as they stand, usually the newest first."""
-    text = decoding.decode_answer(content, type_said).lstrip()
+def parse_feed(content: bytes, url: str, content_type: str = "") -> Feed | None:
+    """Return None if this is not a feed. Entries keep their order, usually newest first."""
+    text = charsets.decode_body(content, content_type).lstrip()
     if text.startswith("{"):
-        return read_json_feed(text, address)
+        return _parse_json_feed(text, url)
     if not text.startswith("<"):
         return None
-    said = {"content-type": "text/xml; charset=utf-8", "content-location": address}
-    plain = io.BytesIO(decoding.strip_declaration(text).encode())
-    found = feedparser.parse(plain, response_headers=said, sanitize_html=False)
+    raw = {"content-type": "text/xml; charset=utf-8", "content-location": url}
+    plain = io.BytesIO(charsets.strip_declaration(text).encode())
+    found = feedparser.parse(plain, response_headers=raw, sanitize_html=False)
     if not found.version:
         return None
     minutes = str(found.feed.get("ttl", ""))
     return Feed(
-        title=texts.clean_line(markup.strip_tags(found.feed.get("title", ""))),
-        entries=tuple(read_entry(entry, address) for entry in found.entries[:MOST_ENTRIES]),
-        minutes=int(minutes) if minutes.isdecimal() and len(minutes) < 6 else 0,
+        title=core_text.clean_line(markup.strip_tags(found.feed.get("title", ""))),
+        entries=tuple(_parse_entry(entry, url) for entry in found.entries[:MAX_ENTRIES]),
+        ttl_minutes=int(minutes) if minutes.isdecimal() and len(minutes) < 6 else 0,
     )
 
 
-def read_entry(entry: Any, address: str) -> Entry:
+def _parse_entry(entry: Any, url: str) -> Entry:
     link = str(entry.get("link", ""))
     content = [str(each.get("value", "")) for each in entry.get("content", ())]
-    title = texts.clean_line(markup.strip_tags(entry.get("title", "")))
-    text = texts.clean(markup.strip_tags(max([*content, str(entry.get("summary", ""))], key=len)))
+    title = core_text.clean_line(markup.strip_tags(entry.get("title", "")))
+    text = core_text.clean(markup.strip_tags(max([*content, str(entry.get("summary", ""))], key=len)))
     links = [str(each.get("href", "")) for each in entry.get("links", ()) if each.get("type") == CAP_TYPE]
     is_alert = any(name.startswith("cap_") for name in entry)
     return Entry(
         key=str(entry.get("cap_identifier") or entry.get("id") or link or f"{title} {entry.get('published', '')}"),
         title=title,
         text=text,
-        address=keep_web(link),
-        author=texts.clean_line(entry.get("author", "")) or urlsplit(address).netloc,
-        said_at=read_date(entry),
-        alert=keep_web(links[0] if links else link if is_alert else ""),
-        zone=read_zone(entry),
+        address=clean_http_url(link),
+        author=core_text.clean_line(entry.get("author", "")) or urlsplit(url).netloc,
+        said_at=_parse_entry_date(entry),
+        alert_url=clean_http_url(links[0] if links else link if is_alert else ""),
+        zone=_parse_zone(entry),
     )
 
 
-def read_zone(entry: Any) -> Zone:
+def _parse_zone(entry: Any) -> Zone:
     code = (str(entry.get("valuename", "")), str(entry.get("value", "")))
     polygon = str(entry.get("cap_polygon", ""))
     return Zone(
-        words=texts.clean_line(entry.get("cap_areadesc", "")),
+        description=core_text.clean_line(entry.get("cap_areadesc", "")),
         codes=(code,) if "cap_geocode" in entry and "cap_parameter" not in entry and all(code) else (),
         polygons=(polygon,) if polygon else (),
     )
 
 
-def read_date(entry: Any) -> datetime | None:
-    """A date that no standard writes (“jeudi 3 décembre 2026”) is read as in any file."""
+def _parse_entry_date(entry: Any) -> datetime | None:
+    """Non-standard dates (“jeudi 3 décembre 2026”) fall back to the file import parser."""
     for name in ("published", "updated", "created"):
         if parsed := entry.get(f"{name}_parsed"):
             return datetime.fromtimestamp(timegm(parsed), UTC)
-        if said := entry.get(name):
-            return moments.read_moment(str(said), UTC).value
+        if raw := entry.get(name):
+            return datetimes.parse_datetime(str(raw), UTC).value
     return None
 
 
-def keep_web(address: str) -> str:
-    return address if address.startswith(("http://", "https://")) and len(address) <= 500 else ""
+def clean_http_url(url: str) -> str:
+    return url if url.startswith(("http://", "https://")) and len(url) <= 500 else ""
 
 
-def read_json_feed(text: str, address: str) -> Feed | None:
-    """JSON Feed 1.1, and the list of BE-Alert, whose entries lead to alerts."""
+def _parse_json_feed(text: str, url: str) -> Feed | None:
+    """Parse JSON Feed 1.1, or BE-Alert's list, whose items link to alerts."""
     try:
         content = orjson.loads(text)
     except ValueError:
@@ -133,30 +133,30 @@ def read_json_feed(text: str, address: str) -> Feed | None:
     items = content.get("items") if isinstance(content, dict) else None
     if not isinstance(items, list):
         return None
-    entries = [read_item(item, address) for item in items[:MOST_ENTRIES] if isinstance(item, dict)]
-    return Feed(texts.clean_line(str(content.get("title") or "")), tuple(entries))
+    entries = [_parse_json_item(item, url) for item in items[:MAX_ENTRIES] if isinstance(item, dict)]
+    return Feed(core_text.clean_line(str(content.get("title") or "")), tuple(entries))
 
 
-def read_item(item: dict[str, Any], address: str) -> Entry:
-    def say(*names: str) -> str:
+def _parse_json_item(item: dict[str, Any], url: str) -> Entry:
+    def get_first(*names: str) -> str:
         return next((str(item[name]) for name in names if item.get(name)), "")
 
-    key, link = say("id", "guid", "url", "link"), say("url", "link")
+    key, link = get_first("id", "guid", "url", "link"), get_first("url", "link")
     is_alert = "expirationDate" in item
     return Entry(
-        key=urljoin(address, key),
-        title=texts.clean_line(markup.strip_tags(say("title"))),
-        text=texts.clean(markup.strip_tags(say("content_text", "content_html", "summary", "description"))),
-        address=keep_web(link),
-        author=urlsplit(address).netloc,
-        said_at=moments.read_moment(say("date_published", "pubDate", "date_modified"), UTC).value,
-        alert=keep_web(link if "/alert/" in link else urljoin(address, f"alert/{key}")) if is_alert else "",
-        zone=Zone(polygons=tuple(list_outlines(item.get("area")))),
+        key=urljoin(url, key),
+        title=core_text.clean_line(markup.strip_tags(get_first("title"))),
+        text=core_text.clean(markup.strip_tags(get_first("content_text", "content_html", "summary", "description"))),
+        address=clean_http_url(link),
+        author=urlsplit(url).netloc,
+        said_at=datetimes.parse_datetime(get_first("date_published", "pubDate", "date_modified"), UTC).value,
+        alert_url=clean_http_url(link if "/alert/" in link else urljoin(url, f"alert/{key}")) if is_alert else "",
+        zone=Zone(polygons=tuple(_parse_polygons(item.get("area")))),
     )
 
 
-def list_outlines(areas: Any) -> Iterator[str]:
-    """Points that stand as {x, y} in lines, in surfaces, as CAP writes them: latitude first."""
+def _parse_polygons(areas: Any) -> Iterator[str]:
+    """Convert nested {x, y} points to CAP polygons, latitude first."""
     for area in areas if isinstance(areas, list) else []:
         for line in area.get("coordinates", ()) if isinstance(area, dict) else ():
             points = line.get("coordinates", ()) if isinstance(line, dict) else ()
@@ -165,8 +165,8 @@ def list_outlines(areas: Any) -> Iterator[str]:
             )
 
 
-class FeedFinder(HTMLParser):
-    """Collects the feeds that a page names in its head, and the links that look like one."""
+class FeedLinkParser(HTMLParser):
+    """Collect the feeds that a page declares in its head, and links that look like feeds."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -174,20 +174,20 @@ class FeedFinder(HTMLParser):
         self.linked: dict[str, str] = {}
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-        said = {name: value or "" for name, value in attrs}
-        address = said.get("href", "")
-        if tag == "link" and "alternate" in said.get("rel", "").lower() and said.get("type", "").lower() in FEED_TYPES:
-            self.named.setdefault(address, said.get("title", ""))
-        folded = address.lower().rstrip("/")
+        raw = {name: value or "" for name, value in attrs}
+        url = raw.get("href", "")
+        if tag == "link" and "alternate" in raw.get("rel", "").lower() and raw.get("type", "").lower() in FEED_TYPES:
+            self.named.setdefault(url, raw.get("title", ""))
+        folded = url.lower().rstrip("/")
         if tag == "a" and folded.endswith(("rss", "atom", "feed", ".rdf", "rss.xml", "atom.xml", "feed.xml", "flux")):
-            self.linked.setdefault(address, said.get("title", ""))
+            self.linked.setdefault(url, raw.get("title", ""))
 
 
-def find_feeds(content: bytes, address: str, type_said: str = "") -> list[tuple[str, str]]:
-    """The address and the title of each feed of a page; feeds of comments come last."""
-    finder = FeedFinder()
-    finder.feed(decoding.decode_answer(content, type_said))
+def discover_feeds(content: bytes, url: str, content_type: str = "") -> list[tuple[str, str]]:
+    """Return the URL and title of each feed of a page; comment feeds come last."""
+    parser = FeedLinkParser()
+    parser.feed(charsets.decode_body(content, content_type))
     found = [
-        (urljoin(address, path), texts.clean_line(title)) for path, title in (finder.named or finder.linked).items()
+        (urljoin(url, path), core_text.clean_line(title)) for path, title in (parser.named or parser.linked).items()
     ]
     return sorted(found, key=lambda each: "comment" in " ".join(each).lower())

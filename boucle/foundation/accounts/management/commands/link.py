@@ -1,4 +1,4 @@
-"""`boucle link EMAIL`: lets a member in while no mail leaves."""
+"""`boucle link EMAIL`: print a sign-in link, for when email is down."""
 
 from typing import Any
 
@@ -21,4 +21,4 @@ class Command(BaseCommand):
         user = User.objects.filter(email=options["email"].strip().lower(), is_active=True).first()
         if user is None:
             raise CommandError(_("Nobody has an account with %(email)s.") % {"email": options["email"]})
-        self.stdout.write(settings.ORIGIN + reverse("accounts:link", args=[rules.link_secret(user)]))
+        self.stdout.write(settings.ORIGIN + reverse("accounts:link", args=[rules.build_sign_in_secret(user)]))

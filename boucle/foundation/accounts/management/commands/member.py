@@ -1,4 +1,4 @@
-"""`boucle member EMAIL --territory CODE`: makes a member, the first coordinator of an installation above all."""
+"""`boucle member EMAIL --territory CODE`: create a member, typically the first coordinator."""
 
 import sys
 from typing import Any
@@ -34,39 +34,41 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         try:
             validate_email(options["email"])
-            offer = offer_of(options)
+            offer = _build_offer(options)
             with transaction.atomic():
-                user = member(options, sys.stdin.readline().rstrip("\r\n") if options["password_stdin"] else None)
-                scope = actions.give(user=user, offer=offer)
+                user = _get_or_create_member(
+                    options, sys.stdin.readline().rstrip("\r\n") if options["password_stdin"] else None
+                )
+                scope = actions.grant_scope(user=user, offer=offer)
         except ValidationError as error:
             raise CommandError(" ".join(error.messages)) from None
         self.stdout.write(f"{user.email} : {scope}")
 
 
-def offer_of(options: dict[str, Any]) -> rules.Offer:
-    return rules.Offer(
-        territory=territory_of(options["territory"]),
-        theme=theme_of(options["theme"]) if options["theme"] else None,
+def _build_offer(options: dict[str, Any]) -> rules.ScopeOffer:
+    return rules.ScopeOffer(
+        territory=_get_territory(options["territory"]),
+        theme=_get_theme(options["theme"]) if options["theme"] else None,
         post=Post(options["post"]),
-        rights=frozenset(right_of(word) for word in options["rights"].split(",")),
+        rights=frozenset(_parse_right(word) for word in options["rights"].split(",")),
     )
 
 
-def territory_of(code: str) -> Territory:
+def _get_territory(code: str) -> Territory:
     territory = Territory.objects.filter(code=code).first() or Territory.objects.filter(slug=code).first()
     if territory is None:
         raise CommandError(_("No territory has the code “%(code)s”.") % {"code": code})
     return territory
 
 
-def theme_of(slug: str) -> Theme:
+def _get_theme(slug: str) -> Theme:
     theme = Theme.objects.filter(slug=slug).first()
     if theme is None:
         raise CommandError(_("No theme is called “%(slug)s”.") % {"slug": slug})
     return theme
 
 
-def right_of(word: str) -> Right:
+def _parse_right(word: str) -> Right:
     if word.strip() not in Right.values:
         known = ", ".join(Right.values)
         raise CommandError(
@@ -75,8 +77,8 @@ def right_of(word: str) -> Right:
     return Right(word.strip())
 
 
-def member(options: dict[str, Any], password: str | None) -> User:
-    """The account of that address, made when there is none; an existing one takes the password that is given."""
+def _get_or_create_member(options: dict[str, Any], password: str | None) -> User:
+    """Return the user with that email, created if needed; a given password replaces the old one."""
     user = User.objects.filter(email=options["email"].lower()).first()
     if password is not None:
         password_validation.validate_password(password, user or User(email=options["email"], name=options["name"]))

@@ -1,4 +1,4 @@
-"""boucle history: verifies that no line of a history was changed, added or taken out behind Boucle's back."""
+"""`boucle history`: verify the hash chains, to detect transitions altered directly in the database."""
 
 from typing import Any
 
@@ -18,28 +18,28 @@ class Command(BaseCommand):
         parser.add_argument("reference", nargs="?", default="", help="verify this contribution only, such as 7Q4K2ZB")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        contributions = self.asked(options["reference"])
+        contributions = self.select_contributions(options["reference"])
         broken = 0
-        for reference, number in queries.broken_histories(contributions):
+        for reference, number in queries.iter_broken_histories(contributions):
             broken += 1
             line = {"reference": reference, "number": number}
             self.stdout.write(_("%(reference)s: line %(number)d does not follow from the one before.") % line)
         counts = {"broken": broken, "total": contributions.count()}
         if broken:
-            sentence = ngettext(
+            message = ngettext(
                 "%(broken)d history of %(total)d was tampered with.",
                 "%(broken)d histories of %(total)d were tampered with.",
                 broken,
             )
-            keep = _("Keep a copy (boucle backup), and look who can write in the database.")
-            raise CommandError(f"{sentence % counts} {keep}")
-        sentence = ngettext("%(total)d history holds.", "%(total)d histories hold.", counts["total"])
-        self.stdout.write(sentence % counts)
+            advice = _("Keep a copy (boucle backup), and look who can write in the database.")
+            raise CommandError(f"{message % counts} {advice}")
+        message = ngettext("%(total)d history holds.", "%(total)d histories hold.", counts["total"])
+        self.stdout.write(message % counts)
 
-    def asked(self, reference: str) -> QuerySet[Contribution]:
+    def select_contributions(self, reference: str) -> QuerySet[Contribution]:
         if not reference:
             return Contribution.objects.all()
-        contribution = queries.by_reference(reference)
+        contribution = queries.find_by_reference(reference)
         if contribution is None:
             raise CommandError(_("No fiche has the reference %(reference)s.") % {"reference": reference})
         return Contribution.objects.filter(pk=contribution.pk)

@@ -1,4 +1,4 @@
-"""boucle lifecycle: writes docs/reference/lifecycle.md from the table of moves."""
+"""`boucle lifecycle`: generate docs/reference/lifecycle.md from the transition table."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -35,25 +35,24 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         if not options["check"]:
             PAGE.parent.mkdir(parents=True, exist_ok=True)
-            PAGE.write_text(page(), encoding="utf-8")
-        elif not PAGE.exists() or PAGE.read_text(encoding="utf-8") != page():
+            PAGE.write_text(render_page(), encoding="utf-8")
+        elif not PAGE.exists() or PAGE.read_text(encoding="utf-8") != render_page():
             raise CommandError(f"{PAGE} is out of date: run boucle lifecycle.")
 
 
-def page() -> str:
-    """The whole page, in Markdown."""
-    parts = [INTRODUCTION, *states(), *diagram(), *table(), NOTES, *reasons()]
+def render_page() -> str:
+    parts = [INTRODUCTION, *_render_states(), *_render_diagram(), *_render_moves(), NOTES, *_render_reasons()]
     return "\n".join(parts).rstrip() + "\n"
 
 
-def states() -> Iterator[str]:
+def _render_states() -> Iterator[str]:
     yield "## States\n"
     for state in State:
-        ways = [f"`{verb}`" for verb in Verb if transitions.find(verb, state)]
-        yield f"- `{state}`: {english(state)}. Ways on: {', '.join(ways)}."
+        verbs = [f"`{verb}`" for verb in Verb if transitions.find_move(verb, state)]
+        yield f"- `{state}`: {_format_english_label(state)}. Ways on: {', '.join(verbs)}."
 
 
-def diagram() -> Iterator[str]:
+def _render_diagram() -> Iterator[str]:
     yield "\n## Diagram\n\n```mermaid\nstateDiagram-v2"
     for move in transitions.MOVES:
         if not move.about_revision:
@@ -61,30 +60,30 @@ def diagram() -> Iterator[str]:
     yield "```"
 
 
-def table() -> Iterator[str]:
+def _render_moves() -> Iterator[str]:
     yield "\n## Moves\n\n| verb | from | to | who |\n|---|---|---|---|"
     for move in transitions.MOVES:
-        yield f"| `{move.verb}` | {origin(move)} | `{move.target}` | {who(move)} |"
+        yield f"| `{move.verb}` | {_format_source(move)} | `{move.target}` | {_format_roles(move)} |"
 
 
-def origin(move: Move) -> str:
+def _format_source(move: Move) -> str:
     if move.source is None:
         return "nothing"
     return f"`{move.source}`" + (", about the waiting revision" if move.about_revision else "")
 
 
-def who(move: Move) -> str:
+def _format_roles(move: Move) -> str:
     return "anyone" if move.roles == transitions.ANYONE else ", ".join(role for role in Role if role in move.roles)
 
 
-def reasons() -> Iterator[str]:
+def _render_reasons() -> Iterator[str]:
     yield "\n## Reasons of the charter\n\nA rejection gives one of them, and its author reads it.\n"
     for reason in Reason:
-        yield f"- `{reason}`: {english(reason)}."
+        yield f"- `{reason}`: {_format_english_label(reason)}."
 
 
-def english(member: Any) -> str:
-    """The English label of a choice, in the middle of a sentence."""
+def _format_english_label(member: Any) -> str:
+    """Return a choice's English label with a lower-case initial."""
     with translation.override("en"):
         label = str(member.label)
     return label[0].lower() + label[1:]

@@ -1,4 +1,4 @@
-"""`boucle undelivered`: those that cannot leave, and what somebody decides about them."""
+"""`boucle undelivered`: list, retry or discard failed emails."""
 
 from argparse import ArgumentParser
 from datetime import datetime
@@ -10,7 +10,7 @@ from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.foundation.core import waking
+from boucle.foundation.core import wakeup
 from boucle.foundation.messages import actions, queries
 from boucle.foundation.messages.actions import outcome
 from boucle.foundation.messages.enums import Template
@@ -27,52 +27,54 @@ class Command(BaseCommand):
         choice.add_argument("--drop", action="store_true", help="they will not arrive: erase what they were to say")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        letters = queries.in_trouble()
+        emails = queries.list_failed_emails()
         numbers = set(options["numbers"])
         if numbers:
-            letters = letters.filter(pk__in=numbers)
-            unknown = numbers - set(letters.values_list("pk", flat=True))
+            emails = emails.filter(pk__in=numbers)
+            unknown = numbers - set(emails.values_list("pk", flat=True))
             if unknown:
-                some = {"numbers": ", ".join(map(str, sorted(unknown)))}
-                raise CommandError(_("No letter that is stuck has the number %(numbers)s.") % some)
-        if not letters:
+                params = {"numbers": ", ".join(map(str, sorted(unknown)))}
+                raise CommandError(_("No letter that is stuck has the number %(numbers)s.") % params)
+        if not emails:
             self.stdout.write(_("Every letter leaves."))
         elif options["again"]:
-            self.try_again(letters)
+            self.retry(emails)
         elif options["drop"]:
-            count = outcome.drop_letters(letters)
+            count = outcome.discard_emails(emails)
             self.stdout.write(
                 ngettext("%(count)d letter dropped.", "%(count)d letters dropped.", count) % {"count": count}
             )
         else:
-            for letter in letters:
-                self.stdout.write(line(letter))
+            for email in emails:
+                self.stdout.write(_format_failure(email))
             self.stdout.write(_("Once the cause is mended: boucle undelivered --again. To give them up: --drop"))
 
-    def try_again(self, letters: QuerySet[Letter]) -> None:
-        count = actions.try_again(letters)
-        sentence = ngettext(
+    def retry(self, emails: QuerySet[Letter]) -> None:
+        count = actions.retry_emails(emails)
+        message = ngettext(
             "%(count)d letter leaves as soon as the mail server takes it.",
             "%(count)d letters leave as soon as the mail server takes them.",
             count,
         )
-        self.stdout.write(sentence % {"count": count})
-        waking.wake()
+        self.stdout.write(message % {"count": count})
+        wakeup.wake_workers()
 
 
-def line(letter: Letter) -> str:
-    """What it is, of which fiche, and what keeps it; never to whom it goes."""
-    about = letter.context.get("reference", "")
-    facts = {
-        "number": letter.pk,
-        "written": said(letter.created_at),
-        "what": f"{Template(letter.template).label} {about}".strip(),
-        "why": letter.get_trouble_display(),
-        "error": letter.error,
-        "next": _("next try: %(date)s") % {"date": said(letter.next_at)} if letter.next_at else _("not tried any more"),
+def _format_failure(email: Letter) -> str:
+    """Describe a failed email without its recipient."""
+    reference = email.context.get("reference", "")
+    params = {
+        "number": email.pk,
+        "written": _format_datetime(email.created_at),
+        "what": f"{Template(email.template).label} {reference}".strip(),
+        "why": email.get_trouble_display(),
+        "error": email.error,
+        "next": _("next try: %(date)s") % {"date": _format_datetime(email.next_at)}
+        if email.next_at
+        else _("not tried any more"),
     }
-    return _("%(number)d  %(written)s  %(what)s: %(why)s (%(error)s); %(next)s") % facts
+    return _("%(number)d  %(written)s  %(what)s: %(why)s (%(error)s); %(next)s") % params
 
 
-def said(moment: datetime) -> str:
-    return formats.date_format(timezone.localtime(moment), "SHORT_DATETIME_FORMAT")
+def _format_datetime(timestamp: datetime) -> str:
+    return formats.date_format(timezone.localtime(timestamp), "SHORT_DATETIME_FORMAT")

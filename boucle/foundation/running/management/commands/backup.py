@@ -1,4 +1,4 @@
-"""`boucle backup FILE`: a consistent copy, made while the server runs and proved at once."""
+"""`boucle backup FILE`: create and verify a consistent backup while the server runs."""
 
 from argparse import ArgumentParser
 from pathlib import Path
@@ -7,8 +7,8 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
-from boucle.foundation.running.copies import keeping, making
-from boucle.foundation.running.copies.archive import CopyError, refused_by_system, size_of
+from boucle.foundation.running.backups import dump, retention
+from boucle.foundation.running.backups.archive import BackupError, format_file_size, format_filesystem_error
 
 
 class Command(BaseCommand):
@@ -19,17 +19,19 @@ class Command(BaseCommand):
         parser.add_argument("--prove", action="store_true", help="make nothing: prove a copy made before")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        path: Path = options["file"] or keeping.new_path(keeping.NIGHTLY)
+        path: Path = options["file"] or retention.build_backup_path(retention.NIGHTLY)
         if path.is_dir():
-            path = path / keeping.new_path(keeping.NIGHTLY).name
+            path = path / retention.build_backup_path(retention.NIGHTLY).name
         try:
-            manifest = making.prove_copy(source=path) if options["prove"] else making.make_copy(target=path.resolve())
-        except CopyError as error:
+            manifest = (
+                dump.verify_backup(source=path) if options["prove"] else dump.create_backup(target=path.resolve())
+            )
+        except BackupError as error:
             raise CommandError(str(error)) from error
         except OSError as error:
-            raise CommandError(refused_by_system(error)) from error
-        facts = {"path": path, "rows": sum(manifest["rows"].values()), "size": size_of(path)}
-        self.stdout.write(_("The copy was read back, and is whole: %(path)s (%(size)s, %(rows)d rows)") % facts)
+            raise CommandError(format_filesystem_error(error)) from error
+        params = {"path": path, "rows": sum(manifest["rows"].values()), "size": format_file_size(path)}
+        self.stdout.write(_("The copy was read back, and is whole: %(path)s (%(size)s, %(rows)d rows)") % params)
         if not options["prove"]:
             self.stdout.write(
                 _(

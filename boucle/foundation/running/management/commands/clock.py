@@ -1,4 +1,4 @@
-"""`boucle clock`: whether the date is trusted, and a word that it is right."""
+"""`boucle clock`: show whether the clock is trusted, or confirm it."""
 
 from argparse import ArgumentParser
 from typing import Any
@@ -6,8 +6,8 @@ from typing import Any
 from django.core.management.base import BaseCommand
 from django.utils.translation import gettext as _
 
-from boucle.foundation.running.actions import trust
-from boucle.foundation.running.queries import installation
+from boucle.foundation.running.actions import clock_guard
+from boucle.foundation.running.queries import diagnostics
 
 
 class Command(BaseCommand):
@@ -19,8 +19,9 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         if options["right"]:
             self.stdout.write(
-                _("From now on the date is trusted: %(date)s.") % {"date": installation.say_date(trust.confirm())}
+                _("From now on the date is trusted: %(date)s.")
+                % {"date": diagnostics.format_datetime(clock_guard.confirm_clock())}
             )
             return
-        finding = installation.date()
+        finding = diagnostics.diagnose_clock()
         self.stdout.write(f"{finding.what}. {finding.mend}".strip())

@@ -1,4 +1,4 @@
-"""`boucle doctor`: checks an installation and says what to mend."""
+"""`boucle doctor`: check an installation and print remedies."""
 
 import json
 import sys
@@ -9,29 +9,29 @@ from typing import Any
 from django.core.management.base import BaseCommand
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.running.queries import installation
+from boucle.foundation.running.queries import diagnostics
 
-SIGNS = {"ok": "ok", "advice": _("advice"), "problem": _("PROBLEM")}
+LEVEL_LABELS = {"ok": "ok", "advice": _("advice"), "problem": _("PROBLEM")}
 
 
 class Command(BaseCommand):
     help = "Checks this installation and says what to mend. Exits with 1 when there is a problem."
-    requires_system_checks: list[str] = []  # the doctor works on a sick patient
+    requires_system_checks: list[str] = []  # must run on a broken installation
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--json", action="store_true")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        findings = list(installation.examine())
+        findings = list(diagnostics.run_diagnostics())
         if options["json"]:
             self.stdout.write(json.dumps([asdict(finding) for finding in findings], indent=2))
         else:
-            width = max(len(str(sign)) for sign in SIGNS.values())
+            width = max(len(str(label)) for label in LEVEL_LABELS.values())
             for finding in findings:
-                mend = f" → {finding.mend}" if finding.mend else ""
-                self.stdout.write(f"{SIGNS[finding.level]!s:<{width}} {finding.what}{mend}")
-            place = installation.place_of_settings(" ".join(finding.mend for finding in findings))
-            if place:
-                self.stdout.write(f"\n{place}")
+                remedy = f" → {finding.mend}" if finding.mend else ""
+                self.stdout.write(f"{LEVEL_LABELS[finding.level]!s:<{width}} {finding.what}{remedy}")
+            hint = diagnostics.format_settings_hint(" ".join(finding.mend for finding in findings))
+            if hint:
+                self.stdout.write(f"\n{hint}")
         if any(finding.level == "problem" for finding in findings):
             sys.exit(1)

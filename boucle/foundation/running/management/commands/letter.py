@@ -1,4 +1,4 @@
-"""`boucle letter EMAIL`: tries mail, and says what came back."""
+"""`boucle letter EMAIL`: send a test email and print the server's reply."""
 
 from argparse import ArgumentParser
 from typing import Any
@@ -7,8 +7,8 @@ from django.core.exceptions import ValidationError
 from django.core.management.base import BaseCommand, CommandError
 from django.core.validators import validate_email
 
-from boucle.foundation.running.actions import trial_letter
-from boucle.foundation.running.queries import installation, mail_server
+from boucle.foundation.running.actions import mail_check
+from boucle.foundation.running.queries import diagnostics, mail_server
 
 
 class Command(BaseCommand):
@@ -21,9 +21,9 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         try:
             validate_email(options["email"])
-            self.stdout.write(trial_letter.send_trial_letter(to=options["email"]))
+            self.stdout.write(mail_check.send_test_email(to=options["email"]))
         except ValidationError as error:
             raise CommandError(" ".join(error.messages)) from None
-        except mail_server.Refused as refusal:
-            place = installation.place_of_settings(refusal.mend)
-            raise CommandError(f"{refusal.what}. {refusal.mend}\n{place}".strip()) from None
+        except mail_server.MailServerError as refusal:
+            hint = diagnostics.format_settings_hint(refusal.mend)
+            raise CommandError(f"{refusal.what}. {refusal.mend}\n{hint}".strip()) from None

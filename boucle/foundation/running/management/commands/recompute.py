@@ -1,4 +1,4 @@
-"""`boucle recompute`: a published result, computed again from its export by anyone."""
+"""`boucle recompute`: recompute a published result from its export."""
 
 import sys
 from argparse import ArgumentParser
@@ -7,9 +7,9 @@ from typing import Any
 import orjson
 from django.core.management.base import BaseCommand
 
-from boucle.foundation.core import recomputing
+from boucle.foundation.core import recompute_registry
 
-OPTIONS = orjson.OPT_INDENT_2 | orjson.OPT_SORT_KEYS | orjson.OPT_NON_STR_KEYS | orjson.OPT_SERIALIZE_NUMPY
+JSON_OPTIONS = orjson.OPT_INDENT_2 | orjson.OPT_SORT_KEYS | orjson.OPT_NON_STR_KEYS | orjson.OPT_SERIALIZE_NUMPY
 
 
 class Command(BaseCommand):
@@ -18,10 +18,10 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         subjects = parser.add_subparsers(dest="subject", required=True)
-        for name in recomputing.subjects:
-            subject = recomputing.load(name)
+        for name in recompute_registry.subcommands:
+            subject = recompute_registry.load(name)
             subject.add_arguments(subjects.add_parser(name, help=subject.HELP))
 
     def handle(self, *args: Any, **options: Any) -> None:
-        found = recomputing.load(options["subject"]).run(options)
-        sys.stdout.buffer.write(orjson.dumps(found, option=OPTIONS) + b"\n")
+        result = recompute_registry.load(options["subject"]).run(options)
+        sys.stdout.buffer.write(orjson.dumps(result, option=JSON_OPTIONS) + b"\n")

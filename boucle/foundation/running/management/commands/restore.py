@@ -1,4 +1,4 @@
-"""`boucle restore FILE`: puts a copy in the place of the present content."""
+"""`boucle restore FILE`: replace the current data with a backup."""
 
 from argparse import ArgumentParser
 from datetime import datetime
@@ -10,16 +10,16 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as lazy
 from django.utils.translation import ngettext
 
-from boucle.foundation.running.copies import keeping, restoring
-from boucle.foundation.running.copies.archive import CopyError, refused_by_system, size_of
-from boucle.foundation.running.queries import installation
+from boucle.foundation.running.backups import restore, retention
+from boucle.foundation.running.backups.archive import BackupError, format_file_size, format_filesystem_error
+from boucle.foundation.running.queries import diagnostics
 
-REASONS = {
-    keeping.NIGHTLY: lazy("usual copy"),
-    keeping.UPGRADE: lazy("made before an upgrade"),
-    keeping.RESTORE: lazy("made before a restore"),
+REASON_LABELS = {
+    retention.NIGHTLY: lazy("usual copy"),
+    retention.UPGRADE: lazy("made before an upgrade"),
+    retention.RESTORE: lazy("made before a restore"),
 }
-KEYS = {
+KEY_MESSAGES = {
     "same": "",
     "taken": lazy(
         "The secret key of the copy is in use again: links in letters already sent open. If the site runs, start it"
@@ -45,42 +45,47 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         if options["file"] is None:
-            return self.list_copies()
+            return self.print_backups()
         if not options["yes"]:
             raise CommandError(_("This replaces everything that is there now. Run it again with --yes."))
         try:
-            restored = restoring.restore_copy(source=options["file"].resolve())
-        except CopyError as error:
+            restored = restore.restore_backup(source=options["file"].resolve())
+        except BackupError as error:
             raise CommandError(str(error)) from error
         except OSError as error:
-            raise CommandError(refused_by_system(error)) from error
-        if restored.before:
-            self.stdout.write(_("What was there before is kept here: %(copy)s") % {"copy": restored.before})
-        made_at = installation.say_date(datetime.fromisoformat(restored.manifest["made_at"]))
-        facts = {"made_at": made_at, "rows": sum(restored.manifest["rows"].values())}
-        self.stdout.write(_("Restored the copy of %(made_at)s: %(rows)d rows.") % facts)
-        self.tell(restored)
+            raise CommandError(format_filesystem_error(error)) from error
+        if restored.safety_backup:
+            self.stdout.write(_("What was there before is kept here: %(copy)s") % {"copy": restored.safety_backup})
+        made_at = diagnostics.format_datetime(datetime.fromisoformat(restored.manifest["made_at"]))
+        params = {"made_at": made_at, "rows": sum(restored.manifest["rows"].values())}
+        self.stdout.write(_("Restored the copy of %(made_at)s: %(rows)d rows.") % params)
+        self.print_result(restored)
         return None
 
-    def tell(self, restored: restoring.Restored) -> None:
-        facts = {"held": restored.histories - len(restored.broken), "total": restored.histories}
-        sentence = ngettext(
-            "%(held)d of %(total)d history holds.", "%(held)d of %(total)d histories hold.", facts["total"]
+    def print_result(self, restored: restore.RestoreResult) -> None:
+        params = {"held": restored.histories - len(restored.broken), "total": restored.histories}
+        message = ngettext(
+            "%(held)d of %(total)d history holds.", "%(held)d of %(total)d histories hold.", params["total"]
         )
         if restored.histories:
-            self.stdout.write(sentence % facts)
+            self.stdout.write(message % params)
         if restored.broken:
             some = {"references": ", ".join(restored.broken[:10])}
             self.stdout.write(_("Not those of %(references)s: see boucle history.") % some)
-        if KEYS[restored.key]:
-            self.stdout.write(str(KEYS[restored.key]))
+        if KEY_MESSAGES[restored.key]:
+            self.stdout.write(str(KEY_MESSAGES[restored.key]))
 
-    def list_copies(self) -> None:
-        copies = keeping.all_copies()
-        if not copies:
-            place = {"folder": keeping.folder() or "BOUCLE_COPIES"}
+    def print_backups(self) -> None:
+        backups = retention.list_backups()
+        if not backups:
+            place = {"folder": retention.get_backup_folder() or "BOUCLE_COPIES"}
             raise CommandError(_("No copy is kept in %(folder)s. If you have one: boucle restore FILE --yes") % place)
-        for copy in copies:
-            facts = [copy.path, f"{copy.made_at:%Y-%m-%d %H:%M}", size_of(copy.path), REASONS[copy.reason]]
-            self.stdout.write("  ".join(map(str, facts)))
+        for backup in backups:
+            params = [
+                backup.path,
+                f"{backup.made_at:%Y-%m-%d %H:%M}",
+                format_file_size(backup.path),
+                REASON_LABELS[backup.reason],
+            ]
+            self.stdout.write("  ".join(map(str, params)))
         self.stdout.write(_("To put one in the place of what is there now: boucle restore FILE --yes"))

@@ -1,4 +1,4 @@
-"""`boucle serve`: the web server, the worker and the static files, in one command."""
+"""`boucle serve`: run the web server and the worker, and serve static files."""
 
 import os
 import threading
@@ -9,8 +9,8 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
-from boucle.foundation.running.actions import preloading, serving, static_files
-from boucle.foundation.running.queries import installation
+from boucle.foundation.running.actions import preload, static_files, supervisor
+from boucle.foundation.running.queries import diagnostics
 
 
 class Command(BaseCommand):
@@ -24,21 +24,21 @@ class Command(BaseCommand):
         parser.add_argument("--without-worker", action="store_true", help="`boucle work` runs elsewhere")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        finding = installation.migrations()
+        finding = diagnostics.diagnose_migrations()
         if finding.level != "ok":
             raise CommandError(f"{finding.what}. {finding.mend}")
         try:
-            serving.wait_for_port(options["host"], options["port"])
-        except serving.CannotListen as error:
+            supervisor.wait_for_port(options["host"], options["port"])
+        except supervisor.BindError as error:
             raise CommandError(str(error)) from error
-        static_files.collect()
+        static_files.collect_if_changed()
         self.prepare_metrics()
-        preloading.load()
-        event = threading.Event()
-        worker = None if options["without_worker"] else serving.KeptWorker(event)
+        preload.warm_up()
+        stop_event = threading.Event()
+        worker = None if options["without_worker"] else supervisor.SupervisedWorker(stop_event)
         try:
             self.stdout.write(f"Boucle: http://{options['host']}:{options['port']}/")
-            serving.serve(options["host"], options["port"], options["workers"], options["threads"], event)
+            supervisor.serve(options["host"], options["port"], options["workers"], options["threads"], stop_event)
         finally:
             if worker is not None:
                 worker.stop()
@@ -47,6 +47,6 @@ class Command(BaseCommand):
         if settings.BOUCLE["METRICS"]:
             folder = Path(settings.DATA) / "metrics"
             folder.mkdir(exist_ok=True)
-            for left in folder.glob("*.db"):
-                left.unlink()
+            for leftover in folder.glob("*.db"):
+                leftover.unlink()
             os.environ["PROMETHEUS_MULTIPROC_DIR"] = str(folder)

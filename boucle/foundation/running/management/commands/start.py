@@ -1,4 +1,4 @@
-"""`boucle start`: from nothing to a site that serves, in one command."""
+"""`boucle start`: set up the site if needed, then serve it."""
 
 import multiprocessing
 import socket
@@ -18,13 +18,13 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import rules
-from boucle.foundation.running.actions import first_start, serving
-from boucle.foundation.running.queries import installation
-from boucle.foundation.territories import queries as territories
+from boucle.foundation.running.actions import bootstrap, supervisor
+from boucle.foundation.running.queries import diagnostics
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-EVERYWHERE = {"0.0.0.0": "127.0.0.1", "::": "::1"}
-USUAL_ORIGIN = "http://localhost:8000"
+WILDCARD_TO_LOOPBACK = {"0.0.0.0": "127.0.0.1", "::": "::1"}
+DEFAULT_ORIGIN = "http://localhost:8000"
 
 
 class Command(BaseCommand):
@@ -38,99 +38,101 @@ class Command(BaseCommand):
         parser.add_argument("--only-make", action="store_true", help="make what is missing, do not serve")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        if first_start.has_tables() and installation.missing_migrations():
+        if bootstrap.has_tables() and diagnostics.list_missing_migrations():
             raise CommandError(_("This database was made by another version. Run: boucle upgrade"))
         self.check_flags(options)
         if not options["only_make"]:
             try:
-                serving.wait_for_port(options["host"], options["port"])
-            except serving.CannotListen as error:
+                supervisor.wait_for_port(options["host"], options["port"])
+            except supervisor.BindError as error:
                 raise CommandError(str(error)) from error
-        if not first_start.has_tables():
+        if not bootstrap.has_tables():
             self.stdout.write(_("Making the database and loading the communes: a minute at most…"))
         if options["only_make"]:
-            first_start.lay_ground()
+            bootstrap.initialize_database()
         else:
-            lay_ground_apart()
-        if not first_start.is_ready():
-            territory = self.find(options["territory"]) if options["territory"] else self.ask_territory()
-            user = first_start.found_site(territory=territory, email=options["email"] or self.ask_email())
+            _initialize_in_subprocess()
+        if not bootstrap.is_site_configured():
+            territory = (
+                self.resolve_territory(options["territory"]) if options["territory"] else self.prompt_territory()
+            )
+            user = bootstrap.configure_site(territory=territory, email=options["email"] or self.prompt_email())
             self.stdout.write(_("%(name)s is open; %(email)s coordinates.") % {"name": territory, "email": user.email})
         if options["only_make"]:
-            self.welcome(address_of(options["host"], options["port"]))
+            self.print_welcome(_get_origin(options["host"], options["port"]))
             return
-        served = threading.Thread(target=self.welcome_once_served, args=(options["host"], options["port"]), daemon=True)
-        served.start()
+        welcome_thread = threading.Thread(
+            target=self.print_welcome_when_listening, args=(options["host"], options["port"]), daemon=True
+        )
+        welcome_thread.start()
         call_command("serve", host=options["host"], port=options["port"])
 
     def check_flags(self, options: dict[str, Any]) -> None:
-        """A wrong address costs nobody a minute."""
+        """Validate the options before the slow setup."""
         if options["email"]:
-            options["email"] = checked(options["email"])
+            options["email"] = _clean_email(options["email"])
         if (options["email"] and options["territory"]) or sys.stdin.isatty():
             return
-        if not (first_start.has_tables() and first_start.is_ready()):
+        if not (bootstrap.has_tables() and bootstrap.is_site_configured()):
             raise CommandError(_("Nobody is there to answer: give --territory and --email."))
 
-    def ask_territory(self) -> Territory:
-        """Until one place is meant."""
+    def prompt_territory(self) -> Territory:
         while True:
-            typed = input(_("Which territory are you in charge of? Its name, postal code or official code:") + " ")
+            query = input(_("Which territory are you in charge of? Its name, postal code or official code:") + " ")
             try:
-                return self.find(typed)
-            except CommandError as refusal:
-                self.stdout.write(str(refusal))
+                return self.resolve_territory(query)
+            except CommandError as error:
+                self.stdout.write(str(error))
 
-    def find(self, typed: str) -> Territory:
-        """The place that a name or a code means; when several may be meant, the refusal lists them with their codes."""
-        named = territories.by_code(typed.strip()) or territories.by_slug(typed.strip())
+    def resolve_territory(self, query: str) -> Territory:
+        """Resolve a name or code; if it is ambiguous, raise with the candidates and their codes."""
+        named = territories_queries.find_by_code(query.strip()) or territories_queries.find_by_slug(query.strip())
         if named:
             return named
-        candidates = territories.find(typed).candidates
+        candidates = territories_queries.search_places(query).candidates
         exact = [candidate for candidate in candidates if candidate.is_exact]
         if len(exact) == 1:
             return exact[0].territory
         if not candidates:
-            raise CommandError(_("No territory is called “%(typed)s”.") % {"typed": typed})
+            raise CommandError(_("No territory is called “%(typed)s”.") % {"typed": query})
         several = _("Several places may be meant: give the code of yours.")
-        none = _("No territory is called “%(typed)s”. If it is one of these, give its code.") % {"typed": typed}
+        none = _("No territory is called “%(typed)s”. If it is one of these, give its code.") % {"typed": query}
         lines = [f"  {candidate.territory.code}  {candidate.label}" for candidate in exact or candidates]
         raise CommandError("\n".join([several if exact else none, *lines]))
 
-    def ask_email(self) -> str:
+    def prompt_email(self) -> str:
         while True:
             try:
-                return checked(input(_("Your e-mail address, as the first coordinator:") + " "))
-            except CommandError as refusal:
-                self.stdout.write(str(refusal))
+                return _clean_email(input(_("Your e-mail address, as the first coordinator:") + " "))
+            except CommandError as error:
+                self.stdout.write(str(error))
 
-    def welcome_once_served(self, host: str, port: int) -> None:
-        """The link is printed when it opens, not before."""
-        while not answers(EVERYWHERE.get(host, host), port):
+    def print_welcome_when_listening(self, host: str, port: int) -> None:
+        while not _is_listening(WILDCARD_TO_LOOPBACK.get(host, host), port):
             time.sleep(0.2)
-        self.welcome(address_of(host, port))
+        self.print_welcome(_get_origin(host, port))
 
-    def welcome(self, origin: str) -> None:
-        user = first_start.awaited()
+    def print_welcome(self, origin: str) -> None:
+        user = bootstrap.find_new_coordinator()
         if user:
-            link = origin + reverse("accounts:link", args=[rules.link_secret(user)])
+            link = origin + reverse("accounts:link", args=[rules.build_sign_in_secret(user)])
             self.stdout.write(_("Your space opens with this link, once, within a day:") + f"\n{link}")
             state = {"address": origin + reverse("running:state")}
             self.stdout.write(_("Then read what is still to set up: %(address)s") % state)
         self.stdout.flush()
 
 
-def lay_ground_apart() -> None:
-    """In a process of its own, whose memory goes with it: the server would keep 100 MB of migrations and communes."""
+def _initialize_in_subprocess() -> None:
+    """Use a child process, or the server would retain 100 MB of migrations and communes."""
     connections.close_all()
-    process = multiprocessing.get_context("fork").Process(target=first_start.lay_ground)
+    process = multiprocessing.get_context("fork").Process(target=bootstrap.initialize_database)
     process.start()
     process.join()
     if process.exitcode:
         raise CommandError(_("The database could not be made: the lines above say why."))
 
 
-def checked(email: str) -> str:
+def _clean_email(email: str) -> str:
     try:
         validate_email(email.strip())
     except ValidationError as error:
@@ -138,8 +140,8 @@ def checked(email: str) -> str:
     return email.strip().lower()
 
 
-def answers(host: str, port: int) -> bool:
-    """Web processes listen once they have loaded everything."""
+def _is_listening(host: str, port: int) -> bool:
+    """Web processes listen only once fully loaded."""
     try:
         socket.create_connection((host, port), timeout=1).close()
     except OSError:
@@ -147,11 +149,11 @@ def answers(host: str, port: int) -> bool:
     return True
 
 
-def address_of(host: str, port: int) -> str:
-    """The address that people type; as long as nobody has given one, where this machine answers."""
-    shown = EVERYWHERE.get(host, host)
+def _get_origin(host: str, port: int) -> str:
+    """Return the configured origin or, by default, this server's local URL."""
+    display_host = WILDCARD_TO_LOOPBACK.get(host, host)
     return (
-        f"http://{f'[{shown}]' if ':' in shown else shown}:{port}"
-        if settings.ORIGIN == USUAL_ORIGIN
+        f"http://{f'[{display_host}]' if ':' in display_host else display_host}:{port}"
+        if settings.ORIGIN == DEFAULT_ORIGIN
         else settings.ORIGIN
     )

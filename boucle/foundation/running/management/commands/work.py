@@ -1,4 +1,4 @@
-"""`boucle work`: runs a worker alone."""
+"""`boucle work`: run a standalone worker."""
 
 import os
 import signal
@@ -9,8 +9,8 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from boucle.foundation.core import beside, write_pauses
-from boucle.foundation.running.actions import preloading, work, worker
+from boucle.foundation.core import background, write_pauses
+from boucle.foundation.running.actions import preload, scheduler, worker
 
 
 class Command(BaseCommand):
@@ -21,10 +21,10 @@ class Command(BaseCommand):
         parser.add_argument("--parent", type=int, help="stop when this process is gone")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        write_pauses.let_others_write()
-        preloading.load_addresses()
+        write_pauses.enable_write_pauses()
+        preload.load_urlconf()
         if options["once"]:
-            while work.turn() or beside.wait():
+            while scheduler.run_cycle() or background.join_all():
                 pass
             return
         running = worker.Worker(parent=options["parent"])
@@ -32,8 +32,8 @@ class Command(BaseCommand):
         def stop(number: int, frame: FrameType | None) -> None:
             running.is_stopping.set()
 
-        for each in (signal.SIGTERM, signal.SIGINT):
-            signal.signal(each, stop)
+        for signum in (signal.SIGTERM, signal.SIGINT):
+            signal.signal(signum, stop)
         if not running.run():
             sys.stdout.flush()
-            os._exit(0)  # a thread that waits for a network must not hold up the end
+            os._exit(0)  # a thread blocked on the network must not delay the exit

@@ -1,4 +1,4 @@
-"""`boucle themes load`: the standing themes and the templates of situations."""
+"""`boucle themes load`: load the bundled themes and situation templates."""
 
 from argparse import ArgumentParser
 from typing import Any
@@ -16,8 +16,8 @@ class Command(BaseCommand):
         parser.add_argument("verb", choices=["load"], help="load: write what ships with the product")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        self.say(_("Themes: %(made)d new, %(changed)d brought up to date."), actions.load_themes())
-        self.say(_("Templates: %(made)d new, %(changed)d brought up to date."), actions.load_templates())
+        self.print_result(_("Themes: %(made)d new, %(changed)d brought up to date."), actions.load_themes())
+        self.print_result(_("Templates: %(made)d new, %(changed)d brought up to date."), actions.load_templates())
 
-    def say(self, sentence: str, loaded: actions.Loaded) -> None:
-        self.stdout.write(sentence % {"made": loaded.made, "changed": loaded.changed})
+    def print_result(self, sentence: str, loaded: actions.LoadResult) -> None:
+        self.stdout.write(sentence % {"made": loaded.created, "changed": loaded.changed})

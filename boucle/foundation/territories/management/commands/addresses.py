@@ -1,4 +1,4 @@
-"""`boucle addresses`: national files of addresses in, and what a typed address means."""
+"""`boucle addresses load`: import national address files for geocoding."""
 
 from argparse import ArgumentParser
 from pathlib import Path
@@ -8,9 +8,10 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.foundation.territories.addresses import files, loading
+from boucle.foundation.territories.addresses import actions as addresses_actions
+from boucle.foundation.territories.addresses import files
 
-SHOWN = 5  # communes that are named
+MAX_LISTED_COMMUNES = 5
 
 
 class Command(BaseCommand):
@@ -26,10 +27,10 @@ class Command(BaseCommand):
 
     def load(self, options: dict[str, Any]) -> None:
         try:
-            report = loading.load_addresses(paths=options["files"], say=self.tell_progress)
-        except files.NotAddresses as error:
-            raise CommandError(explain_refusal(error)) from None
-        except loading.NothingKnown as error:
+            report = addresses_actions.load_addresses(paths=options["files"], on_progress=self.print_progress)
+        except files.AddressFileError as error:
+            raise CommandError(_format_file_error(error)) from None
+        except addresses_actions.NoKnownCommuneError as error:
             raise CommandError(
                 _(
                     "Nothing was loaded: no commune of this file is known here (%(names)s). Is it the file of your"
@@ -40,35 +41,35 @@ class Command(BaseCommand):
         self.stdout.write(
             _("Loaded: addresses %(addresses)d, streets %(streets)d, communes %(communes)d.") % vars(report)
         )
-        self.tell_rest(report)
+        self.print_details(report)
 
-    def tell_rest(self, report: loading.Report) -> None:
+    def print_details(self, report: addresses_actions.ImportReport) -> None:
         if report.without_point:
-            sentence = ngettext(
+            message = ngettext(
                 "%(count)d address has no position in the file: it is found by its street.",
                 "%(count)d addresses have no position in the file: they are found by their streets.",
                 report.without_point,
             )
-            self.stdout.write(sentence % {"count": report.without_point})
-        for old, new in sorted(report.merged.items())[:SHOWN]:
+            self.stdout.write(message % {"count": report.without_point})
+        for old, new in sorted(report.merged.items())[:MAX_LISTED_COMMUNES]:
             self.stdout.write(_("%(old)s is now part of %(new)s: its addresses are there.") % {"old": old, "new": new})
         if report.unknown:
-            said = ", ".join(name for name, _count in report.unknown.most_common(SHOWN))
+            names = ", ".join(name for name, _count in report.unknown.most_common(MAX_LISTED_COMMUNES))
             count = report.unknown.total()
-            sentence = ngettext(
+            message = ngettext(
                 "%(count)d address was set aside: its commune is not known here (%(names)s).",
                 "%(count)d addresses were set aside: their communes are not known here (%(names)s).",
                 count,
             )
-            self.stdout.write(sentence % {"count": count, "names": said})
+            self.stdout.write(message % {"count": count, "names": names})
 
-    def tell_progress(self, rows: int) -> None:
+    def print_progress(self, rows: int) -> None:
         self.stdout.write(_("%(count)d addresses read…") % {"count": rows})
         self.stdout.flush()
 
 
-def explain_refusal(error: files.NotAddresses) -> str:
-    sentences = {
+def _format_file_error(error: files.AddressFileError) -> str:
+    messages = {
         "missing": _("There is no file %(path)s."),
         "empty": _("The file %(path)s is empty."),
         "damaged": _("The file %(path)s is damaged or was not downloaded to its end: download it again."),
@@ -78,4 +79,4 @@ def explain_refusal(error: files.NotAddresses) -> str:
             " or openaddress-….zip of BeSt (Belgium)."
         ),
     }
-    return sentences[error.reason] % {"path": error.path}
+    return messages[error.reason] % {"path": error.path}

@@ -1,4 +1,4 @@
-"""`boucle basemap`: the streets under the maps."""
+"""`boucle basemap`: load or remove the street map."""
 
 import time
 from argparse import ArgumentParser
@@ -8,9 +8,9 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
-from boucle.foundation.territories.basemap import extract, loading, tilefile
+from boucle.foundation.territories.basemap import extract, loader, tilefile
 
-SAY_EVERY = 2.0  # seconds
+PROGRESS_INTERVAL_SECONDS = 2.0
 
 
 class Command(BaseCommand):
@@ -29,33 +29,33 @@ class Command(BaseCommand):
 
     def load(self, options: dict[str, Any]) -> None:
         path: Path = options["file"]
-        self.said_at = time.monotonic()
+        self.printed_at = time.monotonic()
         try:
             path.open("rb").close()
-            count = loading.load_basemap(path, self.say)
+            count = loader.load_basemap(path, self.print_progress)
         except OSError as error:
-            why = {"path": error.filename or path, "why": error.strerror}
-            raise CommandError(_("The file %(path)s cannot be read: %(why)s.") % why) from None
-        except extract.WrongExtract:
+            params = {"path": error.filename or path, "why": error.strerror}
+            raise CommandError(_("The file %(path)s cannot be read: %(why)s.") % params) from None
+        except extract.InvalidExtractError:
             raise CommandError(
                 _("%(path)s is not a whole extract of OpenStreetMap (.osm.pbf or .osm). The map stays as it was.")
                 % {"path": path}
             ) from None
-        except loading.OutsideTerritory:
+        except loader.OutsideTerritoryError:
             raise CommandError(
                 _("%(path)s holds no street of the territories that are open here. The map stays as it was.")
                 % {"path": path}
             ) from None
-        size = tilefile.path().stat().st_size / 1e6
+        size = tilefile.get_path().stat().st_size / 1e6
         self.stdout.write(
             _("The map has its streets: %(count)d tiles, %(size).1f MB.") % {"count": count, "size": size}
         )
 
-    def say(self, step: str, done: int, whole: int) -> None:
-        """A line every few seconds, and one for the end of each step."""
-        if time.monotonic() - self.said_at < SAY_EVERY:
+    def print_progress(self, step: str, done: int, whole: int) -> None:
+        """Print at most one line every few seconds."""
+        if time.monotonic() - self.printed_at < PROGRESS_INTERVAL_SECONDS:
             return
-        self.said_at = time.monotonic()
+        self.printed_at = time.monotonic()
         if step == "read":
             self.stdout.write(_("Reading: %(done)d objects") % {"done": done})
         else:
@@ -63,5 +63,5 @@ class Command(BaseCommand):
         self.stdout.flush()
 
     def remove(self, options: dict[str, Any]) -> None:
-        tilefile.path().unlink(missing_ok=True)
+        tilefile.get_path().unlink(missing_ok=True)
         self.stdout.write(_("Maps show the borders of communes alone."))

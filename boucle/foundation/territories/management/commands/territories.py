@@ -1,4 +1,4 @@
-"""`boucle territories`: lists, borders, basins, and who is open."""
+"""`boucle territories`: load lists and borders, create basins, open and search territories."""
 
 import json
 from argparse import ArgumentParser
@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.territories import actions, data, queries
 from boucle.foundation.territories.models import Territory
 
-SHOWN = 20  # labels of a report that are worth a line
+MAX_LISTED_LABELS = 20
 
 
 class Command(BaseCommand):
@@ -41,16 +41,16 @@ class Command(BaseCommand):
     def load(self, options: dict[str, Any]) -> None:
         departments = [code.strip().upper() for code in options["departments"] if code.strip()]
         try:
-            places = data.places(countries=[code.upper() for code in options["country"]], departments=departments)
-        except data.NotInLists as error:
+            places = data.list_places(countries=[code.upper() for code in options["country"]], departments=departments)
+        except data.UnknownCodeError as error:
             raise CommandError(_("The lists do not hold “%(code)s”.") % {"code": error}) from None
-        report = actions.load(places=places)
+        report = actions.load_territories(places=places)
         self.stdout.write(
             _("%(added)d territories added, %(changed)d changed, %(unchanged)d as they were.") % vars(report)
         )
 
     def outlines(self, options: dict[str, Any]) -> None:
-        report = actions.set_outlines(features=features(options["file"]))
+        report = actions.import_outlines(features=_read_features(options["file"]))
         for line, labels in (
             (_("%(count)d borders loaded."), report.drawn),
             (_("%(count)d were not valid and have been repaired: %(labels)s"), report.repaired),
@@ -59,23 +59,25 @@ class Command(BaseCommand):
             (_("%(count)d came twice; the first was kept: %(labels)s"), report.doubled),
         ):
             if labels or labels is report.drawn:
-                self.stdout.write(line % {"count": len(labels), "labels": listed(labels)})
+                self.stdout.write(line % {"count": len(labels), "labels": _format_labels(labels)})
         if not report.drawn:
             raise CommandError(_("No border of this file belongs to a known territory."))
 
     def open(self, options: dict[str, Any]) -> None:
-        territory = actions.open_territory(territory=known(options["code"]))
+        territory = actions.open_territory(territory=_get_territory(options["code"]))
         self.stdout.write(_("%(name)s is open: /t/%(slug)s/") % vars(territory))
 
     def basin(self, options: dict[str, Any]) -> None:
         communes = list(
             {
-                territory.pk: territory for code in options["codes"] for territory in queries.members(known(code))
+                territory.pk: territory
+                for code in options["codes"]
+                for territory in queries.list_communes(_get_territory(code))
             }.values()
         )
         try:
-            basin = actions.make_basin(name=options["name"], communes=communes)
-        except actions.WrongBasin:
+            basin = actions.save_basin(name=options["name"], communes=communes)
+        except actions.InvalidBasinError:
             raise CommandError(_("A basin has a name and groups communes.")) from None
         self.stdout.write(
             _("%(name)s groups %(count)d communes; its code is %(code)s.")
@@ -83,17 +85,17 @@ class Command(BaseCommand):
         )
 
     def find(self, options: dict[str, Any]) -> None:
-        found_place = queries.find(" ".join(options["text"]))
-        for candidate in found_place.candidates:
+        result = queries.search_places(" ".join(options["text"]))
+        for candidate in result.candidates:
             territory = candidate.territory
             postal = " ".join(candidate.postal_codes)
             self.stdout.write(f"{territory.code}\t{territory.name}\t{candidate.department}\t{postal}")
-        if not found_place.candidates:
+        if not result.candidates:
             raise CommandError(_("No commune is called so."))
 
 
-def features(path: Path) -> list[dict[str, Any]]:
-    """The features of a GeoJSON file, or one sentence that says why there are none."""
+def _read_features(path: Path) -> list[dict[str, Any]]:
+    """Return a GeoJSON file's features; raise CommandError."""
     try:
         content = json.loads(path.read_text(encoding="utf-8-sig"))
     except OSError as error:
@@ -105,13 +107,13 @@ def features(path: Path) -> list[dict[str, Any]]:
     found = content.get("features") if isinstance(content, dict) else None
     if isinstance(content, dict) and content.get("type") == "Feature":
         found = [content]
-    if not isinstance(found, list) or not all(isinstance(one, dict) for one in found):
+    if not isinstance(found, list) or not all(isinstance(item, dict) for item in found):
         raise CommandError(_("The file %(path)s is not a GeoJSON collection of features.") % {"path": path})
     return found
 
 
-def known(code: str) -> Territory:
-    territory = queries.by_code(code.strip()) or queries.by_slug(code.strip())
+def _get_territory(code: str) -> Territory:
+    territory = queries.find_by_code(code.strip()) or queries.find_by_slug(code.strip())
     if territory is None:
         raise CommandError(
             _("No territory has the code “%(code)s”. Load the lists first: boucle territories load") % {"code": code}
@@ -119,6 +121,6 @@ def known(code: str) -> Territory:
     return territory
 
 
-def listed(labels: Sequence[str]) -> str:
-    more = len(labels) - SHOWN
-    return "; ".join(labels[:SHOWN]) + (f" … (+{more})" if more > 0 else "")
+def _format_labels(labels: Sequence[str]) -> str:
+    more = len(labels) - MAX_LISTED_LABELS
+    return "; ".join(labels[:MAX_LISTED_LABELS]) + (f" … (+{more})" if more > 0 else "")

@@ -1,7 +1,7 @@
-"""The demo's consultations: told through the actions that people use, with the clock moved, from invented texts.
+"""Seed the demo consultations from fictional texts, by calling the real actions under a simulated clock.
 
-Told whole or not at all, once for each territory. What is drawn (marks, votes, dots) is drawn with a fixed seed from
-the tendencies of the data; codes of participants are random, but for those that the demo gives to its visitors.
+Seeded atomically, once per territory. Scores, votes and dots use a fixed seed; participant codes are random, except
+those given to visitors.
 """
 
 from collections.abc import Callable
@@ -12,52 +12,52 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.actions.demo import consent, delphi, dots, opinions, short_rounds
-from boucle.together.consultations.actions.demo.cast import Cast, Play
+from boucle.together.consultations.actions.demo.context import DemoLink, SeedContext
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.opinions import maps as opinions_maps
+from boucle.together.consultations.opinions import maps
 
-STORIES = (dots, delphi, consent, short_rounds, opinions)  # the one told last stands first in the list
+SEED_MODULES = (dots, delphi, consent, short_rounds, opinions)  # the last one seeded is listed first
 
 __all__ = [
-    "Play",
-    "is_told",
-    "plays",
-    "tell",
+    "DemoLink",
+    "_is_seeded",
+    "list_demo_links",
+    "seed_demo",
 ]
 
 
-def is_told(territory: Territory) -> bool:
+def _is_seeded(territory: Territory) -> bool:
     return Consultation.objects.filter(contribution__territory=territory).exists()
 
 
 @transaction.atomic
-def tell(
+def seed_demo(
     *,
     territory: Territory,
     situation: Situation | None,
     users: tuple[User, User],
     say: Callable[[str], object] = lambda sentence: None,
 ) -> None:
-    """`users`: who coordinates the territory, and who codes answers with them."""
-    if is_told(territory):
+    """`users` are the territory's coordinator and a second coder."""
+    if _is_seeded(territory):
         return
-    cast = Cast(territory, situation, *users)
-    for story in STORIES:
-        say(story.NAME)
-        story.tell(cast)
+    context = SeedContext(territory, situation, *users)
+    for module in SEED_MODULES:
+        say(module.NAME)
+        module.tell(context)
     for consultation in Consultation.objects.filter(contribution__territory=territory, method=Method.OPINIONS):
-        opinions_maps.refresh_map(consultation)  # whoever opens the demo finds the map there
+        maps.refresh_map(consultation)  # so that the map is ready for the first visitor
 
 
-def plays(territory: Territory) -> list[Play]:
-    """Where a visitor takes part, with the code that is theirs; in the order of the list."""
+def list_demo_links(territory: Territory) -> list[DemoLink]:
+    """Return the consultations in list order, each with its visitor code."""
     consultations = (
         Consultation.objects.filter(contribution__territory=territory).select_related("contribution").order_by("-pk")
     )
-    codes = {story.TITLE: story.CODE for story in STORIES if story.CODE}
+    codes = {module.TITLE: module.CODE for module in SEED_MODULES if module.CODE}
     return [
-        Play(
+        DemoLink(
             consultation.contribution.title,
             consultation.contribution.reference,
             codes.get(consultation.contribution.title, ""),

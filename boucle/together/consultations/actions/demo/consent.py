@@ -1,111 +1,130 @@
-"""Two proposals: one that went all the way to consent with two objections, one that awaits those of the visitor."""
+"""Seed two consent processes: one adopted after two objections, and one awaiting the visitor's objections."""
 
 from typing import Any
 
 from boucle.foundation.core import clock
-from boucle.together.consultations.actions.demo.cast import Cast, days_ago, evening, read_demo_text
+from boucle.together.consultations.actions.demo.context import SeedContext, days_ago, evening_in, load_data
+from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.consent import actions as consent_actions
-from boucle.together.consultations.deciding import decision as deciding_decision
-from boucle.together.consultations.enums import Access, Fate, Method
+from boucle.together.consultations.decisions import actions as decisions_actions
+from boucle.together.consultations.enums import Access, Method, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Remark, Voice
-from boucle.together.consultations.rounds import actions as rounds_actions
-from boucle.together.consultations.sheets import actions as sheets_actions
+from boucle.together.consultations.rounds.actions import rounds
 
 NAME = "Consentement…"
 TITLE = "Prêter les clés des halls frais aux voisins pendant la canicule"
 CODE = "DEM0-C0DE-0002"
-BEGUN, REACTED, OBJECTED, MENDED, CLOSED, DECIDED = 28, 25, 22, 19, 15, 13  # days ago
-OPENED, HEARD = 5, 2
-PEOPLE = 9
+STARTED_DAYS_AGO, REACTED_DAYS_AGO, OBJECTED_DAYS_AGO, AMENDED_DAYS_AGO, CLOSED_DAYS_AGO, DECIDED_DAYS_AGO = (
+    28,
+    25,
+    22,
+    19,
+    15,
+    13,
+)
+OPEN_STARTED_DAYS_AGO, OPEN_OBJECTED_DAYS_AGO = 5, 2
+PARTICIPANT_COUNT = 9
 
 
-def tell(cast: Cast) -> None:
-    content = read_demo_text("consent")
-    tell_done(cast, content["done"])
-    tell_open(cast, content["open"])
+def seed(context: SeedContext) -> None:
+    content = load_data("consent")
+    _seed_closed(context, content["done"])
+    _seed_open(context, content["open"])
 
 
-def begun(cast: Cast, content: dict[str, Any]) -> Consultation:
-    consultation = cast.create(content, Method.CONSENT, Access.PUBLIC)
-    consent_actions.write_proposal(consultation=consultation, user=cast.coordinator, text=content["first"])
-    consent_actions.begin_consent(consultation=consultation, user=cast.coordinator)
+def _start_process(context: SeedContext, content: dict[str, Any]) -> Consultation:
+    consultation = context.create_consultation(content, Method.CONSENT, Access.PUBLIC)
+    consent_actions.save_proposal(consultation=consultation, user=context.coordinator, text=content["first"])
+    consent_actions.start_consent(consultation=consultation, user=context.coordinator)
     return consultation
 
 
-def asked(cast: Cast, content: dict[str, Any], voices: list[tuple[Voice, str]]) -> None:
-    for (voice, _code), (question, answer) in zip(voices, content["questions"], strict=False):
-        remark: Remark = consent_actions.ask_question(voice=voice, text=question)
-        consent_actions.answer_question(remark=remark, user=cast.coordinator, text=answer)
+def _seed_questions(context: SeedContext, content: dict[str, Any], participants: list[tuple[Voice, str]]) -> None:
+    for (participant, _code), (question, answer) in zip(participants, content["questions"], strict=False):
+        remark: Remark = consent_actions.ask_question(participant=participant, text=question)
+        consent_actions.answer_question(remark=remark, user=context.coordinator, text=answer)
 
 
-def reacted(content: dict[str, Any], voices: list[tuple[Voice, str]]) -> None:
-    for (voice, _code), text in zip(voices[2:], content["reactions"], strict=False):
-        consent_actions.react_to_proposal(voice=voice, text=text)
+def _seed_reactions(content: dict[str, Any], participants: list[tuple[Voice, str]]) -> None:
+    for (participant, _code), text in zip(participants[2:], content["reactions"], strict=False):
+        consent_actions.react_to_proposal(participant=participant, text=text)
 
 
-def objected(content: dict[str, Any], voices: list[tuple[Voice, str]]) -> list[Objection]:
+def _seed_objections(content: dict[str, Any], participants: list[tuple[Voice, str]]) -> list[Objection]:
     return [
-        consent_actions.object_to(voice=voice, reason=objection["reason"], amendment=objection["amendment"])
-        for (voice, _code), objection in zip(voices[1::4], content["objections"], strict=False)
+        consent_actions.raise_objection(
+            participant=participant, reason=objection["reason"], amendment=objection["amendment"]
+        )
+        for (participant, _code), objection in zip(participants[1::4], content["objections"], strict=False)
     ]
 
 
-def tell_done(cast: Cast, content: dict[str, Any]) -> None:
-    user = cast.coordinator
-    with clock.at(days_ago(BEGUN)):
-        consultation = begun(cast, content)
-        voices = [sheets_actions.join_consultation(consultation=consultation) for _ in range(PEOPLE)]
-        asked(cast, content, voices)
-    with clock.at(days_ago(REACTED)):
+def _seed_closed(context: SeedContext, content: dict[str, Any]) -> None:
+    user = context.coordinator
+    with clock.freeze(days_ago(STARTED_DAYS_AGO)):
+        consultation = _start_process(context, content)
+        participants = [answers.join_consultation(consultation=consultation) for _ in range(PARTICIPANT_COUNT)]
+        _seed_questions(context, content, participants)
+    with clock.freeze(days_ago(REACTED_DAYS_AGO)):
         consent_actions.go_to_next_step(consultation=consultation, user=user)
-        reacted(content, voices)
-    with clock.at(days_ago(OBJECTED)):
+        _seed_reactions(content, participants)
+    with clock.freeze(days_ago(OBJECTED_DAYS_AGO)):
         consent_actions.go_to_next_step(consultation=consultation, user=user)
-        objections = objected(content, voices)
-    with clock.at(days_ago(MENDED)):
+        objections = _seed_objections(content, participants)
+    with clock.freeze(days_ago(AMENDED_DAYS_AGO)):
         consent_actions.go_to_next_step(consultation=consultation, user=user)
-        settle(cast, consultation, content, objections)
+        _resolve_objections(context, consultation, content, objections)
         consent_actions.go_to_next_step(consultation=consultation, user=user)
-        for (voice, code), value in zip(voices, content["answers"], strict=True):
-            consent_actions.take_stand(voice=voice, code=code, value=value)
-    with clock.at(days_ago(CLOSED)):
-        rounds_actions.close_consultation(consultation=consultation, by=cast.by)
-    with clock.at(days_ago(DECIDED)):
-        decided(cast, consultation, content)
+        for (participant, code), value in zip(participants, content["answers"], strict=True):
+            consent_actions.cast_final_vote(participant=participant, code=code, value=value)
+    with clock.freeze(days_ago(CLOSED_DAYS_AGO)):
+        rounds.close_consultation(consultation=consultation, by=context.by)
+    with clock.freeze(days_ago(DECIDED_DAYS_AGO)):
+        _seed_decision(context, consultation, content)
 
 
-def settle(cast: Cast, consultation: Consultation, content: dict[str, Any], objections: list[Objection]) -> None:
-    """One objection enters the text; its owner lifts the other."""
+def _resolve_objections(
+    context: SeedContext, consultation: Consultation, content: dict[str, Any], objections: list[Objection]
+) -> None:
+    """Integrate one objection into the text; its author lifts the other."""
     pairs = list(zip(objections, content["objections"], strict=True))
-    taken = {objection.pk: each["resolution"] for objection, each in pairs if each["fate"] == Fate.INTEGRATED}
+    integrated = {
+        objection.pk: each["resolution"] for objection, each in pairs if each["fate"] == ObjectionOutcome.INTEGRATED
+    }
     consent_actions.amend_proposal(
-        consultation=consultation, user=cast.coordinator, text=content["second"], note=content["note"], integrates=taken
+        consultation=consultation,
+        user=context.coordinator,
+        text=content["second"],
+        note=content["note"],
+        integrates=integrated,
     )
     for objection, each in pairs:
-        if each["fate"] == Fate.LIFTED:
-            consent_actions.lift_objection(objection=objection, voice=objection.voice, resolution=each["resolution"])
+        if each["fate"] == ObjectionOutcome.LIFTED:
+            consent_actions.lift_objection(
+                objection=objection, participant=objection.voice, resolution=each["resolution"]
+            )
 
 
-def decided(cast: Cast, consultation: Consultation, content: dict[str, Any]) -> None:
-    outcomes = {item: deciding_decision.ItemOutcome(True, content["outcome"]) for item in consultation.items.all()}
-    deciding_decision.publish_decision(
+def _seed_decision(context: SeedContext, consultation: Consultation, content: dict[str, Any]) -> None:
+    outcomes = {item: decisions_actions.ItemOutcome(True, content["outcome"]) for item in consultation.items.all()}
+    decisions_actions.publish_decision(
         consultation=consultation,
-        user=cast.coordinator,
+        user=context.coordinator,
         text=content["decision"],
-        review_on=evening(365).date(),
+        review_on=evening_in(365).date(),
         outcomes=outcomes,
     )
 
 
-def tell_open(cast: Cast, content: dict[str, Any]) -> None:
-    """At the objections: a visitor comes by the code of the demo, or joins."""
-    with clock.at(days_ago(OPENED)):
-        consultation = begun(cast, content)
-        voices = [sheets_actions.join_consultation(consultation=consultation) for _ in range(PEOPLE)]
-        sheets_actions.join_consultation(consultation=consultation, code=CODE)
-        asked(cast, content, voices)
-        consent_actions.go_to_next_step(consultation=consultation, user=cast.coordinator)
-        reacted(content, voices)
-    with clock.at(days_ago(HEARD)):
-        consent_actions.go_to_next_step(consultation=consultation, user=cast.coordinator)
-        objected(content, voices)
+def _seed_open(context: SeedContext, content: dict[str, Any]) -> None:
+    """Stop at the objections step, where a visitor joins or uses the demo code."""
+    with clock.freeze(days_ago(OPEN_STARTED_DAYS_AGO)):
+        consultation = _start_process(context, content)
+        participants = [answers.join_consultation(consultation=consultation) for _ in range(PARTICIPANT_COUNT)]
+        answers.join_consultation(consultation=consultation, code=CODE)
+        _seed_questions(context, content, participants)
+        consent_actions.go_to_next_step(consultation=consultation, user=context.coordinator)
+        _seed_reactions(content, participants)
+    with clock.freeze(days_ago(OPEN_OBJECTED_DAYS_AGO)):
+        consent_actions.go_to_next_step(consultation=consultation, user=context.coordinator)
+        _seed_objections(content, participants)

@@ -1,2 +1,5 @@
-"""What `boucle recompute` gives again, one module per subject: `HELP`, `add_arguments(parser)` and `run(options)`,
-which returns what is printed as JSON. Bad input raises CommandError with a sentence."""
+"""Subcommands of `boucle recompute`, one module each.
+
+A module defines `HELP`, `add_arguments(parser)` and `run(options)`, which returns the JSON output or raises
+CommandError.
+"""

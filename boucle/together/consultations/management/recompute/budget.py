@@ -1,4 +1,4 @@
-"""`boucle recompute budget`: who is funded, from a Pabulib file (docs/reference/recompute-budget.md)."""
+"""`boucle recompute budget`: allocate a budget from a Pabulib file (docs/reference/recompute-budget.md)."""
 
 from argparse import ArgumentParser, ArgumentTypeError
 from pathlib import Path
@@ -8,34 +8,38 @@ from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
 from boucle.foundation.files.engine import encodings
-from boucle.together.consultations.engine import allocation, equal_shares, pabulib, payments, sentences
+from boucle.together.consultations.engine import allocation, equal_shares, errors, pabulib, payments
 
 HELP = "Which projects a budget funds, and why, from a Pabulib file (.pb)."
 GREEDY, NO_SKIP, EQUAL_SHARES = RULES = ("greedy", "greedy-no-skip", "equal-shares")
 ADD1 = "equalshares/add1"
-# What the file itself may declare: Pabulib's names.
-DECLARED = {
+# Pabulib's names for the rule that a file may declare.
+PABULIB_RULES = {
     "greedy": GREEDY,
     "greedy-threshold": GREEDY,
     "greedy-no-skip": NO_SKIP,
     "equalshares": EQUAL_SHARES,
     ADD1: EQUAL_SHARES,
 }
-MONEY = ("cost", "left_before", "paid_most", "supporters_have")
+MONEY_KEYS = ("cost", "left_before", "paid_most", "supporters_have")
 
 
 def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("file", metavar="FILE.pb")
     parser.add_argument("--rule", choices=RULES, help="the rule that the file declares, when this is not given")
-    parser.add_argument("--threshold", type=natural, help="fewest points of a project; by default what the file says")
+    parser.add_argument(
+        "--threshold", type=parse_non_negative_int, help="fewest points of a project; by default what the file says"
+    )
     parser.add_argument(
         "--incompatible", nargs=2, action="append", default=[], metavar="ID", help="two projects, not both"
     )
     parser.add_argument("--satisfaction", choices=equal_shares.SATISFACTIONS, default=payments.COST)
-    parser.add_argument("--step", type=natural, help="by how much equal shares raise each share; 1 is add1")
+    parser.add_argument(
+        "--step", type=parse_non_negative_int, help="by how much equal shares raise each share; 1 is add1"
+    )
 
 
-def natural(text: str) -> int:
+def parse_non_negative_int(text: str) -> int:
     if not (text.isascii() and text.isdigit() and len(text) < 16):
         raise ArgumentTypeError(_("“%(value)s” is not a whole number, 0 or more.") % {"value": text})
     return int(text)
@@ -43,33 +47,33 @@ def natural(text: str) -> int:
 
 def run(options: dict[str, Any]) -> dict[str, Any]:
     try:
-        election = pabulib.read(text_of(options["file"]))
-    except sentences.Refusal as refusal:
-        raise CommandError(_(refusal.sentence) % refusal.values) from None
-    rule = options["rule"] or declared(election)
-    asked = problem(election, options)
-    return answer(election, asked, rule, allocate(asked, rule, election, options))
+        election = pabulib.read(_read_text(options["file"]))
+    except errors.TranslatableError as error:
+        raise CommandError(_(error.message) % error.values) from None
+    rule = options["rule"] or _get_declared_rule(election)
+    problem = _build_problem(election, options)
+    return _serialize_result(election, problem, rule, _allocate(problem, rule, election, options))
 
 
-def text_of(path: str) -> str:
-    """The text of a file, whatever encoding it was saved in."""
+def _read_text(path: str) -> str:
+    """Read a file, detecting its encoding."""
     try:
         with Path(path).open("rb") as file:
             return "".join(encodings.decode_lines(file, encodings.detect(file).name))
     except OSError as error:
-        sentence = _("“%(path)s” cannot be read: %(reason)s.")
-        raise CommandError(sentence % {"path": path, "reason": error.strerror}) from None
+        message = _("“%(path)s” cannot be read: %(reason)s.")
+        raise CommandError(message % {"path": path, "reason": error.strerror}) from None
 
 
-def declared(election: pabulib.Election) -> str:
+def _get_declared_rule(election: pabulib.Election) -> str:
     name = election.meta.get("rule", "")
-    if name not in DECLARED:
-        sentence = _("The file declares the rule “%(rule)s”: say which one to use with --rule.")
-        raise CommandError(sentence % {"rule": name})
-    return DECLARED[name]
+    if name not in PABULIB_RULES:
+        message = _("The file declares the rule “%(rule)s”: say which one to use with --rule.")
+        raise CommandError(message % {"rule": name})
+    return PABULIB_RULES[name]
 
 
-def problem(election: pabulib.Election, options: dict[str, Any]) -> allocation.Problem:
+def _build_problem(election: pabulib.Election, options: dict[str, Any]) -> allocation.Problem:
     costs = {project.id: project.cost for project in election.projects}
     pairs = [(one, other) for one, other in options["incompatible"]]
     for name in (name for pair in pairs for name in pair):
@@ -82,38 +86,38 @@ def problem(election: pabulib.Election, options: dict[str, Any]) -> allocation.P
         election.budget,
         threshold=threshold,
         incompatible=pairs,
-        counts_repeats=election.vote_type in pabulib.APPROVALS,
+        counts_repeats=election.vote_type in pabulib.APPROVAL_TYPES,
     )
 
 
-def allocate(
-    asked: allocation.Problem, rule: str, election: pabulib.Election, options: dict[str, Any]
+def _allocate(
+    problem: allocation.Problem, rule: str, election: pabulib.Election, options: dict[str, Any]
 ) -> allocation.Allocation:
     if rule != EQUAL_SHARES:
-        return allocation.greedy(asked, skips=rule == GREEDY)
+        return allocation.greedy(problem, skips=rule == GREEDY)
     if options["step"] == 0:
         raise CommandError(_("--step is at least 1."))
     if options["rule"] is None and options["step"] is None and election.meta.get("rule") == ADD1:
-        return equal_shares.allocate(asked, satisfaction=options["satisfaction"], step=election.unit, fills=False)
+        return equal_shares.allocate(problem, satisfaction=options["satisfaction"], step=election.unit, fills=False)
     step = options["step"] and options["step"] * election.unit
-    return equal_shares.allocate(asked, satisfaction=options["satisfaction"], step=step)
+    return equal_shares.allocate(problem, satisfaction=options["satisfaction"], step=step)
 
 
-def answer(
-    election: pabulib.Election, asked: allocation.Problem, rule: str, found: allocation.Allocation
+def _serialize_result(
+    election: pabulib.Election, problem: allocation.Problem, rule: str, result: allocation.Allocation
 ) -> dict[str, Any]:
     return {
-        "winners": list(found.winners),
-        "tied": sorted(allocation.tied(asked, found), key=allocation.natural),
-        "votes": dict(zip(asked.ids, asked.votes, strict=True)),
-        "points": dict(zip(asked.ids, asked.points, strict=True)),
-        "spent": election.money(found.spent),
-        "budget": election.money(election.budget),
+        "winners": list(result.winners),
+        "tied": sorted(allocation.tied(problem, result), key=allocation.natural_sort_key),
+        "votes": dict(zip(problem.ids, problem.votes, strict=True)),
+        "points": dict(zip(problem.ids, problem.points, strict=True)),
+        "spent": election.to_currency(result.spent),
+        "budget": election.to_currency(election.budget),
         "rule": rule,
-        "explained": {name: figures(election, reason) for name, reason in found.explained.items()},
+        "explained": {name: serialize_reason(election, reason) for name, reason in result.explained.items()},
     }
 
 
-def figures(election: pabulib.Election, reason: allocation.Reason) -> dict[str, Any]:
-    found: dict[str, Any] = reason.figures()
-    return {key: election.money(value) if key in MONEY else value for key, value in found.items()}
+def serialize_reason(election: pabulib.Election, reason: allocation.Reason) -> dict[str, Any]:
+    result: dict[str, Any] = reason.as_dict()
+    return {key: election.to_currency(value) if key in MONEY_KEYS else value for key, value in result.items()}

@@ -1,6 +1,6 @@
-"""`boucle recompute delphi answers.csv --rule FILE`: the verdicts of a Delphi, round by round, from its export.
+"""`boucle recompute delphi answers.csv --rule FILE`: recompute a Delphi's verdicts from its export.
 
-The columns, the rule and the keys are described in docs/reference/recompute-delphi.md.
+See docs/reference/recompute-delphi.md for the columns, the rule and the output.
 """
 
 import csv
@@ -17,20 +17,20 @@ from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
 from boucle.foundation import files
-from boucle.foundation.files.engine import lists
+from boucle.foundation.files.engine import csv_text
 from boucle.together.consultations.engine import delphi_rounds, delphi_rule
-from boucle.together.consultations.engine.delphi_rounds import Answer, Asked, Round
-from boucle.together.consultations.engine.delphi_terms import Rule
-from boucle.together.consultations.engine.sentences import Refusal
+from boucle.together.consultations.engine.delphi_rounds import Answer, ItemResult, Round
+from boucle.together.consultations.engine.delphi_types import Rule
+from boucle.together.consultations.engine.errors import TranslatableError
 
 HELP = "Computes the statistics and verdicts of a Delphi again, round by round."
 
 COLUMNS = ("participant", "round", "item", "value", "group")
-NEEDED = COLUMNS[:4]
+REQUIRED_COLUMNS = COLUMNS[:4]
 DELIMITERS = ",;\t"
-NUMBER = re.compile(r"[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d{1,3})?", re.ASCII)
-ROUND = re.compile(r"0*[1-9]\d{0,3}", re.ASCII)
-SHORT = ("n", "min", "q1", "median", "q3", "max", "iqr")  # of a summary: what is always printed
+NUMBER_PATTERN = re.compile(r"[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d{1,3})?", re.ASCII)
+ROUND_PATTERN = re.compile(r"0*[1-9]\d{0,3}", re.ASCII)
+SUMMARY_KEYS = ("n", "min", "q1", "median", "q3", "max", "iqr")  # always printed
 
 
 def add_arguments(parser: ArgumentParser) -> None:
@@ -46,143 +46,145 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(options: Mapping[str, Any]) -> dict[str, Any]:
-    """What is printed as JSON. Raises CommandError with a sentence for whatever cannot be read."""
-    rule = read_rule(options["rule"])
+    """Return the JSON output. Raise CommandError for invalid input."""
+    rule = _read_rule(options["rule"])
     is_full = bool(options.get("full"))
-    answers = read_answers(options["answers"], rule)
+    answers = _read_answers(options["answers"], rule)
     rounds = delphi_rounds.rounds(answers, rule, seed=0 if is_full else None)
-    return {"rounds": {str(number): shape(delphi_round, is_full) for number, delphi_round in rounds.items()}}
+    return {"rounds": {str(number): _serialize_round(delphi_round, is_full) for number, delphi_round in rounds.items()}}
 
 
-def shape(delphi_round: Round, is_full: bool) -> dict[str, Any]:
-    shaper = shape_full if is_full else shape_short
-    shaped: dict[str, Any] = {"items": {name: shaper(asked_item) for name, asked_item in delphi_round.items.items()}}
+def _serialize_round(delphi_round: Round, is_full: bool) -> dict[str, Any]:
+    serializer = _serialize_item_full if is_full else _serialize_item_short
+    output: dict[str, Any] = {"items": {name: serializer(result) for name, result in delphi_round.items.items()}}
     if is_full:
-        shaped["panel"] = asdict(delphi_round.panel) if delphi_round.panel else None
-    return shaped
+        output["panel"] = asdict(delphi_round.panel) if delphi_round.panel else None
+    return output
 
 
-def shape_short(asked_item: Asked) -> dict[str, Any]:
+def _serialize_item_short(result: ItemResult) -> dict[str, Any]:
     return {
-        **{key: getattr(asked_item.item.summary, key) for key in SHORT},
-        "verdict": asked_item.item.verdict,
-        "stability": asdict(asked_item.stability) if asked_item.stability else None,
+        **{key: getattr(result.item.summary, key) for key in SUMMARY_KEYS},
+        "verdict": result.item.verdict,
+        "stability": asdict(result.stability) if result.stability else None,
     }
 
 
-def shape_full(asked_item: Asked) -> dict[str, Any]:
+def _serialize_item_full(result: ItemResult) -> dict[str, Any]:
     return {
-        **asdict(asked_item.item.summary),
-        **shape_short(asked_item),
-        "interval": asdict(asked_item.item.interval) if asked_item.item.interval else None,
-        "groups": {group.name: asdict(group.summary) if group.summary else None for group in asked_item.item.groups},
-        "dropout": asdict(asked_item.dropout) if asked_item.dropout else None,
+        **asdict(result.item.summary),
+        **_serialize_item_short(result),
+        "interval": asdict(result.item.interval) if result.item.interval else None,
+        "groups": {group.name: asdict(group.summary) if group.summary else None for group in result.item.groups},
+        "dropout": asdict(result.dropout) if result.dropout else None,
     }
 
 
-def read_rule(path: Path) -> Rule:
+def _read_rule(path: Path) -> Rule:
     try:
-        return delphi_rule.parse(orjson.loads(text_of(path)))
+        return delphi_rule.parse(orjson.loads(_read_text(path)))
     except orjson.JSONDecodeError as error:
-        where = {"file": path, "line": error.lineno, "column": error.colno}
-        raise CommandError(_("%(file)s is no JSON: line %(line)s, character %(column)s.") % where) from None
-    except Refusal as refusal:
-        raise CommandError(_("%(file)s: %(sentence)s") % {"file": path, "sentence": translated(refusal)}) from None
+        params = {"file": path, "line": error.lineno, "column": error.colno}
+        raise CommandError(_("%(file)s is no JSON: line %(line)s, character %(column)s.") % params) from None
+    except TranslatableError as refusal:
+        raise CommandError(_("%(file)s: %(sentence)s") % {"file": path, "sentence": _format_error(refusal)}) from None
 
 
-def read_answers(path: Path, rule: Rule) -> Iterator[Answer]:
-    """The lines of the file, checked one by one."""
+def _read_answers(path: Path, rule: Rule) -> Iterator[Answer]:
+    """Yield the validated rows of the file."""
     seen: dict[tuple[str, int, str], int] = {}
-    for line, row in rows(path):
+    for line, row in _iter_rows(path):
         answer = Answer(
-            participant=filled(path, line, row, "participant"),
-            round=round_of(path, line, row),
-            item=filled(path, line, row, "item"),
-            value=value_of(path, line, row, rule),
+            participant=_get_required_cell(path, line, row, "participant"),
+            round=_parse_round(path, line, row),
+            item=_get_required_cell(path, line, row, "item"),
+            value=_parse_value(path, line, row, rule),
             group=row.get("group", ""),
         )
         first = seen.setdefault((answer.participant, answer.round, answer.item), line)
         if first != line:
-            sentence = _("this participant has answered this item in this round already, on line %(first)s")
-            refuse(path, line, "participant", sentence % {"first": first})
+            message = _("this participant has answered this item in this round already, on line %(first)s")
+            _raise_cell_error(path, line, "participant", message % {"first": first})
         yield answer
 
 
-def rows(path: Path) -> Iterator[tuple[int, dict[str, str]]]:
-    """Each line that is not blank, with its number in the file, by the names of the columns."""
-    text = text_of(path)
+def _iter_rows(path: Path) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield (line number, row by column name) for each non-blank line."""
+    text = _read_text(path)
     first = text.split("\n", 1)[0]
     lines = csv.reader(StringIO(text, newline=""), delimiter=max(DELIMITERS, key=first.count), strict=True)
     try:
         header = [name.strip().lower() for name in next(lines)]
-        check_header(path, header)
+        _check_header(path, header)
         for cells in lines:
             if any(cell.strip() for cell in cells):
-                check_width(path, lines.line_num, cells, header)
+                _check_width(path, lines.line_num, cells, header)
                 yield lines.line_num, dict(zip(header, (cell.strip() for cell in cells), strict=True))
     except csv.Error:
-        where = {"file": path, "line": lines.line_num}
-        raise CommandError(_("%(file)s, line %(line)s: this is no CSV, look at its quotation marks.") % where) from None
+        params = {"file": path, "line": lines.line_num}
+        raise CommandError(
+            _("%(file)s, line %(line)s: this is no CSV, look at its quotation marks.") % params
+        ) from None
 
 
-def text_of(path: Path) -> str:
-    """Raises CommandError for a file that is not there, or is empty."""
+def _read_text(path: Path) -> str:
+    """Raise CommandError if the file is unreadable or empty."""
     try:
         with path.open("rb") as file:
-            text = lists.read_list_text(file)
+            text = csv_text.read_as_csv(file)
     except OSError as error:
         raise CommandError(_("%(file)s cannot be read: %(why)s.") % {"file": path, "why": error.strerror}) from None
-    except files.Unreadable as error:
-        raise CommandError(f"{path}: {_(error.sentence) % error.values}") from None
+    except files.UnreadableFileError as error:
+        raise CommandError(f"{path}: {_(error.message) % error.values}") from None
     if not text.strip():
         raise CommandError(_("%(file)s is empty.") % {"file": path})
     return text
 
 
-def check_header(path: Path, header: list[str]) -> None:
+def _check_header(path: Path, header: list[str]) -> None:
     for name in COLUMNS:
-        if header.count(name) > 1 or (name in NEEDED and name not in header):
-            words = {"file": path, "column": name, "known": ", ".join(COLUMNS)}
+        if header.count(name) > 1 or (name in REQUIRED_COLUMNS and name not in header):
+            params = {"file": path, "column": name, "known": ", ".join(COLUMNS)}
             raise CommandError(
-                _("%(file)s: one column, and one only, is called “%(column)s”. Columns: %(known)s.") % words
+                _("%(file)s: one column, and one only, is called “%(column)s”. Columns: %(known)s.") % params
             )
 
 
-def check_width(path: Path, line: int, cells: list[str], header: list[str]) -> None:
+def _check_width(path: Path, line: int, cells: list[str], header: list[str]) -> None:
     if len(cells) != len(header):
-        words = {"file": path, "line": line, "found": len(cells), "expected": len(header)}
-        raise CommandError(_("%(file)s, line %(line)s: %(found)s cells, where the header has %(expected)s.") % words)
+        params = {"file": path, "line": line, "found": len(cells), "expected": len(header)}
+        raise CommandError(_("%(file)s, line %(line)s: %(found)s cells, where the header has %(expected)s.") % params)
 
 
-def filled(path: Path, line: int, row: Mapping[str, str], column: str) -> str:
-    return row[column] or refuse(path, line, column, _("this is empty"))
+def _get_required_cell(path: Path, line: int, row: Mapping[str, str], column: str) -> str:
+    return row[column] or _raise_cell_error(path, line, column, _("this is empty"))
 
 
-def round_of(path: Path, line: int, row: Mapping[str, str]) -> int:
-    if not ROUND.fullmatch(row["round"]):
-        refuse(path, line, "round", _("“%(value)s” is no whole number from 1") % {"value": row["round"]})
+def _parse_round(path: Path, line: int, row: Mapping[str, str]) -> int:
+    if not ROUND_PATTERN.fullmatch(row["round"]):
+        _raise_cell_error(path, line, "round", _("“%(value)s” is no whole number from 1") % {"value": row["round"]})
     return int(row["round"])
 
 
-def value_of(path: Path, line: int, row: Mapping[str, str], rule: Rule) -> float | None:
-    """A number on the scale, None for an empty cell: "no opinion"."""
+def _parse_value(path: Path, line: int, row: Mapping[str, str], rule: Rule) -> float | None:
+    """Return a number on the scale, or None for an empty cell ("no opinion")."""
     text = row["value"]
     if not text:
         return None
-    if not NUMBER.fullmatch(text):
-        sentence = _("“%(value)s” is no number; leave the cell empty for “no opinion”")
-        refuse(path, line, "value", sentence % {"value": text})
+    if not NUMBER_PATTERN.fullmatch(text):
+        message = _("“%(value)s” is no number; leave the cell empty for “no opinion”")
+        _raise_cell_error(path, line, "value", message % {"value": text})
     low, high = rule.scale
     if not low <= float(text) <= high:
-        words = {"value": text, "low": f"{low:g}", "high": f"{high:g}"}
-        refuse(path, line, "value", _("%(value)s is not on the scale from %(low)s to %(high)s") % words)
+        params = {"value": text, "low": f"{low:g}", "high": f"{high:g}"}
+        _raise_cell_error(path, line, "value", _("%(value)s is not on the scale from %(low)s to %(high)s") % params)
     return float(text)
 
 
-def refuse(path: Path, line: int, column: str, why: str) -> NoReturn:
-    words = {"file": path, "line": line, "column": column, "why": why}
-    raise CommandError(_("%(file)s, line %(line)s, column “%(column)s”: %(why)s.") % words)
+def _raise_cell_error(path: Path, line: int, column: str, reason: str) -> NoReturn:
+    params = {"file": path, "line": line, "column": column, "why": reason}
+    raise CommandError(_("%(file)s, line %(line)s, column “%(column)s”: %(why)s.") % params)
 
 
-def translated(refusal: Refusal) -> str:
-    return _(refusal.sentence) % refusal.values
+def _format_error(error: TranslatableError) -> str:
+    return _(error.message) % error.values

@@ -1,4 +1,4 @@
-"""Votes and groups as Polis exports them: votes.csv, participants-votes.csv. A bad file raises CommandError."""
+"""Read Polis exports: votes.csv and participants-votes.csv. Raise CommandError for an invalid file."""
 
 import csv
 import math
@@ -16,50 +16,52 @@ from django.utils.translation import gettext as _
 from numpy.typing import NDArray
 
 from boucle.foundation import files
-from boucle.foundation.files.engine import lists
+from boucle.foundation.files.engine import csv_text
 from boucle.together.consultations.engine.votes import Id
 
-VOTES = ("timestamp", "comment-id", "voter-id", "vote")
-GROUPS = ("participant", "group-id")
+VOTE_COLUMNS = ("timestamp", "comment-id", "voter-id", "vote")
+GROUP_COLUMNS = ("participant", "group-id")
 DELIMITERS = ",;\t"
-NUMBER = re.compile(r"-?\d{1,18}", re.ASCII)
+INTEGER_PATTERN = re.compile(r"-?\d{1,18}", re.ASCII)
 
 
 @dataclass(frozen=True)
-class Lines:
-    """Columns of one length; an id that is a whole number is read as one."""
+class VoteColumns:
+    """Equal-length columns; numeric ids are parsed as integers."""
 
     participants: list[Id] | NDArray[np.int64]
     statements: list[Id] | NDArray[np.int64]
     values: list[int] | NDArray[np.int64]
-    moments: list[float] | NDArray[np.int64]
+    timestamps: list[float] | NDArray[np.int64]
 
 
-def votes(path: Path) -> Lines:
-    quick = numbers(path)
-    return spelled(path) if quick is None else quick
+def read_votes(path: Path) -> VoteColumns:
+    parsed = _read_votes_fast(path)
+    return _read_votes_by_row(path) if parsed is None else parsed
 
 
-def groups(path: Path) -> dict[Id, Id]:
-    """The group of each participant who has one."""
-    found: dict[Id, Id] = {}
+def read_groups(path: Path) -> dict[Id, Id]:
+    """Return the group of each participant who has one."""
+    group_by_participant: dict[Id, Id] = {}
     lines: dict[Id, int] = {}
-    for line, (name, group) in rows(path, GROUPS):
-        participant = identity(path, line, "participant", name)
+    for line, (name, group) in _iter_rows(path, GROUP_COLUMNS):
+        participant = _parse_id(path, line, "participant", name)
         first = lines.setdefault(participant, line)
         if first != line:
-            refuse(path, line, "participant", _("this participant stands on line %(first)s already") % {"first": first})
+            _raise_cell_error(
+                path, line, "participant", _("this participant stands on line %(first)s already") % {"first": first}
+            )
         if group:
-            found[participant] = identity(path, line, "group-id", group)
-    return found
+            group_by_participant[participant] = _parse_id(path, line, "group-id", group)
+    return group_by_participant
 
 
-def numbers(path: Path) -> Lines | None:
-    """A file of whole numbers without a fault is read at once, a million lines in a second. None: read it by line."""
+def _read_votes_fast(path: Path) -> VoteColumns | None:
+    """Load a valid all-integer file with numpy (a million rows a second); return None otherwise."""
     try:
         with path.open(encoding="utf-8-sig", newline="") as file:
             header = file.readline()
-        names, delimiter = columns(header)
+        names, delimiter = _parse_header(header)
         with warnings.catch_warnings():
             warnings.simplefilter("error")
             table = np.loadtxt(
@@ -69,7 +71,7 @@ def numbers(path: Path) -> Lines | None:
                 quotechar='"',
                 comments=None,
                 skiprows=1,
-                usecols=[names.index(name) for name in VOTES],
+                usecols=[names.index(name) for name in VOTE_COLUMNS],
                 ndmin=2,
                 encoding="utf-8-sig",
             )
@@ -77,86 +79,88 @@ def numbers(path: Path) -> Lines | None:
         return None
     if len(set(names)) < len(names) or not np.isin(table[:, 3], (-1, 0, 1)).all():
         return None
-    moments, statements, participants, values = table.T
-    return Lines(participants, statements, values, moments)
+    timestamps, statements, participants, values = table.T
+    return VoteColumns(participants, statements, values, timestamps)
 
 
-def spelled(path: Path) -> Lines:
+def _read_votes_by_row(path: Path) -> VoteColumns:
     participants: list[Id] = []
     statements: list[Id] = []
     values: list[int] = []
-    moments: list[float] = []
-    for line, (moment, statement, participant, value) in rows(path, VOTES):
-        moments.append(moment_of(path, line, moment))
-        statements.append(identity(path, line, "comment-id", statement))
-        participants.append(identity(path, line, "voter-id", participant))
-        values.append(value_of(path, line, value))
-    return Lines(participants, statements, values, moments)
+    timestamps: list[float] = []
+    for line, (timestamp, statement, participant, value) in _iter_rows(path, VOTE_COLUMNS):
+        timestamps.append(_parse_timestamp(path, line, timestamp))
+        statements.append(_parse_id(path, line, "comment-id", statement))
+        participants.append(_parse_id(path, line, "voter-id", participant))
+        values.append(_parse_vote(path, line, value))
+    return VoteColumns(participants, statements, values, timestamps)
 
 
-def rows(path: Path, needed: tuple[str, ...]) -> Iterator[tuple[int, list[str]]]:
-    """Each line that is not blank: its number in the file, and its cells in these columns."""
-    text = text_of(path)
-    names, delimiter = columns(text.split("\n", 1)[0])
-    for name in needed:
+def _iter_rows(path: Path, required: tuple[str, ...]) -> Iterator[tuple[int, list[str]]]:
+    """Yield (line number, cells of the required columns) for each non-blank line."""
+    text = _read_text(path)
+    names, delimiter = _parse_header(text.split("\n", 1)[0])
+    for name in required:
         if names.count(name) != 1:
-            words = {"file": path, "column": name, "known": ", ".join(needed)}
+            params = {"file": path, "column": name, "known": ", ".join(required)}
             raise CommandError(
-                _("%(file)s: one column, and one only, is called “%(column)s”. Columns: %(known)s.") % words
+                _("%(file)s: one column, and one only, is called “%(column)s”. Columns: %(known)s.") % params
             )
-    wanted = [names.index(name) for name in needed]
+    indexes = [names.index(name) for name in required]
     lines = csv.reader(StringIO(text, newline=""), delimiter=delimiter, strict=True)
     try:
         next(lines)
         for cells in lines:
             if any(cell.strip() for cell in cells):
                 padded = cells + [""] * len(names)
-                yield lines.line_num, [padded[place].strip() for place in wanted]
+                yield lines.line_num, [padded[index].strip() for index in indexes]
     except csv.Error:
         where = {"file": path, "line": lines.line_num}
         raise CommandError(_("%(file)s, line %(line)s: this is no CSV, look at its quotation marks.") % where) from None
 
 
-def columns(header: str) -> tuple[list[str], str]:
+def _parse_header(header: str) -> tuple[list[str], str]:
     delimiter = max(DELIMITERS, key=header.count)
     return [name.strip().lower() for name in next(csv.reader([header], delimiter=delimiter), [])], delimiter
 
 
-def text_of(path: Path) -> str:
+def _read_text(path: Path) -> str:
     try:
         with path.open("rb") as file:
-            text = lists.read_list_text(file)
+            text = csv_text.read_as_csv(file)
     except OSError as error:
         raise CommandError(_("%(file)s cannot be read: %(why)s.") % {"file": path, "why": error.strerror}) from None
-    except files.Unreadable as error:
-        raise CommandError(f"{path}: {_(error.sentence) % error.values}") from None
+    except files.UnreadableFileError as error:
+        raise CommandError(f"{path}: {_(error.message) % error.values}") from None
     if not text.strip():
         raise CommandError(_("%(file)s is empty.") % {"file": path})
     return text
 
 
-def identity(path: Path, line: int, column: str, text: str) -> Id:
+def _parse_id(path: Path, line: int, column: str, text: str) -> Id:
     if not text:
-        refuse(path, line, column, _("this is empty"))
-    return int(text) if NUMBER.fullmatch(text) else text
+        _raise_cell_error(path, line, column, _("this is empty"))
+    return int(text) if INTEGER_PATTERN.fullmatch(text) else text
 
 
-def value_of(path: Path, line: int, text: str) -> int:
+def _parse_vote(path: Path, line: int, text: str) -> int:
     if text not in ("1", "0", "-1"):
-        refuse(path, line, "vote", _("“%(value)s” is no vote: 1 agree, 0 pass, -1 disagree") % {"value": text})
+        _raise_cell_error(
+            path, line, "vote", _("“%(value)s” is no vote: 1 agree, 0 pass, -1 disagree") % {"value": text}
+        )
     return int(text)
 
 
-def moment_of(path: Path, line: int, text: str) -> float:
+def _parse_timestamp(path: Path, line: int, text: str) -> float:
     try:
-        moment = float(text)
+        timestamp = float(text)
     except ValueError:
-        moment = math.nan
-    if not math.isfinite(moment):
-        refuse(path, line, "timestamp", _("“%(value)s” is no number") % {"value": text})
-    return int(text) if NUMBER.fullmatch(text) else moment
+        timestamp = math.nan
+    if not math.isfinite(timestamp):
+        _raise_cell_error(path, line, "timestamp", _("“%(value)s” is no number") % {"value": text})
+    return int(text) if INTEGER_PATTERN.fullmatch(text) else timestamp
 
 
-def refuse(path: Path, line: int, column: str, why: str) -> NoReturn:
-    words: dict[str, Any] = {"file": path, "line": line, "column": column, "why": why}
-    raise CommandError(_("%(file)s, line %(line)s, column “%(column)s”: %(why)s.") % words)
+def _raise_cell_error(path: Path, line: int, column: str, reason: str) -> NoReturn:
+    params: dict[str, Any] = {"file": path, "line": line, "column": column, "why": reason}
+    raise CommandError(_("%(file)s, line %(line)s, column “%(column)s”: %(why)s.") % params)

@@ -1,4 +1,4 @@
-"""`boucle recompute sortition`: a panel by lot, from its pool and quotas (docs/reference/recompute-sortition.md)."""
+"""`boucle recompute sortition`: draw a panel from a pool and quotas (docs/reference/recompute-sortition.md)."""
 
 from argparse import ArgumentParser
 from pathlib import Path
@@ -7,7 +7,7 @@ from typing import Any
 from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
-from boucle.together.consultations.engine import quota_files, quotas, sentences, sortition
+from boucle.together.consultations.engine import errors, quota_files, quotas, sortition
 from boucle.together.consultations.management.recompute import budget
 
 HELP = "A panel drawn by lot under quotas, with everyone's probability, from two CSV files and a public seed."
@@ -17,33 +17,35 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("pool", metavar="POOL.csv", help="columns: id, then one for each category")
     parser.add_argument("quotas", metavar="QUOTAS.csv", help="columns: category, value, min, max")
     parser.add_argument("--seed", type=int, required=True, help="a public number: the same one draws the same panel")
-    parser.add_argument("--size", type=budget.natural, help="people on the panel; by default the middle of the quotas")
+    parser.add_argument(
+        "--size", type=budget.parse_non_negative_int, help="people on the panel; by default the middle of the quotas"
+    )
 
 
 def run(options: dict[str, Any]) -> dict[str, Any]:
     try:
-        asked = quotas.parse_quotas(read_rows(options["quotas"], quota_files.QUOTA_COLUMNS))
-        categories = sorted({quota.category for quota in asked})
-        pool = quotas.parse_pool(read_rows(options["pool"], ("id", *categories)), asked)
-        drawn_panel = sortition.draw(pool, asked, options["seed"], options["size"])
-    except sentences.Refusal as refusal:
-        raise CommandError(_(refusal.sentence) % refusal.values) from None
-    return answer(drawn_panel, pool, asked, options["seed"])
+        quota_list = quotas.parse_quotas(_read_rows(options["quotas"], quota_files.QUOTA_COLUMNS))
+        categories = sorted({quota.category for quota in quota_list})
+        pool = quotas.parse_pool(_read_rows(options["pool"], ("id", *categories)), quota_list)
+        drawn_panel = sortition.draw(pool, quota_list, options["seed"], options["size"])
+    except errors.TranslatableError as error:
+        raise CommandError(_(error.message) % error.values) from None
+    return _serialize_result(drawn_panel, pool, quota_list, options["seed"])
 
 
-def read_rows(path: str, needed: tuple[str, ...]) -> quota_files.Rows:
+def _read_rows(path: str, required: tuple[str, ...]) -> quota_files.Rows:
     try:
         with Path(path).open("rb") as file:
-            yield from quota_files.read_rows(file, needed, path)
+            yield from quota_files.read_rows(file, required, path)
     except OSError as error:
-        sentence = _("“%(path)s” cannot be read: %(reason)s.")
-        raise CommandError(sentence % {"path": path, "reason": error.strerror}) from None
+        message = _("“%(path)s” cannot be read: %(reason)s.")
+        raise CommandError(message % {"path": path, "reason": error.strerror}) from None
 
 
-def answer(
-    drawn_panel: sortition.Drawn, pool: quotas.Pool, asked: tuple[quotas.Quota, ...], seed: int
+def _serialize_result(
+    drawn_panel: sortition.DrawnPanel, pool: quotas.Pool, quota_list: tuple[quotas.Quota, ...], seed: int
 ) -> dict[str, Any]:
-    counts = quotas.tally(drawn_panel.panel, pool)
+    counts = quotas.count_by_value(drawn_panel.panel, pool)
     return {
         "panel": list(drawn_panel.panel),
         "probabilities": drawn_panel.probabilities,
@@ -58,7 +60,7 @@ def answer(
                 "max": quota.most,
                 "drawn": counts[quota.category, quota.value],
             }
-            for quota in asked
+            for quota in quota_list
         ],
         "size": len(drawn_panel.panel),
         "seed": seed,

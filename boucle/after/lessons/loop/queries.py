@@ -1,0 +1,174 @@
+"""Compute a territory's learning loop statistics in one SQL query: counts, delays and bottlenecks."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+
+from django.db import connection
+
+from boucle.after.lessons.engine.medians import median
+from boucle.after.lessons.enums import Speaker, Stage
+from boucle.foundation.core import clock
+from boucle.foundation.territories.models import Territory
+
+
+def build_days_between_sql(start: str, end: str) -> str:
+    """Return SQL for the days between two date columns; NULL if either is."""
+    if connection.vendor == "postgresql":
+        return f"({end} - {start})"
+    return f"CAST(julianday({end}) - julianday({start}) AS INTEGER)"
+
+
+DELAY_COLUMNS = (
+    ("observed_on", "analysed_on"),
+    ("begun_on", "settled_on"),
+    ("decided_on", "acted_on"),
+    ("acted_on", "changed_on"),
+    ("changed_on", "verified_on"),
+)
+STATION_COLUMNS = ("analysed_on", "settled_on", "acted_on", "changed_on")
+
+
+@dataclass(frozen=True)
+class LoopStats:
+    """`arrived` has the counts at the six stations, and `delays` the five median delays between them, in days."""
+
+    arrived: tuple[int, int, int, int, int, int]
+    delays: tuple[float | None, ...]
+    total_delay: float | None
+    stages: dict[str, int]
+    unread: int  # testimonies not yet linked to a lesson
+    late: int  # overdue open tasks
+    tasks: int
+    owned: int  # tasks with a named owner
+    residents: int
+    witnesses: int
+    recurring: int  # lessons linked to an earlier lesson
+    touched: int
+    sections: int
+
+    @property
+    def lessons(self) -> int:
+        return self.arrived[1]
+
+    @property
+    def verified(self) -> int:
+        return self.arrived[5]
+
+    def stage(self, stage: Stage) -> int:
+        return self.stages.get(stage, 0)
+
+    @property
+    def undecided(self) -> int:
+        return self.stage(Stage.OBSERVED) + self.stage(Stage.ANALYSED)
+
+    @property
+    def slowest(self) -> int | None:
+        """Index of the station followed by the longest delay."""
+        known = [(delay, number) for number, delay in enumerate(self.delays) if delay is not None]
+        return max(known)[1] if known else None
+
+
+def get_loop_stats(place: Territory) -> LoopStats:
+    with connection.cursor() as cursor:
+        cursor.execute(
+            _build_loop_sql(), {"place": place.pk, "now": connection.ops.adapt_datetimefield_value(clock.now())}
+        )
+        rows = cursor.fetchall()
+    figures: dict[str, dict[str, int]] = defaultdict(dict)
+    for what, key, number in rows:
+        figures[what][str(key)] = int(number)
+    return _parse_loop_stats(figures)
+
+
+def _parse_loop_stats(figures: dict[str, dict[str, int]]) -> LoopStats:
+    stages, speakers = figures["stage"], figures["speaker"]
+    gaps = [
+        {int(days): count for days, count in figures[f"gap{number}"].items()}
+        for number in range(len(DELAY_COLUMNS) + 1)
+    ]
+    count = figures["count"]
+    return LoopStats(
+        arrived=(
+            sum(speakers.values()),
+            sum(stages.values()),
+            count.get("settled_on", 0),
+            count.get("acted_on", 0),
+            count.get("changed_on", 0),
+            stages.get(Stage.VERIFIED, 0),
+        ),
+        delays=tuple(median(gap) for gap in gaps[:-1]),
+        total_delay=median(gaps[-1]),
+        stages=stages,
+        unread=count.get("unread", 0),
+        late=count.get("late", 0),
+        tasks=count.get("tasks", 0),
+        owned=count.get("owned", 0),
+        residents=speakers.get(Speaker.RESIDENT, 0),
+        witnesses=sum(speakers.values()),
+        recurring=count.get("recurring", 0),
+        touched=count.get("touched", 0),
+        sections=count.get("sections", 0),
+    )
+
+
+def _build_loop_sql() -> str:
+    """Build one statement whose rows are (name, key, number)."""
+    return f"{CTE_SQL} {' UNION ALL '.join([*_build_lesson_selects(), *OTHER_SELECTS])}"
+
+
+# Lessons are few among contributions, so scan them first: SQLite preserves the order of a CROSS JOIN.
+IN_TERRITORY_SQL = (
+    "EXISTS (SELECT 1 FROM territories_within w WHERE w.inside_id = c.territory_id AND w.outside_id = %(place)s)"
+)
+CTE_SQL = f"""
+WITH lesson AS (
+  SELECT l.contribution_id AS id, l.stage, l.observed_on, l.analysed_on, l.decided_on, l.acted_on, l.changed_on,
+         l.verified_on, COALESCE(l.reopened_on, l.analysed_on) AS begun_on,
+         COALESCE(l.decided_on, l.refused_on) AS settled_on
+  FROM lessons_lesson l CROSS JOIN lifecycle_contribution c
+  WHERE c.id = l.contribution_id AND c.state = 'published' AND {IN_TERRITORY_SQL}
+),
+voice AS (
+  SELECT t.contribution_id AS id, t.speaker
+  FROM lessons_testimony t CROSS JOIN lifecycle_contribution c
+  WHERE c.id = t.contribution_id AND c.state IN ('proposed', 'returned', 'published') AND {IN_TERRITORY_SQL}
+),
+task AS (
+  SELECT k.standing, k.due_at, k.owner_id FROM tasks_task k JOIN lesson ON lesson.id = k.origin_id
+  WHERE k.standing <> 'dropped'
+)
+"""
+
+
+def _build_lesson_selects() -> list[str]:
+    gaps = [
+        _build_histogram_select(number, *gap)
+        for number, gap in enumerate((*DELAY_COLUMNS, ("observed_on", "verified_on")))
+    ]
+    counts = [f"SELECT 'count', '{name}', COUNT({name}) FROM lesson" for name in STATION_COLUMNS]
+    return ["SELECT 'stage', stage, COUNT(*) FROM lesson GROUP BY stage", *gaps, *counts]
+
+
+def _build_histogram_select(number: int, start: str, end: str) -> str:
+    days = build_days_between_sql(start, end)
+    return (
+        f"SELECT 'gap{number}', CAST({days} AS varchar(10)), COUNT(*) FROM lesson"
+        f" WHERE {start} IS NOT NULL AND {end} IS NOT NULL GROUP BY {days}"
+    )
+
+
+OTHER_SELECTS = (
+    "SELECT 'speaker', speaker, COUNT(*) FROM voice GROUP BY speaker",
+    "SELECT 'count', 'unread', COUNT(*) FROM voice WHERE NOT EXISTS (SELECT 1 FROM lifecycle_link k"
+    " WHERE k.target_id = voice.id AND k.type = 'learnt_from')",
+    "SELECT 'count', 'tasks', COUNT(*) FROM task",
+    "SELECT 'count', 'owned', COUNT(owner_id) FROM task",
+    "SELECT 'count', 'late', COUNT(*) FROM task WHERE standing IN ('to_do', 'under_way') AND due_at < %(now)s",
+    "SELECT 'count', 'recurring', COUNT(DISTINCT lesson.id) FROM lesson"
+    " JOIN lifecycle_link k ON k.source_id = lesson.id"
+    " JOIN lessons_lesson earlier ON earlier.contribution_id = k.target_id WHERE k.type = 'learnt_from'",
+    "SELECT 'count', 'touched', COUNT(DISTINCT h.section_id) FROM lessons_change h"
+    " JOIN lesson ON lesson.id = h.lesson_id",
+    "SELECT 'count', 'sections', COUNT(*) FROM lifecycle_contribution c WHERE c.kind = 'section'"
+    f" AND c.state = 'published' AND {IN_TERRITORY_SQL}",
+)

@@ -1,0 +1,213 @@
+"""Present the learning loop: summary text, ring chart, bottlenecks and health indicators."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.utils.formats import number_format
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext, pgettext
+
+from boucle.after.lessons.engine.ring import RingChart, Station
+from boucle.after.lessons.enums import Stage
+from boucle.after.lessons.loop.queries import LoopStats
+from boucle.foundation.figures.engine.figure import Figure, Table
+
+STATION_COUNT = 6
+
+
+@dataclass(frozen=True)
+class Bottleneck:
+    """A count of waiting items, with its status style and explanation."""
+
+    style: str
+    words: str
+    meaning: str
+    show: str = ""  # `?show=` filter of the register
+
+
+@dataclass(frozen=True)
+class HealthIndicator:
+    value: str
+    unit: str
+    meaning: str
+
+
+def _format_days(value: float | None) -> str:
+    """Format as `6 j`, or "" for None."""
+    return _("%(count)s d") % {"count": number_format(round(value))} if value is not None else ""
+
+
+def _get_station_labels() -> tuple[str, ...]:
+    return (
+        _("Observations"),
+        _("Lessons"),
+        _("Decisions"),
+        _("Actions"),
+        _("Changes"),
+        pgettext("station", "Verified"),
+    )
+
+
+def format_loop_summary(counts: LoopStats) -> str:
+    """Summarise whether lessons lead to changes, and where they stall."""
+    if not counts.lessons:
+        return _("Nothing has been written here yet: the loop begins with what somebody saw.")
+    parts = [_("No lesson has gone all the way round yet.") if not counts.verified else _format_verified_count(counts)]
+    if counts.slowest is not None:
+        names = _get_station_labels()
+        parts.append(
+            _("It takes longest from “%(from)s” to “%(to)s”.")
+            % {"from": names[counts.slowest].lower(), "to": names[counts.slowest + 1].lower()}
+        )
+    waiting = counts.stage(Stage.DECIDED)
+    if waiting:
+        parts.append(_format_pending_decisions(waiting))
+    return " ".join(parts)
+
+
+def _format_pending_decisions(n: int) -> str:
+    return ngettext("%(n)s decision waits for its action.", "%(n)s decisions wait for their action.", n) % {"n": n}
+
+
+def _format_verified_count(counts: LoopStats) -> str:
+    words = {"n": counts.verified, "all": counts.lessons, "days": number_format(round(counts.total_delay or 0))}
+    return (
+        ngettext(
+            "Yes: %(n)s lesson out of %(all)s has changed something that holds, in %(days)s days.",
+            "Yes: %(n)s lessons out of %(all)s have changed something that holds, in %(days)s days.",
+            counts.verified,
+        )
+        % words
+    )
+
+
+def build_loop_chart(counts: LoopStats) -> Figure:
+    words = {"n": counts.verified, "all": counts.lessons}
+    return Figure(
+        key="anneau",
+        headline=ngettext(
+            "%(n)s lesson out of %(all)s went all the way round",
+            "%(n)s lessons out of %(all)s went all the way round",
+            counts.verified,
+        )
+        % words,
+        reading=_(
+            "Between two stations: the median delay. A band gets thinner by what stops on the way (width: root of the"
+            " number)."
+        ),
+        title=_("The loop"),
+        description=_format_chart_description(counts),
+        picture=_build_ring(counts),
+        table=_build_loop_table(counts),
+    )
+
+
+def _build_ring(counts: LoopStats) -> RingChart:
+    names, delays = _get_station_labels(), [*map(_format_days, counts.delays), ""]
+    stations = [
+        Station(names[number], counts.arrived[number], delays[number], number == counts.slowest)
+        for number in range(STATION_COUNT)
+    ]
+    waiting = counts.stage(Stage.DECIDED)
+    stop = _("%(n)s without an action") % {"n": waiting} if waiting else ""
+    return RingChart(
+        stations,
+        centre=_("%(n)s out of %(all)s") % {"n": counts.verified, "all": counts.lessons},
+        subtitle=_("went all the way round"),
+        bottleneck_label=stop,
+    )
+
+
+def _format_chart_description(counts: LoopStats) -> str:
+    pairs = zip(_get_station_labels(), counts.arrived, strict=True)
+    return ", ".join(f"{name}{_(':')} {count}" for name, count in pairs) + "."
+
+
+def _build_loop_table(counts: LoopStats) -> Table:
+    delays = [*map(_format_days, counts.delays), ""]
+    rows = [
+        (name, counts.arrived[number], delays[number], stopped)
+        for number, (name, stopped) in enumerate(
+            zip(_get_station_labels(), _format_stopped_counts(counts), strict=True)
+        )
+    ]
+    return Table(
+        caption=_("From what somebody saw to a change that holds."),
+        head=(_("Station"), _("Arrived"), _("Median delay to the next one"), _("Stopped there")),
+        rows=rows,
+        texts=(2, 3),
+    )
+
+
+def _format_stopped_counts(counts: LoopStats) -> tuple[str, ...]:
+    decided = [
+        _("%(n)s refused with a reason") % {"n": counts.stage(Stage.REFUSED)},
+        _("%(n)s without an action") % {"n": counts.stage(Stage.DECIDED)},
+    ]
+    return (
+        _("%(n)s to read") % {"n": counts.unread},
+        _("%(n)s without a decision") % {"n": counts.undecided},
+        ", ".join(decided),
+        _("%(n)s under way, %(late)s actions late") % {"n": counts.stage(Stage.UNDER_WAY), "late": counts.late},
+        _("%(n)s to check") % {"n": counts.stage(Stage.DONE)},
+        _("closed with proof"),
+    )
+
+
+def list_bottlenecks(counts: LoopStats) -> list[Bottleneck]:
+    """Return the non-empty bottlenecks, most serious first."""
+    builders = (
+        (counts.stage(Stage.DECIDED), _build_no_action_bottleneck),
+        (counts.late, _build_overdue_bottleneck),
+        (counts.stage(Stage.DONE), _build_unverified_bottleneck),
+        (counts.undecided, _build_undecided_bottleneck),
+        (counts.stage(Stage.REFUSED), _build_refused_bottleneck),
+    )
+    return [stop(number) for number, stop in builders if number]
+
+
+def _build_no_action_bottleneck(n: int) -> Bottleneck:
+    words = ngettext("%(n)s decision without an action", "%(n)s decisions without an action", n)
+    return Bottleneck("stuck", words % {"n": n}, _("Somebody must take it up, by a date."))
+
+
+def _build_overdue_bottleneck(n: int) -> Bottleneck:
+    words = ngettext("%(n)s action late", "%(n)s actions late", n)
+    return Bottleneck("stale", words % {"n": n}, _("The day has passed: whoever holds it is reminded."))
+
+
+def _build_unverified_bottleneck(n: int) -> Bottleneck:
+    words = ngettext("%(n)s change to check", "%(n)s changes to check", n)
+    return Bottleneck("stale", words % {"n": n}, _("By an exercise, a test done again, an indicator."))
+
+
+def _build_undecided_bottleneck(n: int) -> Bottleneck:
+    words = ngettext("%(n)s lesson without a decision", "%(n)s lessons without a decision", n)
+    return Bottleneck("proposed", words % {"n": n}, _("It waits for those who decide."))
+
+
+def _build_refused_bottleneck(n: int) -> Bottleneck:
+    words = ngettext("%(n)s refused, with its reason", "%(n)s refused, each with its reason", n)
+    return Bottleneck("rejected", words % {"n": n}, _("Read the reasons"), "refused")
+
+
+def _format_percentage(part: int, total: int) -> str:
+    return number_format(round(100 * part / total)) if total else "–"
+
+
+def list_health_indicators(counts: LoopStats) -> list[HealthIndicator]:
+    percent, of = "%", _("out of %(n)s")
+    total: Any = number_format(round(counts.total_delay)) if counts.total_delay is not None else "–"
+    return [
+        HealthIndicator(
+            _format_percentage(counts.owned, counts.tasks), percent, _("of actions have somebody in charge, by name")
+        ),
+        HealthIndicator(total, "", _("days, from what was seen to the proof, median")),
+        HealthIndicator(
+            str(counts.recurring), of % {"n": counts.lessons}, _("already seen elsewhere or before: it came back")
+        ),
+        HealthIndicator(str(counts.touched), of % {"n": counts.sections}, _("sections of plans touched by a lesson")),
+        HealthIndicator(
+            _format_percentage(counts.residents, counts.witnesses), percent, _("of those who testified are residents")
+        ),
+    ]

@@ -1,0 +1,137 @@
+"""Views to list, show and record a territory's reviews."""
+
+from typing import Any
+from uuid import uuid4
+
+from django import forms
+from django.core.paginator import Paginator
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.after.lessons import catalogue, rules
+from boucle.after.lessons.catalogue import VALIDITY_QUESTIONS
+from boucle.after.lessons.engine import validity
+from boucle.after.lessons.enums import ReviewFormat
+from boucle.after.lessons.forms.fields import EventChoiceForm, date_field, event_field, textarea
+from boucle.after.lessons.models import Lesson, Review
+from boucle.after.lessons.queries import lookups
+from boucle.after.lessons.reviews import actions, queries
+from boucle.after.lessons.views import base
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core.fields import TextField
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.models import Territory
+
+MAX_PEOPLE = 5000
+
+
+class ReviewForm(EventChoiceForm):
+    format = forms.ChoiceField(
+        label=gettext_lazy("Which format"),
+        choices=ReviewFormat.choices,
+        widget=forms.RadioSelect,
+        error_messages={"required": gettext_lazy("Say which format it had.")},
+    )
+    event = event_field(gettext_lazy("About which event"))
+    held_on = date_field(gettext_lazy("Day when it was held"), initial=clock.today)
+    people = forms.IntegerField(
+        label=gettext_lazy("How many people took part"), min_value=0, max_value=MAX_PEOPLE, initial=0
+    )
+    kept = TextField(
+        label=gettext_lazy("What goes well, and must be kept"), max_length=4000, required=False, widget=textarea(3)
+    )
+    changed = TextField(
+        label=gettext_lazy("What changes, or is to be learnt"),
+        help_text=gettext_lazy("One line each. Roles and services, nobody’s name."),
+        max_length=4000,
+        widget=textarea(4),
+        error_messages={"required": gettext_lazy("Say what changes, or what is to be learnt.")},
+    )
+    answers = forms.MultipleChoiceField(
+        label=gettext_lazy("How much can it be trusted? Tick what is true."),
+        choices=VALIDITY_QUESTIONS,
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
+    )
+    key = forms.UUIDField(widget=forms.HiddenInput, required=False)
+
+
+PAGE_SIZE = 50
+STYLES = {"solid": "published", "fair": "stale", "thin": "stuck"}
+
+
+@require_safe
+def review_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's reviews with their validity scores and the lessons they raised."""
+    place = layout.enter_territory(request, slug)
+    can_manage = _can_manage_reviews(request, place)
+    page = Paginator(queries.list_reviews(place), PAGE_SIZE).get_page(request.GET.get("page"))
+    raised = queries.group_lessons_by_review([review.pk for review in page], request.user)
+    items = [_build_review_context(review, raised[review.pk]) for review in page]
+    context = {"place": place, "page": page, "reviews": items, "may_keep": can_manage}
+    return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "reviews", context), place)
+
+
+def _can_manage_reviews(request: HttpRequest, place: Territory) -> bool:
+    return request.user.is_authenticated and rules.can_manage(place.pk, request.user)
+
+
+@require_safe
+def review_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Show a review and the lessons it raised. Managers can start a lesson from each of its lines."""
+    place = layout.enter_territory(request, slug)
+    review = queries.find_review(place, number)
+    if review is None:
+        raise Http404
+    can_manage = _can_manage_reviews(request, review.territory)
+    raised = queries.group_lessons_by_review([review.pk], request.user)
+    context = {"place": place, "one": _build_review_context(review, raised[review.pk]), "may_keep": can_manage}
+    return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "review", context), place)
+
+
+def _build_review_context(review: Review, raised: list[Lesson]) -> dict[str, Any]:
+    number = validity.score(review.answers)
+    missing = [words for name, words in catalogue.VALIDITY_QUESTIONS if name not in review.answers]
+    return {
+        "row": review,
+        "lessons": raised,
+        "score": number,
+        "share": number / len(validity.QUESTIONS),
+        "style": STYLES[validity.grade(review.answers)],
+        "missing": missing,
+    }
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def create_review(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Record a review held during or after an event."""
+    place, user = base.get_managed_territory(request, slug)
+    form = ReviewForm(form_actions.get_post_data(request), events=lookups.list_events(place), initial={"key": uuid4()})
+    created: list[Review] = []
+    if form_actions.run_form_action(form, lambda: created.append(_save_review(place, user, form))):
+        return redirect("lessons:review", layout.set_nearest_page_context(request, place).slug, created[0].pk)
+    words = base.FormPage(
+        title=_("Write a review"),
+        lede=_("What was held, what it changes, and how much it can be trusted. Everybody reads it."),
+        button=_("Write it down"),
+        back=reverse("lessons:kept", args=[place.slug]),
+    )
+    return base.render_form(request, form, words, {"place": place})
+
+
+def _save_review(place: Territory, user: User, form: ReviewForm) -> Review:
+    data = form.cleaned_data
+    return actions.create_review(
+        territory=place,
+        user=user,
+        form=ReviewFormat(data["format"]),
+        form_key=data["key"],
+        **{name: data[name] for name in ("event", "held_on", "people", "kept", "changed", "answers")},
+    )

@@ -1,0 +1,36 @@
+"""A territory's coordinators manage its lessons; everyone can read published ones."""
+
+from django.utils.translation import gettext as _
+
+from boucle.after.lessons.models import Lesson, Testimony
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.lifecycle.rules import ForbiddenError
+
+
+def can_manage(territory_id: int, user: accounts_queries.AnyUser) -> bool:
+    """True if the user may write, decide and close the territory's lessons."""
+    return accounts_rules.can_coordinate(user, territory_id)
+
+
+def check_manage(territory_id: int, user: accounts_queries.AnyUser) -> None:
+    if not can_manage(territory_id, user):
+        raise ForbiddenError(_("Lessons are kept by the coordinators of this territory."))
+
+
+def can_see(lesson: Lesson, user: accounts_queries.AnyUser) -> bool:
+    """True if the lesson is published, or the user has the SEE right on its territory."""
+    contribution = lesson.contribution
+    return contribution.is_public or accounts_rules.can(
+        user, Right.SEE, territory_id=contribution.territory_id, theme_id=contribution.theme_id
+    )
+
+
+def can_open_facts(lesson: Lesson, user: accounts_queries.AnyUser) -> bool:
+    """True if the user coordinates the event's territory, and so may open the pages behind its statistics."""
+    return lesson.event is not None and can_manage(lesson.event.territory_id, user)
+
+
+def can_read_original(testimony: Testimony, user: accounts_queries.AnyUser) -> bool:
+    return can_manage(testimony.contribution.territory_id, user)

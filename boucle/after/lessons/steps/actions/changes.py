@@ -1,0 +1,131 @@
+"""Record the changes that a lesson caused, and verify that they hold."""
+
+from datetime import date
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.after.lessons.enums import Method, Stage, Target
+from boucle.after.lessons.models import Change, Check, Lesson
+from boucle.after.lessons.steps.actions import stages
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.enums import LinkType
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.models import Situation
+
+MAX_DESCRIPTION_LENGTH, MAX_EVIDENCE_LENGTH = 500, 1000
+CHANGE_STAGES = (Stage.DECIDED, Stage.UNDER_WAY, Stage.DONE)
+
+
+@transaction.atomic
+def record_change(
+    *,
+    lesson: Lesson,
+    user: User,
+    target: Target,
+    section: Contribution | None = None,
+    revisions: tuple[int, int] | None = None,
+    words: str = "",
+    evidence: str = "",
+    on: date | None = None,
+) -> Change:
+    """Record a change: two revisions of a plan section, or a description with evidence. Idempotent.
+
+    Raises before a decision, for revisions that are not the section's, or without evidence.
+    """
+    locked = stages.lock_lesson(lesson, user)
+    stages.check_stage(locked, CHANGE_STAGES)
+    fields: dict[str, Any] = {"target": Target(target), "words": text.clean_line(words)[:MAX_DESCRIPTION_LENGTH]}
+    fields |= {"evidence": text.clean(evidence)[:MAX_EVIDENCE_LENGTH], "on": on or clock.today()}
+    if target == Target.SECTION:
+        fields |= _validate_section_change(section, revisions)
+    elif not fields["words"] or not fields["evidence"]:
+        raise NotAllowedError(_("Say what changed, and what proves it: a report, an invoice, an attendance sheet."))
+    return _get_or_create_change(locked, user, fields)
+
+
+def _get_or_create_change(lesson: Lesson, user: User, fields: dict[str, Any]) -> Change:
+    key = {name: fields[name] for name in ("target", "words", "section", "after") if name in fields}
+    existing = lesson.changes.filter(**key).first()
+    if existing is not None:
+        _set_changed_on(lesson, clock.today())
+        return existing
+    created = Change.objects.create(lesson=lesson, at=clock.now(), by=user, **fields)
+    if created.section is not None:
+        by = lifecycle_rules.Principal(user=user)
+        lifecycle_actions.create_link(source=lesson.contribution, target=created.section, type=LinkType.CHANGES, by=by)
+    _set_changed_on(lesson, created.on)
+    stages.invalidate_pages(lesson)
+    return created
+
+
+def _set_changed_on(lesson: Lesson, on: date) -> None:
+    """Date the first change since the lesson was created or reopened."""
+    if lesson.changed_on is None:
+        lesson.changed_on = on
+        lesson.save(update_fields=["changed_on"])
+
+
+def _validate_section_change(section: Contribution | None, revisions: tuple[int, int] | None) -> dict[str, Any]:
+    """Validate two ordered revisions of a section and return the change's fields. Revision 0 means a new section."""
+    if section is None or section.kind != "section" or revisions is None:
+        raise NotAllowedError(_("Choose the section, and what it was before and after."))
+    before, after = revisions
+    existing = set(section.revisions.filter(number__in=revisions, is_waiting=False).values_list("number", flat=True))
+    if before >= after or existing | {0} != {0, before, after}:
+        raise NotAllowedError(_("These are not two versions of this section, the older one first."))
+    return {"section": section, "before": before, "after": after}
+
+
+@transaction.atomic
+def mark_done(*, lesson: Lesson, user: User) -> Lesson:
+    """Move the lesson to "done", once all its tasks have ended and a change is recorded."""
+    locked = stages.lock_lesson(lesson, user)
+    stages.check_done(locked)
+    return stages.move_lesson(locked, Stage.DONE, user)
+
+
+@transaction.atomic
+def record_check(
+    *,
+    lesson: Lesson,
+    user: User,
+    method: Method,
+    holds: bool,
+    evidence: str,
+    event: Situation | None = None,
+    measure: str = "",
+    before: float | None = None,
+    after: float | None = None,
+    on: date | None = None,
+) -> Check:
+    """Record a check: the lesson is verified if the change holds, and otherwise returns to "under way".
+
+    Raises without evidence, unless the lesson is done, or for an incomplete figure.
+    """
+    locked = stages.lock_lesson(lesson, user)
+    clean_evidence = text.clean(evidence)[:MAX_EVIDENCE_LENGTH]
+    stages.check_can_verify(locked, clean_evidence)
+    clean_measure = text.clean_line(measure)[:120]
+    if (before is None) != (after is None) or bool(clean_measure) != (before is not None):
+        raise NotAllowedError(_("A figure needs its name, and its value before and after."))
+    created = Check.objects.create(
+        lesson=locked,
+        method=Method(method),
+        event=event,
+        holds=holds,
+        evidence=clean_evidence,
+        measure=clean_measure,
+        before=before,
+        after=after,
+        on=on or clock.today(),
+        at=clock.now(),
+        by=user,
+    )
+    stages.move_lesson(locked, Stage.VERIFIED if holds else Stage.UNDER_WAY, user, clean_evidence)
+    return created

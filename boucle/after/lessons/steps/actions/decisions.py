@@ -1,0 +1,133 @@
+"""Record a lesson's recommendations, its decision and the resulting tasks."""
+
+from datetime import date, datetime
+from uuid import UUID
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.after.lessons.enums import Stage, Verdict
+from boucle.after.lessons.models import Decision, Lesson, Recommendation
+from boucle.after.lessons.steps.actions import stages
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks import registry
+from boucle.foundation.tasks.models import Task
+
+MAX_TEXT_LENGTH, MAX_BODY_LENGTH = 2000, 120
+
+
+@transaction.atomic
+def add_recommendation(*, lesson: Lesson, user: User, text: str) -> Recommendation:
+    """Add a recommendation before the decision. Idempotent on its text."""
+    locked = stages.lock_lesson(lesson, user)
+    stages.check_stage(locked, (Stage.OBSERVED, Stage.ANALYSED))
+    cleaned = core_text.clean(text)[:MAX_TEXT_LENGTH]
+    if not cleaned:
+        raise NotAllowedError(_("Say what is recommended."))
+    created, _new = Recommendation.objects.get_or_create(
+        lesson=locked, text=cleaned, defaults={"at": clock.now(), "by": user}
+    )
+    stages.invalidate_pages(locked)
+    return created
+
+
+@transaction.atomic
+def decide_lesson(
+    *, lesson: Lesson, user: User, verdict: Verdict, reason: str, body: str, words: str = "", on: date | None = None
+) -> Decision:
+    """Record a decision, whose reason is public once the lesson is published.
+
+    Raises without a reason or a deciding body, for an amendment without text, for a future date, or if the stage does
+    not allow it.
+    """
+    locked = stages.lock_lesson(lesson, user)
+    given, clean_body, cleaned = (
+        core_text.clean(reason)[:MAX_TEXT_LENGTH],
+        core_text.clean_line(body)[:MAX_BODY_LENGTH],
+        core_text.clean(words),
+    )
+    if not given:
+        raise NotAllowedError(_("Say why: a decision without its reason is not published."))
+    if not clean_body:
+        raise NotAllowedError(_("Say who decides: a council, a service, a person in charge by their function."))
+    if verdict == Verdict.AMENDED and not cleaned:
+        raise NotAllowedError(_("Say what is decided in the place of what was recommended."))
+    if on is not None and on > clock.today():
+        raise NotAllowedError(_("This day is still to come: write the decision once it is taken."))
+    target = Stage.REFUSED if verdict == Verdict.REFUSED else Stage.DECIDED
+    stages.check_transition(locked, target)
+    created = Decision.objects.create(
+        lesson=locked,
+        verdict=Verdict(verdict),
+        body=clean_body,
+        words=cleaned[:MAX_TEXT_LENGTH],
+        reason=given,
+        on=on or clock.today(),
+        at=clock.now(),
+        by=user,
+    )
+    stages.move_lesson(locked, target, user, given if target == Stage.REFUSED else "")
+    return created
+
+
+@transaction.atomic
+def add_task(
+    *,
+    lesson: Lesson,
+    user: User,
+    title: str,
+    role: str = "",
+    owner: User | None = None,
+    due_at: datetime | None = None,
+    means: str = "",
+    detail: str = "",
+    email: str = "",
+    form_key: UUID | None = None,
+) -> Task:
+    """Create a task for a lesson. Raises without an assignee or a due date, or before the decision.
+
+    Without an owner, the service is emailed a link to complete it: at `email`, or else at the address in the
+    territory's plans.
+    """
+    locked = stages.lock_lesson(lesson, user)
+    stages.check_can_add_task(locked)
+    if due_at is None:
+        raise NotAllowedError(_("Say by when: an action without a date waits for ever."))
+    created = tasks_actions.create_task(
+        territory=locked.contribution.territory,
+        draft=tasks_actions.TaskDraft(
+            title=title,
+            role=role,
+            owner=owner,
+            due_at=due_at,
+            detail=detail,
+            means=means,
+            origin=locked.contribution,
+            form_key=form_key,
+        ),
+        by=user,
+    )
+    if owner is None and not created.entrusted.exists():
+        _delegate_task(created, email)
+    if locked.stage == Stage.DECIDED:
+        stages.move_lesson(locked, Stage.UNDER_WAY, user)
+    stages.invalidate_pages(locked)
+    return created
+
+
+def _delegate_task(task: Task, email: str) -> None:
+    """Delegate the task to `email`, or to the role's known contacts, and notify them."""
+    details = lifecycle_actions.ContactDetails(name=task.role, email=email)
+    given = (
+        lifecycle_actions.save_contact(contribution=None, purpose=Purpose.DIRECTORY, details=details) if email else None
+    )
+    for contact in [given] if given else registry.list_role_contacts(task.role, task.territory):
+        tasks_actions.assign_to_contact(tasks=[task], contact=contact)
+        messages_actions.notify_task_contact(task=task, contact=contact)

@@ -1,0 +1,172 @@
+"""Create, analyse, publish, link and reopen lessons."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils import timezone
+from django.utils.translation import get_language
+from django.utils.translation import gettext as _
+
+from boucle.after.lessons import rules
+from boucle.after.lessons.enums import Stage
+from boucle.after.lessons.models import Lesson, Review, Testimony
+from boucle.after.lessons.reviews import queries as reviews_queries
+from boucle.after.lessons.steps.actions import stages
+from boucle.after.lessons.testimonies import emails
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import text
+from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.enums import LinkType, Origin, State
+from boucle.foundation.lifecycle.models import Contribution, Link
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.models import Territory
+
+TITLE_LENGTH, MAX_RAW_LENGTH = 100, 8000
+
+
+@transaction.atomic
+def create_lesson(
+    *,
+    territory: Territory,
+    user: User,
+    title: str,
+    raw: str,
+    event: Situation | None = None,
+    testimonies: Sequence[Testimony] = (),
+    review: Review | None = None,
+    is_positive: bool = False,
+    form_key: UUID | None = None,
+) -> Lesson:
+    """Create a lesson from raw notes. Idempotent on `form_key`.
+
+    Raises if the user does not manage the territory's lessons, or both title and notes are empty.
+    """
+    rules.check_manage(territory.pk, user)
+    raw = text.clean(raw)[:MAX_RAW_LENGTH]
+    title = text.clean_line(title) or documents_engine.summarize(raw, TITLE_LENGTH)
+    if not title:
+        raise NotAllowedError(_("Say in a few words what was seen."))
+    created = lifecycle_actions.propose(
+        kind="lesson",
+        territory=territory,
+        content=_build_initial_content(title, event, is_positive=is_positive),
+        by=lifecycle_rules.Principal(user=user),
+        origin=Origin.STAFF,
+        form_key=form_key,
+    )
+    lesson = Lesson.objects.select_related("contribution__territory").get(pk=created.contribution.pk)
+    if created.is_new:
+        lesson.raw = raw
+        lesson.observed_on = min([lesson.observed_on, *(_get_observation_date(testimony) for testimony in testimonies)])
+        lesson.save()
+        stages.log_move(lesson, "", user)
+        for testimony in testimonies:
+            link_source(lesson=lesson, user=user, source=testimony.contribution)
+        if review is not None:
+            lesson = set_review(lesson=lesson, user=user, review=review)
+    return lesson
+
+
+def _build_initial_content(title: str, event: Situation | None, *, is_positive: bool) -> dict[str, Any]:
+    """The text stays empty until the lesson is analysed."""
+    words = {"title": title, "text": "", "language": get_language() or "fr"}
+    return {**words, "event": event.pk if event else 0, "is_positive": is_positive}
+
+
+def _get_observation_date(testimony: Testimony) -> date:
+    return testimony.seen_on or timezone.localdate(testimony.contribution.created_at)
+
+
+@transaction.atomic
+def revise_lesson(
+    *, lesson: Lesson, user: User, content: dict[str, Any], why: str = "", seen: int | None = None
+) -> Lesson:
+    """Revise a lesson's analysis; the first revision moves it to "analysed".
+
+    If the lesson is public, the revision is published at once. Raises without `happened`, or without `why` once a
+    public lesson has ended.
+    """
+    locked = stages.lock_lesson(lesson, user)
+    stages.check_correction_reason(locked, text.clean(why))
+    if not text.clean(str(content.get("happened", locked.happened))):
+        raise NotAllowedError(_("Say what happened: the rest comes from there."))
+    by = lifecycle_rules.Principal(user=user)
+    contribution = lifecycle_actions.revise(
+        contribution=locked.contribution, content=content, by=by, note=text.clean(why), seen=seen
+    )
+    if contribution.state == State.PUBLISHED and contribution.has_waiting_revision:
+        lifecycle_actions.publish(contribution=contribution, by=by, note=text.clean(why))
+    locked = stages.lock_lesson(lesson, user)
+    if locked.stage == Stage.OBSERVED:
+        return stages.move_lesson(locked, Stage.ANALYSED, user)
+    stages.invalidate_pages(locked)
+    return locked
+
+
+@transaction.atomic
+def publish_lesson(*, lesson: Lesson, user: User) -> Lesson:
+    """Make a lesson and its later steps public. Raises before it is analysed."""
+    locked = stages.lock_lesson(lesson, user)
+    if locked.stage == Stage.OBSERVED:
+        raise NotAllowedError(_("Say what was expected, what happened and why first: then everybody can read it."))
+    if not locked.contribution.is_public:
+        lifecycle_actions.publish(contribution=locked.contribution, by=lifecycle_rules.Principal(user=user))
+    stages.invalidate_pages(locked)
+    locked = stages.lock_lesson(lesson, user)
+    emails.notify_witnesses(lesson=locked)
+    return locked
+
+
+@transaction.atomic
+def publish_error(*, lesson: Lesson, user: User, words: str, is_error: bool = True) -> Lesson:
+    """Add a lesson to the register of errors with a blameless text, or remove it."""
+    content = {"is_error": is_error, "error_words": text.clean(words)}
+    if is_error and not content["error_words"]:
+        raise NotAllowedError(_("An error that is published says what happened and what was understood."))
+    why = _("Put in the register of errors.") if is_error else _("Taken out of the register of errors.")
+    return publish_lesson(lesson=revise_lesson(lesson=lesson, user=user, content=content, why=why), user=user)
+
+
+@transaction.atomic
+def link_source(*, lesson: Lesson, user: User, source: Contribution) -> Link:
+    """Link a lesson to a source testimony or lesson from any territory. Cycles are rejected."""
+    locked = stages.lock_lesson(lesson, user)
+    if source.kind not in ("testimony", "lesson"):
+        raise NotAllowedError(_("A lesson is learnt from testimonies and from other lessons."))
+    stages.check_no_cycle(locked.contribution, source)
+    by = lifecycle_rules.Principal(user=user)
+    created = lifecycle_actions.create_link(source=locked.contribution, target=source, type=LinkType.LEARNT_FROM, by=by)
+    stages.invalidate_pages(locked)
+    return created
+
+
+@transaction.atomic
+def set_review(*, lesson: Lesson, user: User, review: Review) -> Lesson:
+    """Set or replace the review that raised a lesson. Raises for a review from an unrelated territory."""
+    locked = stages.lock_lesson(lesson, user)
+    if (
+        not reviews_queries.select_reviews()
+        .filter(reviews_queries.held_nearby_q(locked.contribution.territory), pk=review.pk)
+        .exists()
+    ):
+        raise NotAllowedError(_("This review was held elsewhere: choose one of this place, around it or in it."))
+    locked.review = review
+    locked.save(update_fields=["review"])
+    territories_actions.bump_revisions(territory_ids={locked.contribution.territory_id, review.territory_id})
+    return locked
+
+
+@transaction.atomic
+def reopen_lesson(*, lesson: Lesson, user: User, why: str) -> Lesson:
+    """Return a verified or refused lesson to "analysed", with a reason."""
+    locked = stages.lock_lesson(lesson, user)
+    if not text.clean(why):
+        raise NotAllowedError(_("Say why it is taken up again."))
+    return stages.move_lesson(locked, Stage.ANALYSED, user, why)

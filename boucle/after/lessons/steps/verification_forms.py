@@ -1,0 +1,131 @@
+"""Forms to record a change and to verify it."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.after.lessons.enums import Method, Target
+from boucle.after.lessons.forms.fields import EventChoiceForm, date_field, event_field, textarea, validate_not_future
+from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.lifecycle.models import Contribution, Revision
+
+Versions = Sequence[tuple[Contribution, Sequence[Revision]]]
+
+
+class ChangeForm(forms.Form):
+    """`versions` lists sections with their revisions; those older than `since` are not offered.
+
+    Each `section` choice encodes a section and two revision numbers.
+    """
+
+    target = forms.ChoiceField(
+        label=gettext_lazy("What changed"),
+        choices=Target.choices,
+        widget=forms.RadioSelect,
+        error_messages={"required": gettext_lazy("Say what changed.")},
+    )
+    section = forms.ChoiceField(
+        label=gettext_lazy("Which section, from which version to which"),
+        help_text=gettext_lazy("The difference is shown on the page of the lesson."),
+        required=False,
+    )
+    words = LineField(label=gettext_lazy("What changed, where no text shows it"), max_length=500, required=False)
+    evidence = TextField(
+        label=gettext_lazy("What proves it"),
+        help_text=gettext_lazy("A report, an invoice, an attendance sheet, an address. Nobody’s name."),
+        max_length=1000,
+        required=False,
+        widget=textarea(2),
+    )
+    on = date_field(gettext_lazy("Changed on"), required=False)
+
+    def __init__(self, *args: Any, versions: Versions, since: date, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.sections = {contribution.reference: contribution for contribution, _found in versions}
+        field = self.fields["section"]
+        assert isinstance(field, forms.ChoiceField)
+        field.choices = [("", "—"), *_list_revision_choices(versions, since)]
+
+    def clean(self) -> dict[str, Any]:
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        if data.get("target") == Target.SECTION and not data.get("section"):
+            self.add_error("section", _("Choose the section, and what it was before and after."))
+        return data
+
+    def get_change_fields(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        common: dict[str, Any] = {"target": Target(data["target"]), "evidence": data["evidence"], "on": data["on"]}
+        if data["target"] != Target.SECTION:
+            return {**common, "words": data["words"]}
+        reference, before, after = data["section"].split(":")
+        return {**common, "section": self.sections[reference], "revisions": (int(before), int(after))}
+
+
+def _list_revision_choices(versions: Versions, since: date) -> list[tuple[str, str]]:
+    """Return a choice per pair of consecutive revisions, or per new section, newest first."""
+    choices = [
+        (
+            after.created_at,
+            f"{contribution.reference}:{before}:{after.number}",
+            _format_revision_choice(contribution, before, after.number),
+        )
+        for contribution, revisions in versions
+        for before, after in zip([*(revision.number for revision in revisions[1:]), 0], revisions, strict=True)
+        if timezone.localdate(after.created_at) >= since
+    ]
+    return [(value, label) for _at, value, label in sorted(choices, reverse=True)]
+
+
+def _format_revision_choice(contribution: Contribution, before: int, after: int) -> str:
+    if not before:
+        return _("%(title)s: a new section") % {"title": contribution.title}
+    values = {"title": contribution.title, "before": before, "after": after}
+    return _("%(title)s: from revision %(before)s to %(after)s") % values
+
+
+class CheckForm(EventChoiceForm):
+    method = forms.ChoiceField(
+        label=gettext_lazy("How it was checked"),
+        choices=Method.choices,
+        widget=forms.RadioSelect,
+        error_messages={"required": gettext_lazy("Say how it was checked.")},
+    )
+    holds = forms.ChoiceField(
+        label=gettext_lazy("Does the change hold?"),
+        choices=[
+            ("yes", gettext_lazy("Yes: the lesson closes with this proof")),
+            ("no", gettext_lazy("No: it goes back to its actions")),
+        ],
+        widget=forms.RadioSelect,
+        error_messages={"required": gettext_lazy("Say whether it holds.")},
+    )
+    evidence = TextField(
+        label=gettext_lazy("What shows it"),
+        help_text=gettext_lazy("What was seen, measured, written, and where it can be read."),
+        max_length=1000,
+        widget=textarea(3),
+        error_messages={"required": gettext_lazy("Say what shows it: a lesson closes only on evidence.")},
+    )
+    event = event_field(gettext_lazy("During which event"))
+    measure = LineField(
+        label=gettext_lazy("A figure, if there is one"),
+        help_text=gettext_lazy("What is counted, with its unit: “minutes without water”."),
+        max_length=120,
+        required=False,
+    )
+    before = forms.FloatField(label=gettext_lazy("Before"), required=False)
+    after = forms.FloatField(label=gettext_lazy("After"), required=False)
+    on = date_field(gettext_lazy("Checked on"), required=False, validators=[validate_not_future])
+
+    def get_check_fields(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        return {
+            "method": Method(data["method"]),
+            "holds": data["holds"] == "yes",
+            **{name: data[name] for name in ("evidence", "event", "measure", "before", "after", "on")},
+        }

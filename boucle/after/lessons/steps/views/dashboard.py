@@ -1,0 +1,185 @@
+"""Staff views: the lessons dashboard, creating a lesson, entering a testimony and setting an embargo."""
+
+from typing import Any
+from uuid import uuid4
+
+from django.contrib import messages
+from django.core.paginator import Paginator
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.after.lessons import rules
+from boucle.after.lessons.enums import Channel
+from boucle.after.lessons.models import Lesson, Review, Testimony
+from boucle.after.lessons.queries import lookups
+from boucle.after.lessons.reviews import queries as reviews_queries
+from boucle.after.lessons.steps.actions import lessons
+from boucle.after.lessons.steps.forms import NewLessonForm
+from boucle.after.lessons.testimonies import actions as testimonies_actions
+from boucle.after.lessons.testimonies import views
+from boucle.after.lessons.testimonies.forms import EmbargoForm, StaffTestimonyForm
+from boucle.after.lessons.views import base
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.models import Territory
+
+PAGE_SIZE, MAX_TITLE_LENGTH = 50, 120
+
+
+@require_safe
+@base.require_sign_in
+def dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's open lessons and unused testimonies."""
+    place, _user = base.get_managed_territory(request, slug)
+    context = {
+        "place": place,
+        "lessons": Paginator(lookups.list_open_lessons(place), PAGE_SIZE).get_page(request.GET.get("page")),
+        "testimonies": Paginator(lookups.list_unused_testimonies(place), PAGE_SIZE).get_page(
+            request.GET.get("testimonies")
+        ),
+    }
+    return base.render_lessons_page(request, "work/kept", context)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def create_lesson(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Create a lesson. `?from=` names its source testimonies, and `?review=` its review."""
+    place, user = base.get_managed_territory(request, slug)
+    chosen, review = _get_requested_testimonies(request, place), _get_requested_review(request, place)
+    initial = (
+        _get_initial_from_testimonies(chosen)
+        if review is None
+        else _get_initial_from_review(review, request.GET.get("line", ""))
+    )
+    form = NewLessonForm(form_actions.get_post_data(request), events=lookups.list_events(place), initial=initial)
+    created: list[Lesson] = []
+    if form_actions.run_form_action(form, lambda: created.append(_save_new_lesson(place, user, form, chosen, review))):
+        return redirect("lessons:lesson", created[0].contribution.reference)
+    form_page = base.FormPage(
+        title=_("A lesson begins"),
+        lede=_("What surprised, good or bad. The staff reads it; everybody reads what you understand of it later."),
+        button=_("Write it down"),
+        back=reverse("lessons:kept", args=[place.slug]),
+    )
+    return base.render_form(
+        request, form, form_page, {"place": place, "testimonies": chosen, "review": review}, "begin"
+    )
+
+
+def _get_requested_testimonies(request: HttpRequest, place: Territory) -> list[Testimony]:
+    """Return the testimonies in `?from=` whose territory the user manages."""
+    testimonies = (lookups.find_testimony(reference) for reference in request.GET.getlist("from")[:20])
+    return [
+        testimony
+        for testimony in testimonies
+        if testimony is not None and rules.can_manage(testimony.contribution.territory_id, request.user)
+    ]
+
+
+def _get_initial_from_testimonies(chosen: list[Testimony]) -> dict[str, Any]:
+    event = next((testimony.event_id for testimony in chosen if testimony.event_id), None)
+    return {"raw": "\n\n".join(testimony.words for testimony in chosen), "event": event, "key": uuid4()}
+
+
+def _get_requested_review(request: HttpRequest, place: Territory) -> Review | None:
+    number = request.GET.get("review", "")
+    return (
+        reviews_queries.select_reviews().filter(reviews_queries.held_nearby_q(place), pk=number).first()
+        if number.isdecimal()
+        else None
+    )
+
+
+def _get_initial_from_review(review: Review, line: str) -> dict[str, Any]:
+    """Prefill from all of a review's changes, or from one line, which also gives the title."""
+    lines = review.lines
+    chosen = lines[int(line) - 1] if line.isdecimal() and 0 < int(line) <= len(lines) else ""
+    title = documents_engine.summarize(chosen, MAX_TITLE_LENGTH)
+    return {"title": title, "raw": chosen or review.changed, "event": review.event_id, "key": uuid4()}
+
+
+def _save_new_lesson(
+    place: Territory, user: User, form: NewLessonForm, chosen: list[Testimony], review: Review | None
+) -> Lesson:
+    data = form.cleaned_data
+    return lessons.create_lesson(
+        territory=place,
+        user=user,
+        title=data["title"],
+        raw=data["raw"],
+        event=data["event"],
+        is_positive=data["is_positive"],
+        form_key=data["key"],
+        testimonies=chosen,
+        review=review,
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def enter_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Enter a testimony received by phone or on paper."""
+    place, user = base.get_managed_territory(request, slug)
+    options: dict[str, Any] = {"events": lookups.list_events(place), "places": views.list_place_names(place)}
+    form = StaffTestimonyForm(form_actions.get_post_data(request), initial={"key": uuid4()}, **options)
+    if form_actions.run_form_action(form, lambda: _save_entered_testimony(place, user, form)):
+        messages.success(request, _("The testimony is written: a referent publishes it if it may be quoted."))
+        return redirect("lessons:kept", place.slug)
+    form_page = base.FormPage(
+        title=_("Write a testimony for somebody"),
+        lede=_("By telephone, or from paper. Read it back to them; ask whether they may be quoted."),
+        button=_("Write it down"),
+        back=reverse("lessons:kept", args=[place.slug]),
+    )
+    return base.render_form(request, form, form_page, {"place": place}, "enter")
+
+
+def _save_entered_testimony(place: Territory, user: User, form: StaffTestimonyForm) -> object:
+    return testimonies_actions.submit_testimony(
+        territory=place,
+        channel=Channel(form.cleaned_data["channel"]),
+        by=lifecycle_rules.Principal(user=user),
+        form_key=form.cleaned_data["key"],
+        **form.get_testimony_fields(),
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def edit_embargo(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Hide a testimony during an inquiry or until a date."""
+    testimony = lookups.find_testimony(reference)
+    if testimony is None:
+        raise Http404
+    place = testimony.contribution.territory
+    rules.check_manage(place.pk, request.user)
+    layout.set_nearest_page_context(request, place)
+    form = EmbargoForm(
+        form_actions.get_post_data(request),
+        initial={"is_inquired": testimony.is_inquired, "embargo_until": testimony.embargo_until},
+    )
+    if form_actions.run_form_action(form, lambda: _save_embargo(testimony, current_user.get_member(request), form)):
+        messages.success(request, _("It is saved."))
+        return redirect("lessons:testimony", reference)
+    form_page = base.FormPage(
+        title=_("Embargo"),
+        lede=_("An inquiry comes first. What is public already is taken out of sight at once."),
+        button=_("Save"),
+        back=reverse("lessons:testimony", args=[reference]),
+    )
+    return base.render_form(request, form, form_page, {"place": place})
+
+
+def _save_embargo(testimony: Testimony, user: User, form: EmbargoForm) -> object:
+    data = form.cleaned_data
+    return testimonies_actions.set_embargo(
+        testimony=testimony, user=user, is_inquired=data["is_inquired"], until=data["embargo_until"]
+    )

@@ -1,0 +1,305 @@
+"""One staff view per step of a lesson: analyse, publish, recommend, decide, act and verify."""
+
+from collections.abc import Callable
+from typing import Any
+from uuid import uuid4
+
+from django.contrib import messages
+from django.db import transaction
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.after.lessons import rules
+from boucle.after.lessons.enums import Verdict
+from boucle.after.lessons.models import Lesson, Review
+from boucle.after.lessons.queries import facts, lookups
+from boucle.after.lessons.register import timeline
+from boucle.after.lessons.reviews import queries as reviews_queries
+from boucle.after.lessons.steps.actions import changes, decisions, lessons
+from boucle.after.lessons.steps.forms import (
+    AnalyseForm,
+    DecideForm,
+    LinkSourceForm,
+    PublishErrorForm,
+    RecommendForm,
+    ReopenForm,
+    TaskForm,
+)
+from boucle.after.lessons.steps.verification_forms import ChangeForm, CheckForm
+from boucle.after.lessons.views import base
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+
+
+def _handle_step_form(
+    request: HttpRequest,
+    lesson: Lesson,
+    form: Any,
+    action: Callable[[], object],
+    words: tuple[Any, Any, Any],
+    **extra_context: Any,
+) -> HttpResponseBase:
+    """Run `action` on a valid form and redirect to the lesson. `labels` are the title, lede and button."""
+    reference = lesson.contribution.reference
+    if form_actions.run_form_action(form, action):
+        messages.success(request, _("It is written."))
+        return redirect("lessons:lesson", reference)
+    title, lede, button = words
+    form_page = base.FormPage(title=title, lede=lede, button=button, back=reverse("lessons:lesson", args=[reference]))
+    return base.render_form(
+        request, form, form_page, {"lesson": lesson, "place": lesson.contribution.territory, **extra_context}, "step"
+    )
+
+
+def _handle_step_button(
+    request: HttpRequest, lesson: Lesson, message: str, action: Callable[[], object]
+) -> HttpResponseBase:
+    form_actions.run_with_message(request, message, action)
+    return redirect("lessons:lesson", lesson.contribution.reference)
+
+
+ANALYSIS_FIELDS = ("expected", "happened", "why", "next", "novelty", "severity", "loop", "is_positive")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def analyse_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Edit a lesson's analysis, next to its raw notes and the event's statistics."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    contribution = lesson.contribution
+    initial = {
+        "title": contribution.title,
+        "text": contribution.text,
+        "theme": contribution.theme.slug if contribution.theme else "",
+    }
+    initial |= {name: getattr(lesson, name) for name in ANALYSIS_FIELDS}
+    has_ended = contribution.is_public and not lesson.is_open
+    form = AnalyseForm(form_actions.get_post_data(request), initial=initial, has_ended=has_ended)
+    labels = (_("Understand"), _("Four questions. A cause that can be changed, not a culprit."), _("Write it down"))
+    extra_context = {
+        "raw": lesson.raw,
+        "facts": facts.get_event_facts(lesson.event),
+        "may_open": rules.can_open_facts(lesson, user),
+    }
+    return _handle_step_form(
+        request,
+        lesson,
+        form,
+        lambda: lessons.revise_lesson(
+            lesson=lesson, user=user, content=form.content(), why=form.cleaned_data.get("reason", "")
+        ),
+        labels,
+        **extra_context,
+    )
+
+
+@require_POST
+@base.require_sign_in
+def publish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Publish a lesson."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    message = _("Everybody reads it from now on, with each step to come.")
+    return _handle_step_button(request, lesson, message, lambda: lessons.publish_lesson(lesson=lesson, user=user))
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def publish_error(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Publish a lesson in the register of errors."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    form = PublishErrorForm(
+        form_actions.get_post_data(request), initial={"error_words": lesson.error_words or _suggest_error_text(lesson)}
+    )
+    labels = (
+        _("Publish an error"),
+        _("A service that says where it was wrong lets the others not be. Everybody reads it in the register."),
+        _("Publish it"),
+    )
+    return _handle_step_form(
+        request,
+        lesson,
+        form,
+        lambda: lessons.publish_error(lesson=lesson, user=user, words=form.cleaned_data["error_words"]),
+        labels,
+    )
+
+
+def _suggest_error_text(lesson: Lesson) -> str:
+    return "\n\n".join(each for each in (lesson.happened, lesson.why, lesson.next) if each)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def link_lesson_source(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Link a lesson to a testimony, an earlier lesson or the review that raised it."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    nearby = reviews_queries.list_nearby_reviews(lesson.contribution.territory)
+    form = LinkSourceForm(form_actions.get_post_data(request), reviews=nearby, initial={"review": lesson.review_id})
+    labels = (
+        _("Learnt from"),
+        _("What taught it. A circle is refused: a lesson cannot explain itself."),
+        _("Join them"),
+    )
+    return _handle_step_form(
+        request, lesson, form, lambda: _save_source_links(lesson, user, **form.cleaned_data), labels
+    )
+
+
+@transaction.atomic
+def _save_source_links(lesson: Lesson, user: User, reference: str = "", review: Review | None = None) -> None:
+    source = lifecycle_queries.find_by_reference(reference) if reference else None
+    if reference and source is None:
+        raise NotAllowedError(_("No testimony and no lesson has the reference “%(asked)s”.") % {"asked": reference})
+    if source is not None:
+        lessons.link_source(lesson=lesson, user=user, source=source)
+    if review is not None:
+        lessons.set_review(lesson=lesson, user=user, review=review)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def reopen_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Reopen a verified or refused lesson."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    form = ReopenForm(form_actions.get_post_data(request))
+    labels = (_("Take it up again"), _("It came back, or the reason has fallen. Everybody reads why."), _("Take it up"))
+    return _handle_step_form(
+        request,
+        lesson,
+        form,
+        lambda: lessons.reopen_lesson(lesson=lesson, user=user, why=form.cleaned_data["why"]),
+        labels,
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def create_recommendation(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Add a recommendation to a lesson."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    form = RecommendForm(form_actions.get_post_data(request))
+    labels = (_("Recommend"), _("What should be done about it. Those who decide answer each one."), _("Recommend it"))
+    return _handle_step_form(
+        request,
+        lesson,
+        form,
+        lambda: decisions.add_recommendation(lesson=lesson, user=user, text=form.cleaned_data["text"]),
+        labels,
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def create_decision(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Record the decision on a lesson: accepted, amended or refused, with a public reason."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    form = DecideForm(form_actions.get_post_data(request))
+    labels = (
+        _("The decision"),
+        _("Accepted, amended or refused: everybody reads the reason."),
+        _("Write the decision"),
+    )
+    recommendations = {"recommendations": list(lesson.recommendations.all())}
+    return _handle_step_form(
+        request, lesson, form, lambda: _save_decision(lesson, user, form), labels, **recommendations
+    )
+
+
+def _save_decision(lesson: Lesson, user: User, form: DecideForm) -> object:
+    data = form.cleaned_data
+    return decisions.decide_lesson(
+        lesson=lesson,
+        user=user,
+        verdict=Verdict(data["verdict"]),
+        reason=data["reason"],
+        body=data["body"],
+        words=data["words"],
+        on=data["on"],
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Create a task for a lesson, with its assignee, due date and means."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    people = lookups.list_possible_owners(lesson.contribution.territory)
+    form = TaskForm(form_actions.get_post_data(request), people=people, initial={"key": uuid4()})
+    labels = (
+        _("An action"),
+        _("What somebody does about it, by a date. Whoever it is given to finds it."),
+        _("Give it"),
+    )
+    return _handle_step_form(request, lesson, form, lambda: _save_task(request, lesson, user, form), labels)
+
+
+def _save_task(request: HttpRequest, lesson: Lesson, user: User, form: TaskForm) -> None:
+    """Create the task, and warn the user if nobody could be emailed."""
+    data = form.cleaned_data
+    task = decisions.add_task(
+        lesson=lesson,
+        user=user,
+        title=data["title"],
+        role=data["role"],
+        owner=data["owner"],
+        due_at=form.due_at(),
+        means=data["means"],
+        email=data["email"],
+        form_key=data["key"],
+    )
+    if task.owner is None and not task.entrusted.exists():
+        unknown = _("No address is known for “%(role)s”: nobody was written to. Tell them yourself.")
+        messages.warning(request, unknown % {"role": task.role})
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Record a change: two revisions of a plan section, or a rule, training or equipment with evidence."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    sections = timeline.list_nearby_sections(lesson)
+    form = ChangeForm(form_actions.get_post_data(request), versions=sections, since=lesson.observed_on)
+    labels = (
+        _("What changed"),
+        _("Change the section in its plan first; here you say from which version to which."),
+        _("Write it down"),
+    )
+    extra_context = {
+        "sections": [
+            (contribution.title, timeline.get_public_url(contribution)) for contribution, _versions in sections
+        ]
+    }
+    return _handle_step_form(
+        request,
+        lesson,
+        form,
+        lambda: changes.record_change(lesson=lesson, user=user, **form.get_change_fields()),
+        labels,
+        **extra_context,
+    )
+
+
+@require_POST
+@base.require_sign_in
+def finish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Mark a lesson as done and ready to be verified."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    message = _("All is done: what remains is to check that it holds.")
+    return _handle_step_button(request, lesson, message, lambda: changes.mark_done(lesson=lesson, user=user))
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@base.require_sign_in
+def verify_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Record whether a lesson's change holds, which closes the lesson or sends it back to its tasks."""
+    lesson, user = base.get_managed_lesson(request, reference)
+    form = CheckForm(form_actions.get_post_data(request), events=lookups.list_events(lesson.contribution.territory))
+    labels = (_("Does it hold?"), _("A lesson closes only on evidence."), _("Write the check"))
+    return _handle_step_form(
+        request, lesson, form, lambda: changes.record_check(lesson=lesson, user=user, **form.get_check_fields()), labels
+    )

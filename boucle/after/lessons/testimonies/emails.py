@@ -1,0 +1,64 @@
+"""Email witnesses the outcome of lessons drawn from their testimonies."""
+
+from django.db import transaction
+from django.urls import reverse
+
+from boucle.after.lessons.enums import FINAL_STAGES, Stage
+from boucle.after.lessons.models import Lesson, Testimony
+from boucle.after.lessons.queries import lookups
+from boucle.foundation.core import tokens
+from boucle.foundation.lifecycle.enums import LinkType, State
+from boucle.foundation.lifecycle.models import Link
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+
+SIGNER = tokens.TokenSigner("boucle.testimony.became")
+
+
+def list_source_testimonies(lesson: Lesson) -> list[Testimony]:
+    """Return a lesson's testimonies, except withdrawn and rejected ones, oldest first."""
+    source_ids = Link.objects.filter(type=LinkType.LEARNT_FROM, source=lesson.pk).values("target")
+    testimonies = lookups.select_testimonies().filter(pk__in=source_ids).select_related("contribution__author")
+    return list(testimonies.exclude(contribution__state__in=[State.WITHDRAWN, State.REJECTED]).order_by("pk"))
+
+
+def _sign_outcome_path(testimony: Testimony) -> str:
+    """Return a signed path to the read-only outcome page, since the private link's secret is not stored."""
+    return reverse("lessons:became", args=[SIGNER.sign(testimony.contribution.uid.hex)])
+
+
+def find_by_token(token: str) -> Testimony | None:
+    """Return None for a forged token or an erased testimony."""
+    if not (uid := SIGNER.unsign(token)):
+        return None
+    return lookups.select_testimonies().filter(contribution__uid=uid, contribution__erased_at__isnull=True).first()
+
+
+@transaction.atomic
+def notify_witnesses(*, lesson: Lesson) -> int:
+    """Email the witnesses of an ended lesson who left an address; return the number of emails.
+
+    A verified lesson is announced once it is public; a refusal at once, without the title if unpublished. Deduplicated
+    per final stage, even after reopening.
+    """
+    contribution = lesson.contribution
+    if lesson.stage not in FINAL_STAGES or not (contribution.is_public or lesson.stage == Stage.REFUSED):
+        return 0
+    last = lesson.moves.order_by("-number").first()
+    context = {
+        "end": Stage(lesson.stage).value,
+        "lesson": contribution.title if contribution.is_public else "",
+        "why": last.why if last else "",
+        "lesson_path": reverse("lessons:lesson", args=[contribution.reference]) if contribution.is_public else "",
+    }
+    emails = [
+        messages_actions.notify_author(
+            contribution=testimony.contribution,
+            template=Template.TESTIMONY_BECAME,
+            dedupe=f"became:{testimony.contribution.uid}:{contribution.uid}:{lesson.stage}",
+            context=context,
+            once={"private_path": _sign_outcome_path(testimony)},
+        )
+        for testimony in list_source_testimonies(lesson)
+    ]
+    return sum(email is not None for email in emails)

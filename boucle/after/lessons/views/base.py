@@ -1,0 +1,81 @@
+"""Lookups, decorators and rendering shared by the lesson views."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.views.decorators.cache import never_cache
+
+from boucle.after.lessons import rules
+from boucle.after.lessons.models import Lesson
+from boucle.after.lessons.queries import lookups
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+View = Callable[..., HttpResponseBase]
+
+
+@dataclass(frozen=True)
+class FormPage:
+    """The text around a single-form page."""
+
+    title: Any
+    lede: Any
+    button: Any
+    back: str
+
+
+def get_readable_lesson(request: HttpRequest, reference: str) -> Lesson:
+    """Return the lesson, or raise Http404 if the user may not read it, to hide that a draft exists."""
+    lesson = lookups.find_lesson(reference)
+    if lesson is None or not rules.can_see(lesson, request.user):
+        raise Http404
+    layout.set_nearest_page_context(request, lesson.contribution.territory)
+    return lesson
+
+
+def require_sign_in(view: View) -> View:
+    """Require login and disable caching."""
+    return never_cache(login_required(view))
+
+
+def get_managed_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+    """Return (territory, user), even if it has no pages of its own. Raises unless the user manages its lessons."""
+    place = territories_queries.find_by_slug(slug)
+    if place is None:
+        raise Http404
+    rules.check_manage(place.pk, request.user)
+    layout.set_nearest_page_context(request, place)
+    return place, current_user.get_member(request)
+
+
+def get_managed_lesson(request: HttpRequest, reference: str) -> tuple[Lesson, User]:
+    """Return (lesson, user); raises Http404, or a permission error unless the user manages it."""
+    lesson = lookups.find_lesson(reference)
+    if lesson is None:
+        raise Http404
+    rules.check_manage(lesson.contribution.territory_id, request.user)
+    layout.set_nearest_page_context(request, lesson.contribution.territory)
+    return lesson, current_user.get_member(request)
+
+
+def render_lessons_page(
+    request: HttpRequest, template: str, context: dict[str, Any], *, status: int = 200
+) -> HttpResponse:
+    return layout.render_page(request, f"lessons/{template}.html", context, status=status)
+
+
+def render_form(
+    request: HttpRequest, form: Any, form_page: FormPage, context: dict[str, Any], template: str = "form"
+) -> HttpResponse:
+    """Render a single-form page, with an error status if the form is invalid."""
+    status = form_actions.get_form_status(form)
+    return render_lessons_page(
+        request, f"work/{template}", {"form": form, "sheet": form_page, **context}, status=status
+    )

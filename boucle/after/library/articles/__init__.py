@@ -1,0 +1,1 @@
+"""Articles: submitted, read, listed and revised by their authors."""

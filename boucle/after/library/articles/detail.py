@@ -1,0 +1,188 @@
+"""Gather the data for an article's page."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from django.conf import settings
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils.safestring import SafeString, mark_safe
+from django.utils.translation import gettext_lazy
+
+from boucle.after.library.articles import images as articles_images
+from boucle.after.library.engine import booklet, citations
+from boucle.after.library.engine.items import Item
+from boucle.after.library.enums import ArticleType, LinkState
+from boucle.after.library.models import Check, Sheet
+from boucle.after.library.queries import fields, lookups
+from boucle.after.library.references.items import build_item
+from boucle.commons.search.fulltext import related
+from boucle.commons.search.lists import projection
+from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution, Link
+
+COINS_REFERRER = "boucle"
+MAX_REUSES = 50
+MAX_RELATED = 4
+EMPTY_ALT_PATTERN = re.compile(r"!\[\s*\]\((image:\d+)\)")
+GROUP_LABELS = {
+    ArticleType.SESSION: gettext_lazy("Sessions"),
+    ArticleType.LEAD: gettext_lazy("Leads"),
+    ArticleType.FIELDWORK: gettext_lazy("Fieldwork"),
+    ArticleType.REFERENCE: gettext_lazy("References"),
+}
+
+
+@dataclass(frozen=True)
+class LinkedContribution:
+    """A linked contribution of another kind."""
+
+    kind: Any  # lazy
+    title: str
+    url: str
+
+
+@dataclass(frozen=True)
+class SubTheme:
+    """A session's sub-theme with its articles."""
+
+    name: str
+    articles: list[Sheet] = field(default_factory=list)
+
+
+@dataclass(frozen=True)
+class ArticleGroup:
+    """A session's articles of one type, by sub-theme."""
+
+    variety: str
+    label: Any  # lazy
+    parts: list[SubTheme]
+    count: int
+
+
+@dataclass(frozen=True)
+class ArticleDetail:
+    text: SafeString
+    redo: SafeString
+    sources: SafeString
+    unreferenced_images: list[articles_images.NamedImage]
+    citation: SafeString
+    coins: str
+    tags: list[tuple[str, str]]
+    address: str
+    reuses: list[Sheet]
+    groups: list[ArticleGroup]
+    links: list[LinkedContribution]
+    themes: list[tuple[str, str]]  # (slug, name), main theme first
+    related: list[projection.ListRow]
+    check: Check | None
+
+    @property
+    def is_dead(self) -> bool:
+        return self.check is not None and self.check.state == LinkState.GONE
+
+
+def build_article_detail(article: Sheet) -> ArticleDetail:
+    """Load everything on an article's page, in a constant number of queries."""
+    stored = articles_images.list_named_images(article.contribution, article.pictures)
+    images = articles_images.map_markdown_images(stored)
+    descriptions = {picture.name: picture.picture.description for picture in stored}
+    item = build_item(article)
+    return ArticleDetail(
+        text=_render_text(_fill_alt_text(article.contribution.text, descriptions), images, "texte"),
+        redo=_render_text(_fill_alt_text(article.redo, descriptions), images, "refaire"),
+        sources=_render_text(_fill_alt_text(article.sources, descriptions), images, "sources"),
+        unreferenced_images=articles_images.list_unreferenced_images(article, stored),
+        citation=mark_safe(citations.format_citations([item])[0]),
+        coins=citations.build_coins(item, COINS_REFERRER),
+        tags=citations.build_meta_tags(item),
+        address=get_article_url(article),
+        reuses=list(_select_public(article.reuses.all())[:MAX_REUSES]),
+        groups=_group_session_articles(article) if article.variety == ArticleType.SESSION else [],
+        links=_list_linked_contributions(article.contribution),
+        themes=_list_article_themes(article),
+        related=_list_related(article),
+        check=Check.objects.filter(address=article.link).first() if article.link else None,
+    )
+
+
+def _list_related(article: Sheet) -> list[projection.ListRow]:
+    """Return similar articles from the parent territory, except those of the same session, which are already shown."""
+    contribution = article.contribution
+    wide = contribution.territory.parent or contribution.territory
+    text = " ".join((contribution.title, contribution.text, article.keywords, article.redo))
+    rows = related.list_related(text, wide, "sheet", exclude=contribution.pk, limit=MAX_RELATED * 3)
+    other_sessions = [row for row in rows if not article.session_id or row.own.session_id != article.session_id]
+    return [row for row in other_sessions if row.id != article.session_id and row.own.session_id != article.pk][
+        :MAX_RELATED
+    ]
+
+
+def _list_article_themes(article: Sheet) -> list[tuple[str, str]]:
+    first = article.contribution.theme
+    return [*([(first.slug, first.name)] if first else []), *fields.list_themes(article.themes)]
+
+
+def _fill_alt_text(text: str, descriptions: dict[str, str]) -> str:
+    """Use an image's stored description where the Markdown gives no alt text."""
+    return EMPTY_ALT_PATTERN.sub(lambda match: f"![{booklet.escape(descriptions.get(match[1], ''))}]({match[1]})", text)
+
+
+def _render_text(text: str, images: dict[str, documents_engine.Image], key: str) -> SafeString:
+    return mark_safe(documents_engine.render_markdown(text, images, key) if text else "")
+
+
+def get_article_url(article: Sheet) -> str:
+    return settings.ORIGIN + reverse("library:sheet", args=[article.contribution.reference])
+
+
+def _select_public(articles: QuerySet[Sheet]) -> QuerySet[Sheet]:
+    return articles.filter(contribution__state=State.PUBLISHED).select_related("contribution__territory")
+
+
+def _group_session_articles(session: Sheet) -> list[ArticleGroup]:
+    """Group a session's articles by type and sub-theme, in report order."""
+    by_type: dict[str, dict[str, SubTheme]] = {}
+    for article in _select_public(session.parts.all()).order_by("position", "pk"):
+        parts = by_type.setdefault(article.variety, {})
+        parts.setdefault(article.part, SubTheme(article.part)).articles.append(article)
+    return [
+        ArticleGroup(
+            value,
+            label,
+            list(by_type[value].values()),
+            sum(len(part.articles) for part in by_type[value].values()),
+        )
+        for value, label in GROUP_LABELS.items()
+        if value in by_type
+    ]
+
+
+def _list_linked_contributions(contribution: Contribution) -> list[LinkedContribution]:
+    """Return the published contributions of other kinds linked in either direction."""
+    target_ids = Link.objects.filter(source=contribution).values_list("target", flat=True)
+    source_ids = Link.objects.filter(target=contribution).values_list("source", flat=True)
+    others = Contribution.objects.filter(pk__in=[*target_ids, *source_ids], state=State.PUBLISHED).exclude(kind="sheet")
+    return [
+        _build_linked_contribution(other)
+        for other in others.order_by("title", "pk")
+        if registry.get_kind(other.kind).url_name
+    ]
+
+
+def _build_linked_contribution(contribution: Contribution) -> LinkedContribution:
+    kind = registry.get_kind(contribution.kind)
+    return LinkedContribution(kind.label, contribution.title, reverse(kind.url_name, args=[contribution.reference]))
+
+
+def list_items(articles: Sequence[Sheet]) -> list[Item]:
+    return [build_item(article) for article in articles]
+
+
+def list_session_references(session: Sheet) -> list[Sheet]:
+    articles = lookups.select_public_articles().filter(session=session, variety=ArticleType.REFERENCE)
+    return list(articles.order_by("position", "pk"))

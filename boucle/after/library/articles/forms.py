@@ -1,0 +1,268 @@
+"""The article form, with its authors, themes and image."""
+
+from typing import Any
+
+from django import forms
+from django.utils.translation import get_language, gettext_lazy
+from django.utils.translation import gettext as _
+
+from boucle.after.library.engine import items, names
+from boucle.after.library.enums import OPEN_LICENCE_CHOICES, ArticleType, Licence
+from boucle.after.library.models.article import DEFAULT_REVIEW_MONTHS, MAX_REVIEW_MONTHS
+from boucle.foundation.core import images, text
+from boucle.foundation.core.fields import EmailField, ImageField, LineField, TextField, URLField
+from boucle.foundation.guard.forms import GuardedForm
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.forms import RevisionForm
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.enums import Hazard, Phase
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+
+MAX_AUTHORS, MAX_THEMES = 20, 6
+
+
+class AuthorsField(forms.CharField):
+    """Parse one author per line, `Surname, First name` or an organisation, into CSL names."""
+
+    widget = forms.Textarea
+
+    def to_python(self, value: Any) -> Any:
+        if isinstance(value, list):
+            value = self.prepare_value(value)
+        lines = [text.clean_line(line) for line in str(value or "").replace("|", "\n").splitlines()]
+        authors = [names.normalize_name(items.parse_name(line)) for line in lines if line]
+        return [each for index, each in enumerate(authors) if each and each not in authors[:index]]
+
+    def prepare_value(self, value: Any) -> Any:
+        if not isinstance(value, list):
+            return value
+        return "\n".join(
+            each if isinstance(each, str) else names.format_name(names.normalize_name(each)) for each in value
+        )
+
+    def run_validators(self, value: Any) -> None:
+        if len(value) > MAX_AUTHORS:
+            raise forms.ValidationError(_("A sheet has at most %(most)s authors.") % {"most": MAX_AUTHORS})
+        if any("@" in names.format_name(each) for each in value):
+            raise forms.ValidationError(_("Only names stand here: an e-mail address would be shown to everybody."))
+
+
+class ThemesField(forms.MultipleChoiceField):
+    """Theme slugs; imports separate them with `|`."""
+
+    widget = forms.CheckboxSelectMultiple
+
+    def to_python(self, value: Any) -> list[str]:
+        return super().to_python([each for each in value.split("|") if each] if isinstance(value, str) else value)
+
+    def validate(self, value: Any) -> None:
+        super().validate(value)
+        if len(value) > MAX_THEMES:
+            raise forms.ValidationError(_("Tick at most %(most)s other themes.") % {"most": MAX_THEMES})
+
+
+class ImageForm(forms.Form):
+    picture = ImageField(
+        label=gettext_lazy("A picture"),
+        help_text=gettext_lazy(
+            "Nobody who could be recognised without agreeing. Its hidden data (place, date) is removed."
+            " Write ![](image:1) where the text should show the first one; otherwise it stands below."
+        ),
+        required=False,
+    )
+    picture_description = LineField(
+        label=gettext_lazy("What the picture shows"),
+        help_text=gettext_lazy("For those who do not see it: a tap, a key on a hook."),
+        required=False,
+        max_length=200,
+    )
+
+    def clean(self) -> dict[str, Any]:
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        if data.get("picture") and not data.get("picture_description") and "picture_description" not in self.errors:
+            self.add_error("picture_description", _("Say in a few words what the picture shows."))
+        return data
+
+    @property
+    def drawn(self) -> tuple[images.EncodedImage, str] | None:
+        """(image, description), or None if no image was uploaded."""
+        picture = self.cleaned_data.get("picture")
+        return (picture, self.cleaned_data["picture_description"]) if picture else None
+
+
+PLAIN_FIELDS = (
+    "title",
+    "text",
+    "theme",
+    "variety",
+    "phase",
+    "hazard",
+    "keywords",
+    "authors",
+    "redo",
+    "sources",
+    "link",
+    "archived_link",
+    "licence",
+)
+# Session reports can only be imported.
+MANUAL_TYPE_CHOICES = [choice for choice in ArticleType.choices if choice[0] != ArticleType.SESSION]
+
+
+COLLAPSED_FIELDS = ("picture", "picture_description", "themes", "keywords", "held_on", "archived_link", "review_months")
+
+
+class ArticleForm(forms.Form):
+    title = LineField(
+        label=gettext_lazy("A title"),
+        help_text=gettext_lazy("What somebody who looks for it would type."),
+        max_length=120,
+        error_messages={"required": gettext_lazy("Give it a title.")},
+    )
+    variety = forms.ChoiceField(
+        label=gettext_lazy("What it is"),
+        choices=MANUAL_TYPE_CHOICES,
+        initial=ArticleType.METHOD,
+        error_messages={"required": gettext_lazy("Say what it is: a lead, a method, a reference…")},
+    )
+    text = TextField(
+        label=gettext_lazy("What is to be known"),
+        help_text=gettext_lazy(
+            "Markdown is understood, footnotes too: write [^1] in the text and [^1]: with the note below."
+            " Name nobody without their agreement."
+        ),
+        max_length=8000,
+        widget=forms.Textarea(attrs={"rows": 9}),
+        error_messages={"required": gettext_lazy("Say what is to be known.")},
+    )
+    redo = TextField(
+        label=gettext_lazy("How to do it again"),
+        help_text=gettext_lazy("Who it takes, how long, what it costs, what to watch for."),
+        required=False,
+        max_length=8000,
+        widget=forms.Textarea(attrs={"rows": 5}),
+    )
+    theme = forms.ChoiceField(label=gettext_lazy("Theme"), required=False)
+    themes = ThemesField(
+        label=gettext_lazy("It is also about"),
+        help_text=gettext_lazy("Six at most, beside its theme."),
+        required=False,
+    )
+    phase = forms.ChoiceField(
+        label=gettext_lazy("When it is useful"),
+        choices=[("", gettext_lazy("Before, during and after")), *Phase.choices],
+        required=False,
+    )
+    hazard = forms.ChoiceField(
+        label=gettext_lazy("Hazard"), choices=[("", gettext_lazy("Every hazard")), *Hazard.choices], required=False
+    )
+    keywords = LineField(
+        label=gettext_lazy("Keywords"), help_text=gettext_lazy("Separated by commas."), required=False, max_length=300
+    )
+    held_on = forms.DateField(
+        label=gettext_lazy("Day"),
+        help_text=gettext_lazy("Of the fieldwork, if it has one."),
+        required=False,
+        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
+    )
+    sources = TextField(
+        label=gettext_lazy("Sources"),
+        help_text=gettext_lazy("What it rests on: a report, a page, a witness who agreed."),
+        required=False,
+        max_length=4000,
+        widget=forms.Textarea(attrs={"rows": 3}),
+    )
+    link = URLField(label=gettext_lazy("Where it can be read or taken"), required=False, max_length=1000)
+    archived_link = URLField(
+        label=gettext_lazy("A copy kept elsewhere"),
+        help_text=gettext_lazy("The address of an archive of that page, for the day when it is gone."),
+        required=False,
+        max_length=1000,
+    )
+    licence = forms.ChoiceField(
+        label=gettext_lazy("Licence"), choices=OPEN_LICENCE_CHOICES, initial=Licence.ETALAB, required=False
+    )
+    authors = AuthorsField(
+        label=gettext_lazy("Signed by"),
+        help_text=gettext_lazy(
+            "Shown. One a line: a person as “Surname, First name”, an organisation as it is called. Only who agreed."
+        ),
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 2, "autocapitalize": "words"}),
+    )
+    review_months = forms.IntegerField(
+        label=gettext_lazy("To be read again after (months)"),
+        initial=DEFAULT_REVIEW_MONTHS,
+        min_value=1,
+        max_value=MAX_REVIEW_MONTHS,
+        required=False,
+    )
+    language = forms.CharField(required=False, max_length=5, widget=forms.HiddenInput)
+    territory = forms.CharField(required=False, max_length=20, widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, territory: Territory, situation: Situation | None = None, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.place, self.situation = territory, situation
+        theme = self.fields["theme"]
+        assert isinstance(theme, forms.ChoiceField)
+        offered = situations_queries.build_theme_choices(situations_queries.get_theme_tree())
+        theme.choices = [("", _("No theme in particular")), *offered]
+        themes = self.fields["themes"]
+        assert isinstance(themes, ThemesField)
+        themes.choices = [(slug, name.strip()) for slug, name in offered]
+        variety = self.fields["variety"]
+        assert isinstance(variety, forms.ChoiceField)
+        if self.initial.get("variety") == ArticleType.SESSION:
+            variety.choices = ArticleType.choices
+        licence = self.fields["licence"]
+        assert isinstance(licence, forms.ChoiceField)
+        if self.initial.get("licence") == Licence.NOT_GIVEN:
+            licence.choices = Licence.choices
+
+    def content(self) -> dict[str, Any]:
+        """The public content, as JSON values, for `lifecycle.propose` and `lifecycle.revise`."""
+        data = self.cleaned_data
+        return {
+            **{name: data[name] for name in PLAIN_FIELDS},
+            "themes": [slug for slug in data["themes"] if slug != data["theme"]],
+            "licence": data["licence"] or Licence.ETALAB.value,
+            "review_months": data["review_months"] or DEFAULT_REVIEW_MONTHS,
+            "held_on": data["held_on"].isoformat() if data["held_on"] else None,
+            "territory": self.place.code,
+            "language": data["language"] or (get_language() or "fr")[:2],
+        }
+
+    @property
+    def has_more(self) -> bool:
+        """True if a collapsed field has a value or an error."""
+        names = [name for name in COLLAPSED_FIELDS if name in self.fields]
+        return any(self[name].errors or self.initial.get(name) for name in names)
+
+
+def get_form_initial(content: dict[str, Any], territory: Territory) -> dict[str, Any]:
+    """Return the initial form values for stored content."""
+    return {name: value for name, value in content.items() if name in ArticleForm.base_fields}
+
+
+class ProposeForm(ImageForm, ArticleForm, GuardedForm):
+    email = EmailField(
+        label=gettext_lazy("E-mail, kept private"),
+        help_text=gettext_lazy("To be told what becomes of it. Never shown."),
+        required=False,
+        widget=forms.EmailInput(attrs={"autocomplete": "email"}),
+    )
+    consent = forms.BooleanField(
+        label=gettext_lazy(
+            "I agree that my sheet is published under the licence chosen, and whoever is named in it agreed too."
+            " I can take it back at any time."
+        ),
+        error_messages={"required": gettext_lazy("Tick this box: without your agreement nothing is sent.")},
+    )
+
+    def contact(self) -> lifecycle_actions.ContactDetails:
+        return lifecycle_actions.ContactDetails(email=self.cleaned_data["email"])
+
+
+class ReviseForm(RevisionForm, ImageForm, ArticleForm):
+    """The author's correction, or reply to a referent."""

@@ -1,0 +1,90 @@
+"""Load an article's images under the names that its Markdown uses."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.urls import reverse
+
+from boucle.after.library.engine.booklet import Figure
+from boucle.after.library.models import Picture, Sheet
+from boucle.after.library.queries import fields
+from boucle.foundation.documents.engine import Image
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.registry import Panel
+
+
+@dataclass(frozen=True)
+class NamedImage:
+    name: str  # as in the Markdown: `image:1`
+    picture: Picture
+    address: str
+
+
+def list_named_images(contribution: Contribution, keys: Sequence[str]) -> list[NamedImage]:
+    """Return the stored images for these keys, in order, in one query and without their bytes."""
+    stored = {picture.key: picture for picture in contribution.pictures.defer("image")} if keys else {}
+    return [
+        NamedImage(f"image:{number}", stored[key], _get_image_url(contribution, key))
+        for number, key in enumerate(keys, 1)
+        if key in stored
+    ]
+
+
+def _get_image_url(contribution: Contribution, key: str) -> str:
+    return reverse("library:picture", args=[contribution.reference, key])
+
+
+def map_markdown_images(shown: Sequence[NamedImage]) -> dict[str, Image]:
+    return {picture.name: Image(picture.address, picture.picture.width, picture.picture.height) for picture in shown}
+
+
+def list_unreferenced_images(article: Sheet, shown: Sequence[NamedImage]) -> list[NamedImage]:
+    text = " ".join((article.contribution.text, article.redo, article.sources))
+    return [picture for picture in shown if f"({picture.name})" not in text]
+
+
+def build_image_panel(contribution: Contribution) -> Panel | None:
+    """Build the moderation panel, with the pending revision's images if there is one."""
+    waiting = lifecycle_queries.get_pending_revision(contribution)
+    article = fields.get_article(contribution)
+    keys: Any = waiting.content.get("pictures", []) if waiting else article.pictures if article else []
+    shown = list_named_images(contribution, keys)
+    return Panel("library/deciding.html", {"pictures": shown}) if shown else None
+
+
+def get_figures_by_article(articles: Iterable[Sheet]) -> dict[int, list[Figure]]:
+    """Map article ids to their public images, in order, in at most one query and without their bytes."""
+    shown = {article.pk: article for article in articles if article.pictures}
+    rows = Picture.objects.filter(contribution__in=shown).defer("image") if shown else ()
+    stored = {(picture.contribution_id, picture.key): picture for picture in rows}
+    return {
+        pk: [
+            _build_figure(article, number, stored[pk, key])
+            for number, key in enumerate(article.pictures, 1)
+            if (pk, key) in stored
+        ]
+        for pk, article in shown.items()
+    }
+
+
+def _build_figure(article: Sheet, number: int, picture: Picture) -> Figure:
+    contribution = article.contribution
+    return Figure(
+        image_id=picture.pk,
+        name=f"image:{contribution.reference}-{number}",
+        description=picture.description,
+        address=_get_image_url(contribution, picture.key),
+        width=picture.width,
+        height=picture.height,
+    )
+
+
+def load_image_bytes(shown: Sequence[Figure]) -> dict[str, bytes]:
+    """Map file names to WebP bytes, in at most one query."""
+    pictures = (
+        Picture.objects.filter(pk__in=[figure.image_id for figure in shown]).order_by().values_list("pk", "image")
+    )
+    stored = dict(pictures) if shown else {}
+    return {figure.file: bytes(stored[figure.image_id]) for figure in shown}

@@ -1,0 +1,148 @@
+"""Filters, rows and counts of a territory's article list."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.after.library.enums import PLURALS, ArticleType
+from boucle.after.library.models import Sheet, Subject
+from boucle.commons.search.lists import filters, pagination, projection
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Hazard, Phase
+from boucle.foundation.situations.models import Theme
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+Rows = QuerySet[Any]
+
+
+def _filter_by_type(rows: Rows, value: str) -> Rows:
+    """`type=method`."""
+    return rows.filter(sheet__variety=value) if value in ArticleType.values else rows
+
+
+def _filter_by_phase(rows: Rows, value: str) -> Rows:
+    """`phase=before`: articles for that phase or for any phase."""
+    return rows.filter(Q(sheet__phase=value) | Q(sheet__phase="")) if value in Phase.values else rows
+
+
+def _filter_by_hazard(rows: Rows, value: str) -> Rows:
+    """`alea=flood`: articles about that hazard or about all hazards."""
+    return rows.filter(Q(sheet__hazard=value) | Q(sheet__hazard="")) if value in Hazard.values else rows
+
+
+def filter_by_subject(rows: Rows, value: str) -> Rows:
+    """`sujet=eau`: articles whose main or secondary theme is that theme or a descendant."""
+    theme = Theme.objects.filter(slug=value).first()
+    if theme is None:
+        return rows
+    below = situations_queries.list_theme_subtree_ids(theme)
+    return rows.filter(Q(theme__in=below) | Exists(Subject.objects.filter(sheet=OuterRef("pk"), theme__in=below)))
+
+
+FILTERS: dict[str, Callable[[Rows, str], Rows]] = {
+    "type": _filter_by_type,
+    "phase": _filter_by_phase,
+    "alea": _filter_by_hazard,
+    "sujet": filter_by_subject,
+}
+
+
+@dataclass(frozen=True)
+class TypeCount:
+    """An article type with its count and filter URL."""
+
+    variety: ArticleType
+    label: Any  # lazy
+    count: int
+    url: str
+    is_chosen: bool
+
+
+@dataclass(frozen=True)
+class ArticleRow:
+    row: projection.ListRow
+    variety: str
+    label: str
+    summary: str  # empty if it repeats the title
+    is_reuse: bool
+    reuses: int
+    has_redo: bool  # explains how to reproduce it
+
+
+def build_article_rows(rows: list[projection.ListRow]) -> list[ArticleRow]:
+    """Add reuse counts to the list's rows, in one extra query."""
+    counts = _count_reuses([row.id for row in rows])
+    return [
+        ArticleRow(
+            row,
+            row.own.variety,
+            row.own.get_variety_display(),
+            _get_summary(row),
+            is_reuse=row.own.reuse_of_id is not None,
+            reuses=counts.get(row.id, 0),
+            has_redo=bool(row.own.redo),
+        )
+        for row in rows
+    ]
+
+
+def _count_reuses(ids: list[int]) -> dict[int, int]:
+    """Count the published reuses of each article."""
+    reuses = Sheet.objects.filter(reuse_of__in=ids, contribution__state=State.PUBLISHED).order_by()
+    return {int(pk): count for pk, count in reuses.values_list("reuse_of").annotate(Count("pk"))} if ids else {}
+
+
+def _get_summary(row: projection.ListRow) -> str:
+    """Return "" if the summary only repeats the title, as it does for short leads."""
+    summary = row.summary.rstrip(" :.")
+    return "" if summary == row.title.rstrip(" :.") else row.summary.rstrip(" :")
+
+
+def count_by_type(place: Territory, search_filter: filters.Filter) -> list[TypeCount]:
+    """Count a territory's public articles per type, in one query, omitting empty types."""
+    articles = Sheet.objects.filter(
+        territories_queries.match_within([place.pk], "contribution__territory"),
+        contribution__kind="sheet",  # lets the query use the index
+        contribution__state=State.PUBLISHED,
+        contribution__nature__in=PUBLIC_NATURES,
+    )
+    counts = dict(articles.order_by().values_list("variety").annotate(n=Count("pk")))
+    chosen = search_filter.extra("type")
+    return [
+        TypeCount(
+            article_type,
+            PLURALS[article_type] if counts[article_type] > 1 else article_type.label,
+            counts[article_type],
+            search_filter.to_query(type=article_type.value, apres=""),
+            article_type == chosen,
+        )
+        for article_type in ArticleType
+        if counts.get(article_type)
+    ]
+
+
+def list_filter_fields(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:
+    themes = [(theme.slug, theme.name) for theme in situations_queries.list_root_themes()]
+    return {
+        "type": pagination.list_choices(search_filter.extra("type"), _("Everything"), ArticleType.choices),
+        "phase": pagination.list_choices(search_filter.extra("phase"), _("At any time"), Phase.choices),
+        "alea": pagination.list_choices(search_filter.extra("alea"), _("Every hazard"), Hazard.choices),
+        "sujet": pagination.list_choices(search_filter.extra("sujet"), _("All themes"), themes),
+    }
+
+
+def format_list_heading(search_filter: filters.Filter) -> str:
+    """Return the search terms, the chosen type, or the default heading."""
+    heading = (
+        str(PLURALS[ArticleType(search_filter.extra("type"))]).capitalize()
+        if search_filter.extra("type") in ArticleType.values
+        else ""
+    )
+    if search_filter.q:
+        heading = _("“%(words)s”") % {"words": search_filter.q}
+    return heading or _("The library")

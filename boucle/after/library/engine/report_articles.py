@@ -1,0 +1,157 @@
+"""Plan the articles to create from a reviewed report (see `Report.as_json`), as plain data.
+
+Keys are derived from the original text, not from later corrections, so importing the same report again creates no
+duplicates.
+"""
+
+import hashlib
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import Any
+
+from boucle.after.library.engine import links, report_people
+from boucle.foundation.core import text as core_text
+
+ReportData = dict[str, Any]
+REFERENCE, FIELDWORK, SESSION = "reference", "fieldwork", "session"
+
+
+@dataclass(frozen=True)
+class Placeholders:
+    """Replacement text for a masked name, a removed email address and a missing role."""
+
+    somebody: str
+    removed: str
+    speaker: str
+
+
+@dataclass(frozen=True)
+class PlannedArticle:
+    """One article to create; `number` is its position in the report."""
+
+    key: str
+    number: int
+    variety: str
+    title: str
+    text: str
+    extra: dict[str, Any] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class PlannedSession:
+    sheet: PlannedArticle
+    pieces: list[PlannedArticle]
+
+    @property
+    def articles(self) -> list[PlannedArticle]:
+        return [self.sheet, *self.pieces]
+
+
+@dataclass(frozen=True)
+class ImportPlan:
+    report: PlannedArticle
+    sessions: list[PlannedSession]
+
+    @property
+    def articles(self) -> list[PlannedArticle]:
+        return [self.report, *(planned for session in self.sessions for planned in session.articles)]
+
+
+def assign_keys(report: ReportData) -> ReportData:
+    """Add the report's original name and the deduplication keys, in place, preserving existing ones."""
+    name = str(report.setdefault("name", report["title"]))
+    days = [session["date"] for session in report["sessions"]]
+    report.setdefault("key", _fingerprint(name, *days))
+    for session in report["sessions"]:
+        key = str(session.setdefault("key", _fingerprint(name, session["title"], session["date"])))
+        seen: Counter[str] = Counter()
+        for piece in session["pieces"]:
+            value = _fingerprint(key, piece["variety"], piece["text"])
+            seen[value] += 1
+            piece.setdefault("key", f"{value}:{seen[value]}")
+    return report
+
+
+def _fingerprint(*words: str) -> str:
+    return hashlib.sha256("|".join(" ".join(core_text.tokenize(word)) for word in words).encode()).hexdigest()[:32]
+
+
+def count_articles(report: ReportData) -> int:
+    return 1 + sum(_count_session_articles(session) for session in report["sessions"])
+
+
+def _count_session_articles(session: ReportData) -> int:
+    return 1 + sum(bool(piece["kept"]) for piece in session["pieces"])
+
+
+def build_import_plan(report: ReportData, words: Placeholders) -> ImportPlan:
+    """Plan all articles in text order. Sessions need a date, and pieces a key; see `assign_keys`."""
+    planner = ArticlePlanner(report, words)
+    return ImportPlan(planner.plan_report(), [planner.plan_session(index) for index in range(len(report["sessions"]))])
+
+
+class ArticlePlanner:
+    """Number the articles and mask the names of speakers who did not consent.
+
+    Each session is planned independently, using only the others' sizes and speaker names.
+    """
+
+    def __init__(self, found: ReportData, words: Placeholders) -> None:
+        self.found, self.words = found, words
+        self.silent = [each["name"] for each in _iter_speakers(found) if not each["agreed"]]
+
+    def plan_report(self) -> PlannedArticle:
+        value = self.found["preface"].removeprefix(self.found["title"]).strip()
+        preface = links.linkify(links.redact_emails(value, self.words.removed))
+        first = min((session["date"] for session in self.found["sessions"]), default="")
+        title = self.found["title"]
+        return self.sheet(1, self.found["key"], SESSION, title, preface or title, held_on=first or None)
+
+    def plan_session(self, place: int) -> PlannedSession:
+        """Plan the session at this 0-based index, with its retained pieces."""
+        before, session = self.found["sessions"][:place], self.found["sessions"][place]
+        number = 2 + sum(_count_session_articles(each) for each in before)
+        article = self.sheet(
+            number,
+            session["key"],
+            SESSION,
+            session["title"],
+            links.linkify(session["introduction"]) or session["title"],
+            held_on=session["date"] or None,
+            speakers=[self.plan_speaker(each) for each in session["speakers"]],
+        )
+        retained = [piece for piece in session["pieces"] if piece["kept"]]
+        return PlannedSession(
+            article, [self.plan_piece(n, each, session["date"]) for n, each in enumerate(retained, number + 1)]
+        )
+
+    def plan_speaker(self, speaker: ReportData) -> dict[str, str]:
+        return {
+            "name": speaker["name"] if speaker["agreed"] else "",
+            "role": speaker["role"] or self.words.speaker,
+        }
+
+    def plan_piece(self, number: int, piece: ReportData, day: str) -> PlannedArticle:
+        return self.sheet(
+            number,
+            piece["key"],
+            piece["variety"],
+            piece["title"],
+            piece["text"],
+            part=piece["part"],
+            link=piece["links"][0] if piece["links"] else "",
+            item=piece["item"],
+            authors=piece["item"].get("author", []),
+            held_on=day or None if piece["variety"] == FIELDWORK else None,
+        )
+
+    def sheet(self, number: int, key: str, variety: str, title: str, text: str, **own: Any) -> PlannedArticle:
+        if variety != REFERENCE:  # cited works were published under these names
+            title, text = (report_people.mask_names(each, self.silent, self.words.somebody) for each in (title, text))
+        return PlannedArticle(key, number, variety, title, text, own)
+
+
+def _iter_speakers(report: ReportData) -> Iterator[ReportData]:
+    for session in report["sessions"]:
+        yield from session["speakers"]

@@ -1,0 +1,181 @@
+"""Query notebooks by chapter, showing only what is still public, and assemble them as publications."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from django.conf import settings
+from django.db.models import Case, Count, Q, QuerySet, When
+from django.urls import reverse
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
+
+from boucle.after.library.articles import images
+from boucle.after.library.engine import booklet
+from boucle.after.library.engine.booklet import Booklet, Chapter
+from boucle.after.library.enums import ArticleType, Licence
+from boucle.after.library.models import Entry, Notebook, Sheet
+from boucle.after.library.publications import booklets
+from boucle.after.library.queries import lookups
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories.models import Territory
+
+
+@dataclass(frozen=True)
+class EntryDisplay:
+    """An entry with its kind and URL."""
+
+    entry: Entry
+    kind: Any  # lazy
+    url: str
+
+
+@dataclass(frozen=True)
+class NotebookChapter:
+    """Chapters are ordered by their first entry."""
+
+    name: str
+    entries: list[EntryDisplay]
+
+
+@dataclass(frozen=True)
+class Suggestions:
+    """One page of reader suggestions, and how many more there are."""
+
+    shown: list[EntryDisplay]
+    more: int
+
+
+MAX_SUGGESTIONS = 20
+PUBLIC_ENTRIES = Q(entries__is_kept=True, entries__contribution__state=State.PUBLISHED)
+
+
+def list_notebooks(place: Territory, *, is_editor: bool) -> QuerySet[Notebook]:
+    """Include descendants' notebooks, since a commune may have no pages of its own."""
+    here = Notebook.objects.filter(territory__outward__outside=place)
+    notebooks = here.annotate(size=Count("entries", filter=PUBLIC_ENTRIES)).order_by("title", "id")
+    return notebooks if is_editor else notebooks.filter(is_open=True)
+
+
+def find_notebook(slug: str) -> Notebook | None:
+    return Notebook.objects.select_related("territory").filter(slug=slug).first()
+
+
+def list_chapters(notebook: Notebook) -> list[NotebookChapter]:
+    """Return the chapters in one query, omitting contributions that are not currently public."""
+    entries = _select_entries(notebook).filter(is_kept=True, contribution__state=State.PUBLISHED)
+    notebook_chapters: dict[str, NotebookChapter] = {}
+    for entry in entries.order_by("position", "id"):
+        notebook_chapters.setdefault(entry.chapter, NotebookChapter(entry.chapter, [])).entries.append(
+            _build_entry_display(entry)
+        )
+    return list(notebook_chapters.values())
+
+
+def _select_entries(notebook: Notebook) -> QuerySet[Entry]:
+    return notebook.entries.select_related("contribution__territory")
+
+
+def get_suggestions(notebook: Notebook) -> Suggestions:
+    """Return suggestions, published ones first, then oldest first, in two queries."""
+    priority = Case(When(contribution__state=State.PUBLISHED, then=0), default=1)
+    entries = [
+        _build_entry_display(entry)
+        for entry in list_suggested_entries(notebook).order_by(priority, "position", "id")[:MAX_SUGGESTIONS]
+    ]
+    return Suggestions(entries, list_suggested_entries(notebook).count() - len(entries))
+
+
+def list_suggested_entries(notebook: Notebook) -> QuerySet[Entry]:
+    """Return undecided reader suggestions, whether published or awaiting moderation."""
+    return _select_entries(notebook).filter(is_kept=False, contribution__state__in=[State.PROPOSED, State.PUBLISHED])
+
+
+def list_unpublished_entries(notebook: Notebook) -> list[EntryDisplay]:
+    """Return accepted entries that are no longer public, for editors to replace."""
+    unpublished = _select_entries(notebook).filter(is_kept=True).exclude(contribution__state=State.PUBLISHED)
+    return [_build_entry_display(entry) for entry in unpublished.order_by("position", "id")]
+
+
+def _build_entry_display(entry: Entry) -> EntryDisplay:
+    kind = registry.get_kind(entry.contribution.kind)
+    url = reverse(kind.url_name, args=[entry.contribution.reference]) if kind.url_name else ""
+    return EntryDisplay(entry, kind.label, url)
+
+
+def build_notebook_booklet(notebook: Notebook) -> Booklet:
+    """Assemble the introduction and chapters as one publication."""
+    gathered = list_chapters(notebook)
+    articles = {article.pk: article for article in lookups.select_public_articles().filter(_in_chapters_q(gathered))}
+    pieces = _group_pieces_by_session(articles.values())
+    pictures = images.get_figures_by_article(
+        [*articles.values(), *(article for group in pieces.values() for article in group)]
+    )
+    licences = {_format_licence(entry.entry.contribution) for part in gathered for entry in part.entries}
+    is_mixed = len(licences) > 1
+    chapters = [Chapter(_("Introduction"), notebook.introduction)]
+    chapters += [
+        Chapter(part.name or _("Gathered"), _render_chapter(part, articles, pieces, pictures, is_mixed=is_mixed))
+        for part in gathered
+    ]
+    return Booklet(
+        title=notebook.title,
+        subtitle=f"{notebook.territory.name}, {date_format(notebook.changed_at, 'j F Y')}",
+        address=settings.ORIGIN + reverse("library:notebook", args=[notebook.slug]),
+        licence=_("Each text has its own licence, said below it") if is_mixed else "".join(licences),
+        language="fr",
+        chapters=[chapter for chapter in chapters if chapter.text.strip()],
+        figures=[figure for group in pictures.values() for figure in group],
+    )
+
+
+def _format_licence(contribution: Contribution) -> str:
+    return str(Licence(contribution.licence).alone) if contribution.licence in Licence.values else contribution.licence
+
+
+def _in_chapters_q(gathered: list[NotebookChapter]) -> Q:
+    return Q(pk__in=[entry.entry.contribution_id for part in gathered for entry in part.entries])
+
+
+def _group_pieces_by_session(articles: Iterable[Sheet]) -> dict[int, list[Sheet]]:
+    """Map each session among these articles to its pieces, in report order, in one query."""
+    pieces: dict[int, list[Sheet]] = {article.pk: [] for article in articles if article.variety == ArticleType.SESSION}
+    for piece in (
+        lookups.select_public_articles().filter(session__in=pieces).order_by("position", "pk") if pieces else ()
+    ):
+        pieces[piece.session_id or 0].append(piece)
+    return pieces
+
+
+def _render_chapter(
+    part: NotebookChapter,
+    articles: dict[int, Sheet],
+    pieces: dict[int, list[Sheet]],
+    pictures: booklets.Figures,
+    *,
+    is_mixed: bool,
+) -> str:
+    """Render each entry in full as Markdown, with the editor's comment and, for a session, its pieces.
+
+    With `is_mixed`, each entry also states its own licence.
+    """
+    blocks: list[str] = []
+    for entry in part.entries:
+        contribution = entry.entry.contribution
+        article = articles.get(contribution.pk)
+        blocks.append(booklet.format_heading(contribution.title))
+        if entry.entry.why:
+            blocks.append(f"*{booklet.escape(entry.entry.why)}*")
+        if article and pieces.get(article.pk):
+            blocks.append(booklets.render_session(article, pieces[article.pk], pictures, level=4))
+        else:
+            blocks += (
+                booklets.render_full_article(article, pictures)
+                if article
+                else [registry.get_kind(contribution.kind).whole(contribution)]
+            )
+        url = f"<{settings.ORIGIN}{entry.url}>"
+        blocks.append(f"{url}  \n{booklet.escape(_format_licence(contribution))}" if is_mixed else url)
+    return booklet.join_blocks(blocks)

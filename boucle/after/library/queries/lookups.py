@@ -1,0 +1,42 @@
+"""Look up articles."""
+
+from django.db.models import QuerySet
+
+from boucle.after.library.models import Sheet
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+
+def _select_articles() -> QuerySet[Sheet]:
+    return Sheet.objects.select_related(
+        "contribution__territory",
+        "contribution__theme",
+        "contribution__situation",
+        "contribution__merged_into",
+        "session__contribution",
+        "reuse_of__contribution",
+    )
+
+
+def select_public_articles() -> QuerySet[Sheet]:
+    return _select_articles().filter(contribution__state=State.PUBLISHED)
+
+
+def find_article(reference: str) -> Sheet | None:
+    """Find by reference, tolerating lower case and look-alike characters."""
+    return find_contribution_article(lifecycle_queries.find_by_reference(reference))
+
+
+def find_contribution_article(contribution: Contribution | None) -> Sheet | None:
+    """Return the contribution's article, or None if it is of another kind or was erased."""
+    if contribution is None or contribution.kind != "sheet":
+        return None
+    return _select_articles().filter(pk=contribution.pk).first()
+
+
+def get_home_territory(contribution: Contribution) -> Territory:
+    """Return the nearest open territory at or above the article's, or its own if none is open."""
+    return territories_queries.find_nearest_open(contribution.territory)

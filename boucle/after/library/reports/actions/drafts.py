@@ -1,0 +1,106 @@
+"""Create, correct, discard and purge the drafts of imported reports."""
+
+from datetime import timedelta
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.after.library.engine import report_articles, report_parser
+from boucle.after.library.models import Draft
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories.models import Territory
+
+RETENTION = timedelta(days=90)  # holds personal names: just long enough to review
+
+
+@transaction.atomic
+def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID) -> Draft:
+    """Parse a report and store it as a draft, publishing nothing. Idempotent on `form_key`.
+
+    Raises if the user does not coordinate the territory or the text has no session.
+    """
+    accounts_rules.check_coordinate(user, territory.pk)
+    draft = Draft.objects.filter(form_key=form_key).first()
+    if draft is not None:
+        return draft
+    report = report_parser.parse_report(words)
+    if not report.sessions:
+        raise NotAllowedError(
+            _("No session was found: each begins with a line such as “SESSION 1 – Its theme”. Nothing was kept.")
+        )
+    found = report_articles.assign_keys(report.as_json())
+    return Draft.objects.create(
+        territory=territory,
+        user=user,
+        title=report.title or report.sessions[0].title[:200],
+        text=text.clean(words),
+        found=found,
+        total=report_articles.count_articles(found),
+        form_key=form_key,
+        created_at=clock.now(),
+        keep_until=clock.today() + RETENTION,
+    )
+
+
+@transaction.atomic
+def correct_draft(
+    *, draft: Draft, user: User, title: str, preface: str, sessions: list[dict[str, Any]], licence: str = ""
+) -> Draft:
+    """Save the reviewer's corrections and the authors' licence, if any.
+
+    Each session gives its title, its date, the indexes of speakers who agreed to be named, and those of excluded
+    pieces.
+    """
+    locked = lock_draft(draft, user)
+    found = locked.found
+    found["title"] = locked.title = text.clean_line(title)[:200] or locked.title
+    found["preface"] = text.clean(preface)
+    found["licence"] = licence
+    for session, correction in zip(found["sessions"], sessions, strict=True):
+        session["title"] = correction["title"]
+        session["date"] = correction["date"]
+        for number, speaker in enumerate(session["speakers"]):
+            speaker["agreed"] = number in correction["agreed"]
+        for number, piece in enumerate(session["pieces"]):
+            piece["kept"] = number not in correction["aside"]
+    locked.total = report_articles.count_articles(found)
+    locked.save(update_fields=["title", "found", "total"])
+    return locked
+
+
+@transaction.atomic
+def discard_draft(*, draft: Draft, user: User) -> None:
+    """Raises while the draft is being published, which would leave half a report."""
+    accounts_rules.check_coordinate(user, draft.territory_id)
+    locked = select_drafts().select_for_update(of=("self",)).filter(pk=draft.pk).first()
+    if locked is not None and locked.is_waiting:
+        raise NotAllowedError(_("It is being published: throw it away once it is in the library."))
+    if locked is not None:
+        locked.delete()
+
+
+def lock_draft(draft: Draft, user: User) -> Draft:
+    """Lock and refetch a draft, checking that the user may edit it and that it is still under review."""
+    accounts_rules.check_coordinate(user, draft.territory_id)
+    locked = select_drafts().select_for_update(of=("self",)).get(pk=draft.pk)
+    if locked.is_waiting:
+        raise NotAllowedError(_("This report is being published: wait until it is in the library."))
+    if locked.is_done:
+        raise NotAllowedError(_("This report is in the library already: correct its sheets one by one."))
+    return locked
+
+
+def select_drafts() -> QuerySet[Draft]:
+    """Defer the original text, which is never read again."""
+    return Draft.objects.select_related("territory").defer("text")
+
+
+def purge_drafts() -> int:
+    """Delete expired drafts at any stage, with the names in them; published articles stay. Idempotent."""
+    return Draft.objects.filter(keep_until__lt=clock.today()).delete()[0]

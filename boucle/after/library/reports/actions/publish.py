@@ -1,0 +1,213 @@
+"""Publish a reviewed draft as articles linked to their sessions, one session at a time.
+
+Each session is one transaction of the worker: other writers get a turn in between, and an interrupted worker leaves
+whole sessions and resumes at the next. Articles from an earlier import of the same text are left as they are.
+"""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django.core.exceptions import PermissionDenied
+from django.db import connection, transaction
+from django.utils.translation import gettext as _
+
+from boucle.after.library.engine import report_articles
+from boucle.after.library.engine.report_articles import PlannedArticle, PlannedSession
+from boucle.after.library.enums import ArticleType, DraftStage, Licence
+from boucle.after.library.models import Draft
+from boucle.after.library.queries import fields
+from boucle.after.library.references.actions import publish_if_allowed
+from boucle.after.library.reports.actions import drafts as reports_drafts
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, wakeup
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle.enums import LinkType, Origin
+from boucle.foundation.lifecycle.models import Contribution
+
+MAX_TITLE_LENGTH, MAX_TEXT_LENGTH = 120, 8000
+PROGRESS_FIELDS = ("report", "sessions_done", "written", "known", "stage", "published_at")  # saved after each session
+
+
+@transaction.atomic
+def queue_draft(*, draft: Draft, user: User) -> Draft:
+    """Queue a reviewed draft for the worker, always from its first session.
+
+    A draft that failed halfway may now include pieces that were excluded; existing articles are skipped by key. Raises
+    if it is already queued or published, a session has no date, or a piece is too long.
+    """
+    locked = reports_drafts.lock_draft(draft, user)
+    locked.found = report_articles.assign_keys(locked.found)
+    _validate_draft(locked)
+    locked.stage, locked.asked_by, locked.asked_at, locked.problem = DraftStage.WAITING, user, clock.now(), ""
+    locked.report, locked.sessions_done, locked.written, locked.known = None, 0, 0, 0
+    locked.save(update_fields=["found", "asked_by", "asked_at", "problem", *PROGRESS_FIELDS])
+    wakeup.wake_workers()
+    return locked
+
+
+@transaction.atomic
+def publish_draft(*, draft: Draft, user: User) -> Contribution:
+    """Publish the whole report synchronously and return its contribution. Raises like `queue_draft`."""
+    row = queue_draft(draft=draft, user=user)
+    while row.stage == DraftStage.WAITING:
+        _publish_session(row, user)
+    assert row.report is not None, "its first session came under it"
+    return row.report
+
+
+@transaction.atomic
+def publish_next(*, draft_id: int) -> int:
+    """Publish a queued draft's next session and return the number of articles processed.
+
+    Returns 0 if nothing is left or another worker holds it. A rule violation returns the draft to review, with its
+    message.
+    """
+    draft = _lock_queued_draft(draft_id)
+    if draft is None:
+        return 0
+    if draft.asked_by is None:
+        return_to_review(draft_id=draft_id, problem=_("Whoever asked has no account here any more: publish it again."))
+        return 0
+    before = draft.written
+    try:
+        with transaction.atomic():
+            accounts_rules.check_coordinate(draft.asked_by, draft.territory_id)
+            _publish_session(draft, draft.asked_by)
+    except (rules.NotAllowedError, rules.ForbiddenError, PermissionDenied) as error:
+        return_to_review(draft_id=draft_id, problem=str(error) or _("Whoever asked may no longer decide here."))
+        return 0
+    return draft.written - before
+
+
+def return_to_review(*, draft_id: int, problem: str) -> None:
+    """Record the problem and unqueue the draft; articles already published stay."""
+    queued = Draft.objects.filter(pk=draft_id, stage=DraftStage.WAITING)
+    queued.update(stage=DraftStage.CHECKING, problem=problem[:500])
+
+
+def _lock_queued_draft(draft_id: int) -> Draft | None:
+    drafts = (
+        reports_drafts.select_drafts()
+        .select_related("asked_by", "report")
+        .filter(pk=draft_id, stage=DraftStage.WAITING)
+    )
+    if connection.features.has_select_for_update_skip_locked:
+        drafts = drafts.select_for_update(skip_locked=True, of=("self",))
+    return drafts.first()
+
+
+def _validate_draft(draft: Draft) -> None:
+    """Run every validation before the first article is created."""
+    undated = [session["title"] for session in draft.found["sessions"] if not session["date"]]
+    if undated:
+        raise rules.NotAllowedError(_("Say on which day it was held: %(titles)s.") % {"titles": " ; ".join(undated)})
+    for article in report_articles.build_import_plan(draft.found, _build_placeholders()).articles:
+        if len(article.text) > MAX_TEXT_LENGTH:
+            raise rules.NotAllowedError(
+                _(
+                    "“%(title)s” is longer than a sheet may be (8,000 characters): set it aside, or bring it in two "
+                    "parts."
+                )
+                % {"title": article.title[:MAX_TITLE_LENGTH]}
+            )
+
+
+def _build_placeholders() -> report_articles.Placeholders:
+    return report_articles.Placeholders(_("somebody present"), _("[address removed]"), _("speaker"))
+
+
+def _publish_session(draft: Draft, user: User) -> None:
+    """Publish the next session and its pieces; the last one completes the draft."""
+    planner = report_articles.ArticlePlanner(draft.found, _build_placeholders())
+    publisher = SessionPublisher(draft, rules.Principal(user=user), planner.plan_session(draft.sessions_done))
+    if draft.report is None:
+        draft.report = publisher.get_or_create_report(planner.plan_report())
+    publisher.create_session(draft.report)
+    draft.sessions_done += 1
+    if draft.sessions_done == len(draft.found["sessions"]):
+        draft.stage, draft.published_at = DraftStage.DONE, clock.now()
+    draft.save(update_fields=PROGRESS_FIELDS)
+
+
+class SessionPublisher:
+    """Create one session's articles, skipping those that already exist."""
+
+    def __init__(self, draft: Draft, by: rules.Principal, session: PlannedSession) -> None:
+        self.draft, self.by, self.planned = draft, by, session
+        self.source = draft.found["name"][:200]
+        self.known = self.find_existing(session.articles)
+
+    def find_existing(self, sheets: Iterable[PlannedArticle]) -> dict[str, Contribution]:
+        keys = [self.get_source_key(planned) for planned in sheets]
+        contributions = Contribution.objects.filter(source=self.source, source_key__in=keys)
+        return {
+            contribution.source_key: contribution
+            for contribution in contributions.select_related("sheet__session__contribution")
+        }
+
+    def get_source_key(self, sheet: PlannedArticle) -> str:
+        return f"{self.draft.territory.code}:{sheet.key}"
+
+    def get_or_create_report(self, report: PlannedArticle) -> Contribution:
+        """Return the report that this session already belongs to, else the one with this key, else a new one."""
+        session = self.known.get(self.get_source_key(self.planned.sheet))
+        article = fields.get_article(session) if session is not None else None
+        if article is not None and article.session is not None:
+            return self.count_duplicate(article.session.contribution)
+        self.known |= self.find_existing([report])
+        return self.sheet(report)
+
+    def create_session(self, top: Contribution) -> None:
+        """Create the session and its pieces; if the session was erased, they attach to the report."""
+        created = self.sheet(self.planned.sheet, session=top.reference)
+        if fields.get_article(created) is None:
+            created = top
+        for piece in self.planned.pieces:
+            if self.get_source_key(piece) in self.known:
+                self.sheet(piece)
+                continue
+            contribution = self.sheet(piece, session=created.reference)
+            link_type = LinkType.SUPPORTS if piece.variety == ArticleType.REFERENCE else LinkType.LEARNT_FROM
+            lifecycle_actions.create_link(source=contribution, target=created, type=link_type, by=self.by)
+
+    def sheet(self, planned: PlannedArticle, **own: Any) -> Contribution:
+        contribution = self.known.get(self.get_source_key(planned))
+        if contribution is not None:
+            return self.count_duplicate(contribution)
+        created = lifecycle_actions.propose(
+            kind="sheet",
+            territory=self.draft.territory,
+            content=self.content(planned, own),
+            by=self.by,
+            origin=Origin.IMPORT,
+            source=self.source,
+            source_key=self.get_source_key(planned),
+        )
+        self.draft.written += 1
+        return publish_if_allowed(created.contribution, self.by)
+
+    def count_duplicate(self, contribution: Contribution) -> Contribution:
+        self.draft.written += 1
+        self.draft.known += 1
+        return contribution
+
+    def get_licence(self, planned: PlannedArticle) -> str:
+        """Use the report authors' licence, except for references, which are third-party works."""
+        given = "" if planned.variety == ArticleType.REFERENCE else self.draft.found.get("licence", "")
+        return given or Licence.NOT_GIVEN.value
+
+    def content(self, planned: PlannedArticle, own: dict[str, Any]) -> dict[str, Any]:
+        return {
+            "title": planned.title[:MAX_TITLE_LENGTH],
+            "text": planned.text,
+            "theme": "",
+            "territory": self.draft.territory.code,
+            "language": "fr",
+            "variety": planned.variety,
+            "position": planned.number,
+            "licence": self.get_licence(planned),
+            **planned.extra,
+            **own,
+        }

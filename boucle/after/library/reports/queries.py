@@ -1,0 +1,88 @@
+"""Query report drafts, their counts and their warnings."""
+
+from collections import Counter
+from dataclasses import dataclass
+
+from django.db.models import QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.after.library.enums import DraftStage
+from boucle.after.library.models import Draft
+from boucle.foundation.territories.models import Territory
+
+
+@dataclass(frozen=True)
+class DraftCounts:
+    sessions: int
+    speakers: int
+    leads: int
+    fieldwork: int
+    references: int
+    links: int
+
+
+@dataclass(frozen=True)
+class DraftWarning:
+    """A parser warning's message and line number."""
+
+    words: str
+    line: int
+
+
+def list_drafts(place: Territory) -> QuerySet[Draft]:
+    return _select_light_drafts().filter(territory=place).order_by("-id")
+
+
+def _select_light_drafts() -> QuerySet[Draft]:
+    """Defer `text` and `found`, which can be hundreds of kilobytes."""
+    return Draft.objects.defer("text", "found")
+
+
+def list_queued_draft_ids() -> list[int]:
+    """Return the ids of drafts queued for publication, oldest request first."""
+    return list(Draft.objects.filter(stage=DraftStage.WAITING).order_by("asked_at", "pk").values_list("pk", flat=True))
+
+
+def find_draft(key: str) -> Draft | None:
+    return (
+        _select_light_drafts().select_related("territory", "report").filter(key=key.upper()).first()
+        if key.isalnum()
+        else None
+    )
+
+
+def count_draft_contents(draft: Draft) -> DraftCounts:
+    sessions = draft.found["sessions"]
+    pieces = Counter(piece["variety"] for session in sessions for piece in session["pieces"])
+    return DraftCounts(
+        sessions=len(sessions),
+        speakers=sum(len(session["speakers"]) for session in sessions),
+        leads=pieces["lead"],
+        fieldwork=pieces["fieldwork"],
+        references=pieces["reference"],
+        links=draft.found["link_count"],
+    )
+
+
+def list_warnings(draft: Draft) -> list[DraftWarning]:
+    """Return warnings in text order, omitting missing dates that have since been supplied."""
+    undated = {session["line"] for session in draft.found["sessions"] if not session["date"]}
+    return [
+        DraftWarning(_format_warning(warning["code"], warning["words"]), warning["line"])
+        for warning in sorted(draft.found["warnings"], key=lambda each: int(each["line"]))
+        if warning["code"] != "date" or warning["line"] in undated
+    ]
+
+
+def _format_warning(code: str, excerpt: str) -> str:
+    return {
+        "date": _("The text does not say on which day this session was held: %(words)s"),
+        "scheme": _("This address has no https:// in the text; it was added, check that it is right: %(words)s"),
+        "twice": _("This session stands twice: what the second adds was put with the first. %(words)s"),
+        "speakers": _("Nobody is said to have spoken in this session: %(words)s"),
+        "mail": _(
+            "The preface holds e-mail addresses: they will not be published. The names beside them will, unless "
+            "you take them out. %(words)s"
+        ),
+        "empty": _("No session was found: %(words)s"),
+    }[code] % {"words": excerpt}

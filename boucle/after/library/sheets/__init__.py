@@ -1,1 +1,0 @@
-"""Sheets: proposed, read, listed, corrected by their authors."""

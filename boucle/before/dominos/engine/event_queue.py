@@ -1,0 +1,89 @@
+"""A vectorised event queue, keyed by minute."""
+
+import heapq
+from collections import defaultdict
+from collections.abc import Iterator
+from typing import Any, TypeAlias
+
+import numpy as np
+from numpy.typing import NDArray
+
+from boucle.before.dominos.engine.model import Longs
+
+EMPTY = np.empty(0, np.int64)
+RADIX_SORT_RANGE = 1 << 16  # numpy radix-sorts 16-bit integers
+BUCKET_MINUTES = 60
+
+Times: TypeAlias = NDArray[np.integer[Any]]
+
+
+class EventQueue:
+    """Holds arrays of indexes by event kind, dropping events from minute `horizon` on.
+
+    Distant events wait in hourly buckets, split by minute only when due, to avoid many tiny arrays.
+    """
+
+    def __init__(self, horizon: int) -> None:
+        self.horizon, self.near = horizon, 0  # events before minute `near` are already filed by minute
+        self.hours: list[int] = []
+        self.far: dict[int, list[tuple[str, Longs, Times]]] = {}
+        self.minutes: list[int] = []
+        self.waiting: dict[int, dict[str, list[Longs]]] = {}
+
+    def add(self, kind: str, items: Longs, when: Times) -> None:
+        """`when` holds one minute per item."""
+        soon = when < self.horizon
+        if not soon.all():
+            items, when = items[soon], when[soon]
+        if not len(items):
+            return
+        for hour, group, minutes in _split_by_key(items, when, when // BUCKET_MINUTES):
+            if hour * BUCKET_MINUTES < self.near:
+                self.add_by_minute(kind, group, minutes)
+                continue
+            if hour not in self.far:
+                heapq.heappush(self.hours, hour)
+                self.far[hour] = []
+            self.far[hour].append((kind, group, minutes))
+
+    def add_by_minute(self, kind: str, items: Longs, when: Times) -> None:
+        for minute, group, _ in _split_by_key(items, when, when):
+            if minute not in self.waiting:
+                heapq.heappush(self.minutes, minute)
+                self.waiting[minute] = defaultdict(list)
+            self.waiting[minute][kind].append(group)
+
+    def pop(self) -> tuple[int, dict[str, Longs]] | None:
+        """Return the next minute that has events and its items by kind (empty by default), or None."""
+        while not self.minutes and self.hours:
+            hour = heapq.heappop(self.hours)
+            self.near = (hour + 1) * BUCKET_MINUTES
+            for kind, parts in _group_by_kind(self.far.pop(hour)).items():
+                self.add_by_minute(kind, *(np.concatenate(column) for column in zip(*parts, strict=True)))
+        if not self.minutes:
+            return None
+        minute = heapq.heappop(self.minutes)
+        found = self.waiting.pop(minute)
+        return minute, defaultdict(lambda: EMPTY, {kind: np.concatenate(parts) for kind, parts in found.items()})
+
+
+def _group_by_kind(rows: list[tuple[str, Longs, Times]]) -> dict[str, list[tuple[Longs, Times]]]:
+    found: dict[str, list[tuple[Longs, Times]]] = {}
+    for kind, items, when in rows:
+        found.setdefault(kind, []).append((items, when))
+    return found
+
+
+def _split_by_key(items: Longs, when: Times, keys: Times) -> Iterator[tuple[int, Longs, Times]]:
+    """Yield (key, items, times) in key order."""
+    first, last = int(keys.min()), int(keys.max())
+    if first == last:
+        yield first, items, when
+        return
+    short = keys - first
+    order = np.argsort(short.astype(np.uint16) if last - first < RADIX_SORT_RANGE else short, kind="stable")
+    items, when, keys = items[order], when[order], keys[order]
+    starts = np.concatenate(([0], np.flatnonzero(np.diff(keys)) + 1))
+    bounds = [*starts.tolist(), len(items)]
+    for key, low, high in zip(keys[starts].tolist(), bounds, bounds[1:], strict=False):
+        yield key, items[low:high], when[low:high]

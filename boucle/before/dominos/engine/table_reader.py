@@ -1,0 +1,164 @@
+"""Read spreadsheets, and machine-written CSV of a million rows, as blocks of columns."""
+
+import csv
+import os
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import islice
+from typing import Any, BinaryIO
+
+import numpy as np
+
+from boucle.before.dominos.engine.model import Flags, Longs
+from boucle.foundation import files
+from boucle.foundation.core import errors, text
+from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.cells import numbers
+from boucle.foundation.files.engine import encodings
+from boucle.foundation.files.engine.layout import normalize_header
+
+BLOCK_ROWS = 10_000
+FAST_PATH_MIN_BYTES = 10_000_000  # too large to come from a spreadsheet
+ESCAPE_SEQUENCES = (b'"', b"'=", b"'+", b"'-", b"'@")  # quoted or formula-escaped cells
+MISSING_COLUMN = _("The column “%(column)s” is missing from the first line.")
+TOO_MANY_CELLS = _("More cells than columns.")
+UNCLOSED_QUOTE = _("A quotation mark that is not closed.")
+
+
+@dataclass(frozen=True)
+class Problem:
+    """Why a row was skipped or, if `is_kept`, accepted with a warning; the header is line 1."""
+
+    line: int
+    sentence: str
+    values: Mapping[str, Any] = field(default_factory=dict)
+    is_kept: bool = False
+
+    def __str__(self) -> str:
+        return self.sentence % self.values
+
+
+@dataclass(frozen=True)
+class Block:
+    """Stripped cells by column; columns missing from the file are absent."""
+
+    columns: dict[str, Sequence[str]]
+    lines: Longs
+
+    def get(self, name: str) -> Sequence[str]:
+        return self.columns.get(name) or [""] * len(self.lines)
+
+
+def iter_blocks(
+    file: BinaryIO, names: Mapping[str, str], needed: Sequence[str], problems: list[Problem], fallback: str = ""
+) -> Iterator[Block]:
+    """Yield a file's rows in blocks, appending unreadable rows and parser notes to `problems`.
+
+    `names` maps header aliases to columns; `fallback` replaces the first `needed` column if that is missing. Raises
+    TranslatableError if the file is not a table or lacks a needed column.
+    """
+    known = {normalize_header(name): column for name, column in names.items()}
+    table = files.read_table(file, known=[*known, *(normalize_header(column) for column in {*names.values(), *needed})])
+    header = _resolve_header(table.columns, known)
+    if fallback in header and needed[0] not in header:
+        header[header.index(fallback)] = needed[0]
+    for name in needed:
+        if name not in header:
+            raise errors.TranslatableError(MISSING_COLUMN, column=name)
+    if _can_use_fast_path(file, table):
+        yield from _iter_csv_blocks(file, table, header, problems)
+        return
+    yield from _iter_table_blocks(table, header, problems)
+    problems += [Problem(note.values.get("line", 1), note.message, note.values, is_kept=True) for note in table.notes]
+
+
+def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[str]:
+    """Map headers to column names; of two with the same meaning, the first wins."""
+    header: list[str] = []
+    for name in columns:
+        folded = normalize_header(name)
+        column_name = known.get(folded, folded.replace(" ", "_"))
+        header.append(column_name if column_name not in header else name)
+    return header
+
+
+def note_ambiguous_numbers(block: Block, column: str, problems: list[Problem]) -> None:
+    """Add a note for each distinct ambiguous cell of a column of counts."""
+    cells = block.get(column)
+    lines = {cell: int(line) for cell, line in zip(reversed(cells), reversed(block.lines), strict=True)}
+    sign = numbers.detect_decimal_separator(lines)
+    for cell, line in lines.items():
+        if not cell.isdecimal() and (reading := numbers.parse_number(cell, sign, is_whole=True)).note:
+            problems.append(Problem(line, reading.note, reading.values, is_kept=True))
+
+
+def reject_rows(
+    is_valid: Flags, is_bad: Flags, message: str, block: Block, column: str, problems: list[Problem]
+) -> None:
+    """Clear `is_valid` for bad rows, reporting each for its first error only.
+
+    The message may use the `column` and `value` placeholders.
+    """
+    rejected = np.flatnonzero(is_valid & is_bad)
+    is_valid[rejected] = False
+    cells = block.get(column)
+    problems += [
+        Problem(int(block.lines[position]), message, {"value": cells[position], "column": column})
+        for position in rejected.tolist()
+    ]
+
+
+def _can_use_fast_path(file: BinaryIO, table: files.Table) -> bool:
+    """Return whether the file is a large plain CSV: header first, one row per line, no quoting."""
+    position = file.tell()  # the table resumes reading here
+    is_large = file.seek(0, os.SEEK_END) >= FAST_PATH_MIN_BYTES
+    if is_large and table.delimiter and not table.notes:
+        first = next(csv.reader(encodings.decode_lines(file, table.encoding), delimiter=table.delimiter))
+        is_large = first == table.columns and not any(_contains(file, sign) for sign in ESCAPE_SEQUENCES)
+    else:
+        is_large = False
+    file.seek(position)
+    return is_large
+
+
+def _contains(file: BinaryIO, sign: bytes) -> bool:
+    file.seek(0)
+    return any(sign in part for part in iter(lambda: file.read(1 << 20), b""))
+
+
+def _iter_table_blocks(table: files.Table, header: list[str], problems: list[Problem]) -> Iterator[Block]:
+    while rows := list(islice(table.rows, BLOCK_ROWS)):
+        broken = {"quote": UNCLOSED_QUOTE, "cells": TOO_MANY_CELLS}
+        problems += [Problem(row.line, broken[row.problem]) for row in rows if row.problem in broken]
+        valid_rows = [row for row in rows if not row.problem]
+        cells = [[_tidy_cell(row.cells.get(name, "")) for row in valid_rows] for name in table.columns]
+        yield Block(dict(zip(header, cells, strict=True)), np.array([row.line for row in valid_rows], np.int64))
+
+
+def _tidy_cell(cell: str) -> str:
+    return cell if cell.isascii() and cell.isprintable() else text.clean_line(cell)
+
+
+def _iter_csv_blocks(file: BinaryIO, table: files.Table, header: list[str], problems: list[Problem]) -> Iterator[Block]:
+    file.seek(0)
+    reader = csv.reader(encodings.decode_lines(file, table.encoding), delimiter=table.delimiter)
+    next(reader)
+    last_line = 1
+    while rows := list(islice(reader, BLOCK_ROWS)):
+        lines = np.arange(last_line + 1, last_line + len(rows) + 1)
+        last_line += len(rows)
+        padded = [_pad_row(row, len(header), int(line), problems) for row, line in zip(rows, lines, strict=True)]
+        is_present = np.array([row is not None for row in padded], bool)
+        columns = list(zip(*(row for row in padded if row is not None), strict=True)) or [()] * len(header)
+        stripped = [list(map(str.strip, column)) for column in columns]
+        yield Block(dict(zip(header, stripped, strict=True)), lines[is_present])
+
+
+def _pad_row(row: list[str], width: int, line: int, problems: list[Problem]) -> list[str] | None:
+    """Pad a row to the header's width; None if it is blank or too wide."""
+    if len(row) == width:
+        return row if any(row) else None
+    if any(row[width:]):
+        problems.append(Problem(line, TOO_MANY_CELLS))
+        return None
+    return row + [""] * (width - len(row)) if any(row) else None

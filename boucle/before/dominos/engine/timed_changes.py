@@ -1,0 +1,107 @@
+"""Changes that take effect during a run, such as a generator delivered at 18:00.
+
+A new autonomy replaces the reserve with a full one. A new refill rate keeps the whole minutes left. A new restart time
+also applies to services already waiting. A new failure probability is tested against the same variate: a working
+reserve continues, and one that now starts begins full.
+"""
+
+from dataclasses import dataclass
+
+import numpy as np
+from numpy.typing import NDArray
+
+from boucle.before.dominos.engine.model import Floats, Ints, Longs, Model
+from boucle.before.dominos.enums import Change
+
+AUTONOMY, REFILL, FAILURE, RESTART = KINDS = (Change.AUTONOMY, Change.REFILL, Change.FAILURE, Change.RESTART)
+
+
+@dataclass(frozen=True)
+class TimedChanges:
+    """One row per change, in order.
+
+    `what` indexes KINDS; `row` is a gate, or a service for a restart; `value` is minutes, sixtieths for a refill, or a
+    failure probability.
+    """
+
+    what: NDArray[np.int8]
+    row: Longs
+    minute: Ints
+    value: Floats
+
+    def __len__(self) -> int:
+        return len(self.row)
+
+    def find_rows(self, what: Change) -> Longs:
+        """Return the indexes of the changes of one kind."""
+        return np.flatnonzero(self.what == KINDS.index(what))
+
+
+def build_changes(rows: list[tuple[Change, int, int, float]]) -> TimedChanges:
+    """Build from (what, row, minute, value) tuples, sorted by minute."""
+    ordered = sorted(rows, key=lambda row: row[2])
+    return TimedChanges(
+        np.array([KINDS.index(what) for what, *_ in ordered], np.int8),
+        np.array([row for _, row, *_ in ordered], np.int64),
+        np.array([minute for *_, minute, _ in ordered], np.int32),
+        np.array([value for *_, value in ordered], float),
+    )
+
+
+NO_CHANGES = build_changes([])
+
+
+def _concatenate_changes(parts: list[TimedChanges]) -> TimedChanges:
+    columns = zip(*((part.what, part.row, part.minute, part.value) for part in parts), strict=True)
+    return TimedChanges(*(np.concatenate(column) for column in columns))
+
+
+def expand_for_draws(model: Model, changes: TimedChanges, reserves: Ints, variates: Floats) -> TimedChanges:
+    """Repeat the changes for each copy of a territory.
+
+    `reserves` and `variates` have one row per copy; a backup fails if its variate is below the failure probability.
+    """
+    copies = np.arange(len(variates))
+    is_gate = changes.what != KINDS.index(RESTART)
+    gates = {
+        gate: SampledGate(reserves[:, gate], variates[:, gate], float(model.failure[gate]))
+        for gate in changes.row[is_gate].tolist()
+    }
+    parts = [NO_CHANGES]
+    for what, row, minute, value in zip(
+        changes.what, changes.row.tolist(), changes.minute, changes.value.tolist(), strict=True
+    ):
+        if KINDS[what] in (RESTART, REFILL):
+            parts.append(_broadcast_change(what, row * len(copies) + copies, minute, np.full(len(copies), value)))
+        else:
+            before, gate = gates[row].effective_reserves, gates[row]
+            gate.change(KINDS[what], value)
+            affected = copies if KINDS[what] == AUTONOMY else np.flatnonzero(gate.effective_reserves != before)
+            parts.append(
+                _broadcast_change(
+                    KINDS.index(AUTONOMY), row * len(copies) + affected, minute, gate.effective_reserves[affected]
+                )
+            )
+    return _concatenate_changes(parts)
+
+
+class SampledGate:
+    """One gate's sampled reserves in every copy, and its failure probability."""
+
+    def __init__(self, reserves: Ints, variates: Floats, failure: float) -> None:
+        self.reserves, self.luck, self.failure = reserves.astype(float), variates, failure
+
+    @property
+    def effective_reserves(self) -> Floats:
+        return np.where(self.luck < self.failure, 0.0, self.reserves)
+
+    def change(self, what: Change, value: float) -> None:
+        if what == FAILURE:
+            self.failure = value
+        else:
+            self.reserves = np.full(len(self.luck), value)
+
+
+def _broadcast_change(what: int, row: Longs, minute: int, values: Floats) -> TimedChanges:
+    """The same change on many rows."""
+    return TimedChanges(np.full(len(row), what, np.int8), row, np.full(len(row), minute, np.int32), values)

@@ -1,0 +1,160 @@
+"""Containers for parsed inventory files, and the parsing of dependency rows."""
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any, BinaryIO
+
+from boucle.before.dominos.engine import cells, dependency_parser, model, table_reader
+from boucle.before.dominos.engine.model import Dependencies, Services
+from boucle.before.dominos.engine.table_reader import Problem
+from boucle.before.dominos.enums import Confidence
+from boucle.before.dominos.inventory import queries as inventory_queries
+from boucle.before.dominos.models import Service
+from boucle.before.dominos.models.provenance import DEPENDENCY_FIGURES
+from boucle.before.dominos.queries.figures import FigureSource
+from boucle.foundation.core import errors
+from boucle.foundation.files.cells import dates
+from boucle.foundation.files.cells.kinds import find_kind
+
+SOURCE_COLUMNS = ("source", "date", "confidence")
+EXTRA_HEADER_ALIASES = {
+    "latitude": "lat", "longitude": "lon", "ouvert": "open", "confiance": "confidence",
+    "adresse": "address", "adresse postale": "address", "rue": "address", "code postal": "postcode", "cp": "postcode",
+}  # fmt: skip
+INVALID_CONFIDENCE = errors.gettext_noop("“%(value)s” is no confidence: measured, declared, estimated or assumed.")
+INVALID_DATE = errors.gettext_noop("“%(value)s” is no date such as 2026-11-18.")
+CONFIDENCE_SYNONYMS = {
+    "measured": "mesure|releve",
+    "declared": "declare|dit par qui le fait tourner|dit par l exploitant",
+    "estimated": "estime|estimation",
+    "assumed": "suppose|hypothese",
+}
+DependencyKey = tuple[str, str, str]  # service, supplier, group
+ExtraCells = dict[DependencyKey, tuple[int, dict[str, str]]]  # file line, and the cells that the engine ignores
+
+
+@dataclass(frozen=True)
+class NewDependency:
+    service: str
+    supplier: str
+    fields: dict[str, Any]
+    source: FigureSource
+
+
+@dataclass(frozen=True)
+class NewCut:
+    """A tranche, or a service by code, cut from minute `start` to minute `end`."""
+
+    tranche: str
+    service: str
+    start: int
+    end: int
+
+
+@dataclass(frozen=True)
+class NewSchedule:
+    """Cuts to add to the schedule with this `pk`, or to a new one."""
+
+    name: str
+    day: date
+    season: str
+    pk: int | None = None
+    cuts: list[NewCut] = field(default_factory=list)
+
+
+@dataclass
+class ParsedFiles:
+    """`former` holds the previous figures of the changed services, by code."""
+
+    source: str
+    services: list[Service] = field(default_factory=list)
+    former: dict[str, dict[str, str]] = field(default_factory=dict)
+    sources: dict[str, FigureSource] = field(default_factory=dict)
+    needs: list[NewDependency] = field(default_factory=list)
+    schedules: list[NewSchedule] = field(default_factory=list)
+    problems: list[tuple[str, Problem]] = field(default_factory=list)  # (file name, problem)
+    refusal: str = ""
+    unchanged: int = 0
+    unchanged_cuts: int = 0
+
+
+def parse_source(name: str, cell: dict[str, str], figures: Collection[str]) -> FigureSource:
+    raw = cell.get("confidence", "")
+    confidence = validate_choice(
+        Confidence.values, find_kind(raw, CONFIDENCE_SYNONYMS) or raw or Confidence.DECLARED, INVALID_CONFIDENCE
+    )
+    dated_on = dates.parse_date(cell.get("date", ""))
+    if dated_on.is_unclear:
+        raise errors.TranslatableError(INVALID_DATE, value=cell["date"])
+    return FigureSource((cell.get("source") or name)[:300], confidence, dated_on.value, figures)
+
+
+def validate_choice(values: Iterable[str], value: str, message: str) -> str:
+    if value not in values:
+        raise errors.TranslatableError(message, value=value)
+    return value
+
+
+def parse_dependencies_file(services_by_code: dict[str, Service], file: BinaryIO, file_contents: ParsedFiles) -> None:
+    """Dependencies may name services from the file or from the inventory."""
+    problems: list[Problem] = []
+    services = inventory_queries.build_service_arrays(list(services_by_code.values()))
+    arrays = dependency_parser.parse_dependencies(file, services, problems)
+    file.seek(0)
+    groups, extra = _read_dependency_extras(file)
+    for row in range(len(arrays)):
+        try:
+            file_contents.needs.append(_build_dependency(services, arrays, row, groups, extra, file_contents.source))
+        except errors.TranslatableError as error:
+            problems.append(
+                Problem(_get_dependency_line(services, arrays, row, groups, extra), error.message, error.values)
+            )
+    file_contents.problems += [
+        ("dependencies", problem) for problem in sorted(problems, key=lambda problem: problem.line)
+    ]
+
+
+def _read_dependency_extras(file: BinaryIO) -> tuple[list[str], ExtraCells]:
+    """Return the group names in the engine's code order, and each dependency's first line and extra cells."""
+    names, found = cells.LabelEncoder(), ExtraCells()
+    for block in table_reader.iter_blocks(
+        file, {**dependency_parser.HEADER_ALIASES, **EXTRA_HEADER_ALIASES}, ("service",), []
+    ):
+        names.codes(block.get("group"))
+        columns = {
+            name: block.get(name) for name in ("service", "supplier", "group", *DEPENDENCY_FIGURES, *SOURCE_COLUMNS)
+        }
+        for index, line in enumerate(block.lines.tolist()):
+            cell = {name: column[index] for name, column in columns.items()}
+            found.setdefault((cell["service"], cell["supplier"], cell["group"]), (line, cell))
+    return list(names.known), found
+
+
+def _get_dependency_key(services: Services, arrays: Dependencies, row: int, groups: list[str]) -> DependencyKey:
+    group = int(arrays.group[row])
+    service, supplier = services.ids[arrays.service[row]], services.ids[arrays.supplier[row]]
+    return service, supplier, groups[group] if group >= 0 else ""
+
+
+def _get_dependency_line(
+    services: Services, arrays: Dependencies, row: int, groups: list[str], extra: ExtraCells
+) -> int:
+    return extra[_get_dependency_key(services, arrays, row, groups)][0]
+
+
+def _build_dependency(
+    services: Services, arrays: Dependencies, row: int, groups: list[str], extra: ExtraCells, source: str
+) -> NewDependency:
+    service, supplier, group = _get_dependency_key(services, arrays, row, groups)
+    fields = {
+        "gate": model.GATES[arrays.gate[row]],
+        "need": max(1, int(arrays.need[row])),
+        "group": group[:40],
+        "failure": float(arrays.failure[row]),
+        **{name: int(getattr(arrays, name)[row]) for name in ("low", "likely", "high", "refill")},
+    }
+    cell = extra[service, supplier, group][1]
+    return NewDependency(
+        service, supplier, fields, parse_source(source, cell, [name for name in DEPENDENCY_FIGURES if cell[name]])
+    )

@@ -1,0 +1,221 @@
+"""Parse inventory files into unsaved rows and row errors."""
+
+from typing import Any, BinaryIO
+
+from django.utils.translation import gettext as _
+
+from boucle.before.dominos.engine import cells, reading, table_reader
+from boucle.before.dominos.engine.model import Services
+from boucle.before.dominos.engine.table_reader import Problem
+from boucle.before.dominos.enums import Kind, Vulnerability
+from boucle.before.dominos.files import parsed_rows, schedule_parser
+from boucle.before.dominos.files.parsed_rows import (
+    EXTRA_HEADER_ALIASES,
+    SOURCE_COLUMNS,
+    ParsedFiles,
+    parse_source,
+    validate_choice,
+)
+from boucle.before.dominos.models import Inventory, Service
+from boucle.before.dominos.models.provenance import SERVICE_FIGURES
+from boucle.before.dominos.queries import figures
+from boucle.foundation.core import errors, tiles
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.models import Territory
+
+EXTRA_COLUMNS = ("lat", "lon", "address", "postcode", "open", *SOURCE_COLUMNS)
+UNKNOWN_KIND = errors.gettext_noop(
+    "“%(value)s” is no kind of service of the list: it is taken as “other”, and closed until you choose its kind."
+)
+UNKNOWN_VULNERABILITY = errors.gettext_noop("“%(value)s” is no vulnerability of the list.")
+UNKNOWN_COMMUNE = errors.gettext_noop("“%(value)s” is no commune of this territory.")
+INVALID_POINT = errors.gettext_noop("“%(value)s” is no latitude and longitude in degrees.")
+UNRESOLVED_ADDRESS = errors.gettext_noop("“%(value)s” is not one sure address: the service has no point on the map.")
+FORCED_PRIVATE = errors.gettext_noop(
+    "“%(id)s” is a home, a device or a few frail people: it is taken closed, the public never sees it."
+)
+
+
+def parse_files(
+    inventory: Inventory,
+    services: BinaryIO | None,
+    needs: BinaryIO | None,
+    source: str,
+    cuts: BinaryIO | None = None,
+) -> ParsedFiles:
+    """If a file is unreadable as a whole, the result carries that error."""
+    file_contents = ParsedFiles(source)
+    services_by_code = {service.code: service for service in inventory.services.select_related("place")}
+    try:
+        if services is not None:
+            _parse_services_file(inventory, services_by_code, services, file_contents)
+        if needs is not None:
+            parsed_rows.parse_dependencies_file(services_by_code, needs, file_contents)
+        if cuts is not None:
+            schedule_parser.parse_cuts(inventory, services_by_code, cuts, file_contents)
+    except errors.TranslatableError as error:
+        file_contents.refusal = _(error.message) % error.values
+    return file_contents
+
+
+def _parse_services_file(
+    inventory: Inventory, services_by_code: dict[str, Service], file: BinaryIO, file_contents: ParsedFiles
+) -> None:
+    problems: list[Problem] = []
+    arrays, lines = reading.parse_services(file, problems)
+    file.seek(0)
+    extra = _read_extra_columns(file)
+    places = CommuneResolver(inventory.territory)
+    for row, code in enumerate(arrays.ids):
+        try:
+            _parse_service_row(
+                inventory, services_by_code, arrays, row, extra.get(lines[row], {}), places, file_contents, lines[row]
+            )
+        except errors.TranslatableError as error:
+            problems.append(Problem(lines[row], error.message, {**error.values, "id": code}))
+    file_contents.problems += [("services", problem) for problem in sorted(problems, key=lambda problem: problem.line)]
+
+
+def _read_extra_columns(file: BinaryIO) -> dict[int, dict[str, str]]:
+    """Return the columns that the engine ignores, by line."""
+    rows: dict[int, dict[str, str]] = {}
+    for block in table_reader.iter_blocks(
+        file, {**reading.HEADER_ALIASES, **EXTRA_HEADER_ALIASES}, ("id",), [], fallback="name"
+    ):
+        names = [name for name in (*EXTRA_COLUMNS, *reading.COLUMNS) if name in block.columns]
+        for index, line in enumerate(block.lines.tolist()):
+            rows[line] = {name: block.get(name)[index] for name in names}
+    return rows
+
+
+class CommuneResolver:
+    """Cached lookup of a territory's communes by name or code."""
+
+    def __init__(self, territory: Territory) -> None:
+        self.territory = territory
+        self.known: dict[str, Territory | None] = {"": None}
+
+    def find(self, name: str) -> Territory | None:
+        if name not in self.known:
+            inside = [
+                candidate
+                for candidate in territories_queries.search_places(name, inside=self.territory).candidates
+                if candidate.is_inside
+            ]
+            exact = [candidate for candidate in inside if candidate.is_exact] or inside
+            by_code = territories_queries.find_by_code(name)
+            if by_code is not None and territories_queries.is_within(by_code.pk, self.territory.pk):
+                self.known[name] = by_code
+            elif len(exact) == 1:
+                self.known[name] = exact[0].territory
+            else:
+                raise errors.TranslatableError(UNKNOWN_COMMUNE, value=name)
+        return self.known[name]
+
+
+def _parse_service_row(
+    inventory: Inventory,
+    services_by_code: dict[str, Service],
+    arrays: Services,
+    row: int,
+    cell: dict[str, str],
+    places: CommuneResolver,
+    file_contents: ParsedFiles,
+    line: int,
+) -> None:
+    code = arrays.ids[row][:40]
+    service = services_by_code.get(code)
+    former, before = (
+        (figures.serialize_figures(service), _snapshot_values(service)) if service is not None else (None, None)
+    )
+    fields = _parse_service_fields(arrays, row, cell, places)
+    if (kind := _get_label(arrays, "kind", row)) and kind not in Kind.values:
+        fields["is_open"] = False
+        file_contents.problems.append(("services", Problem(line, UNKNOWN_KIND, {"value": kind}, is_kept=True)))
+    source = parse_source(file_contents.source, cell, [name for name in SERVICE_FIGURES if cell.get(name)])
+    if service is None:
+        service = Service(inventory=inventory, code=code, **{"name": code, "kind": Kind.OTHER, **fields})
+        services_by_code[code] = service
+    else:
+        for name, value in fields.items():
+            setattr(service, name, value)
+    if cell.get("address") and service.lat is None and not _geocode_service(service, inventory.territory, cell):
+        file_contents.problems.append(
+            ("services", Problem(line, UNRESOLVED_ADDRESS, {"value": cell["address"]}, is_kept=True))
+        )
+    if service.is_open and service.must_be_private:
+        service.is_open = False
+        file_contents.problems.append(("services", Problem(line, FORCED_PRIVATE, {"id": code}, is_kept=True)))
+    if before is not None and before == _snapshot_values(service):
+        file_contents.unchanged += 1
+        return
+    if former is not None:
+        file_contents.former[code] = former
+    service.by_rule = ""
+    file_contents.sources[code] = source
+    file_contents.services.append(service)
+
+
+def _geocode_service(service: Service, territory: Territory, cell: dict[str, str]) -> bool:
+    """Locate a service from its address; return False if the address does not resolve."""
+    if not geocoder.has_addresses(territory):
+        return True
+    commune = f"{cell.get('postcode', '')} {cell.get('place', '')}".strip()
+    found = geocoder.geocode(f"{cell['address']}, {commune}", inside=territory).only
+    if found is None:
+        return False
+    service.lat, service.lon, service.tile = found.lat, found.lon, tiles.encode(found.lat, found.lon)
+    if service.place_id is None:
+        service.place_id = found.territory_id
+    return True
+
+
+def _snapshot_values(service: Service) -> tuple[Any, ...]:
+    return (
+        *figures.serialize_figures(service).values(), service.name, service.kind, service.network, service.place_id,
+        service.lat, service.lon, service.vulnerability, service.tranche, service.is_vital, service.is_open,
+    )  # fmt: skip
+
+
+def _parse_service_fields(arrays: Services, row: int, cell: dict[str, str], places: CommuneResolver) -> dict[str, Any]:
+    """Return only the fields whose column is in the file."""
+
+    def word(name: str) -> str:
+        return _get_label(arrays, name, row)
+
+    values = {
+        "name": arrays.names[row][:120],
+        "network": word("network")[:40],
+        "tranche": word("tranche")[:40],
+        "people": int(arrays.people[row]),
+        "restart": int(arrays.restart[row]),
+        "is_vital": bool(arrays.is_vital[row]),
+        "kind": word("kind") if word("kind") in Kind.values else Kind.OTHER,
+        "vulnerability": validate_choice(
+            Vulnerability.values, word("vulnerability") or Vulnerability.EVERYBODY, UNKNOWN_VULNERABILITY
+        ),
+        "place": places.find(word("place")) if "place" in cell else None,
+    }
+    columns = {"is_vital": "vital"}
+    present = {name: value for name, value in values.items() if columns.get(name, name) in cell}
+    if "is_vital" not in present and "kind" in present:
+        present["is_vital"] = values["is_vital"]
+    if "open" in cell:
+        present["is_open"] = reading.parse_flag(cell["open"]) != 0
+    return {**present, **_parse_point(cell)}
+
+
+def _get_label(arrays: Services, name: str, row: int) -> str:
+    column = getattr(arrays, name)
+    return str(column.names[column.codes[row]])
+
+
+def _parse_point(cell: dict[str, str]) -> dict[str, Any]:
+    raw = (cell.get("lat", ""), cell.get("lon", ""))
+    if not any(raw):
+        return {}
+    lat, lon = (cells.parse_number(part) for part in raw)
+    if not (-90 <= lat <= 90 and -180 <= lon <= 180):
+        raise errors.TranslatableError(INVALID_POINT, value=" ".join(raw).strip())
+    return {"lat": lat, "lon": lon, "tile": tiles.encode(lat, lon)}

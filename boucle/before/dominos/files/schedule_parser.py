@@ -1,0 +1,147 @@
+"""Parse a schedules file, separating new cuts from those that the inventory already has."""
+
+import math
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from datetime import date
+from typing import BinaryIO
+
+from boucle.before.dominos.engine import cells, reading_plan, table_reader
+from boucle.before.dominos.engine.table_reader import Problem
+from boucle.before.dominos.files.parsed_rows import INVALID_DATE, NewCut, NewSchedule, ParsedFiles
+from boucle.before.dominos.models import Inventory, Schedule, Service
+from boucle.foundation.core import errors, text
+from boucle.foundation.files.cells import dates
+
+HEADER_ALIASES = {
+    **reading_plan.SCHEDULE_HEADERS,
+    "horaire": "event",
+    "schedule": "event",
+    "jour": "day",
+    "saison": "season",
+}
+COLUMNS = ("event", "day", "season", "tranche", "service", "from", "to")
+
+MISSING_NAME = errors.gettext_noop("The row names no schedule: write its name under “event”.")
+MISSING_DAY = errors.gettext_noop("No schedule “%(value)s” is there yet: a new one needs its day, such as 2026-11-18.")
+AMBIGUOUS_NAME = errors.gettext_noop("Several schedules are named “%(value)s”: say the day of this one.")
+MISSING_END = errors.gettext_noop("The cut has no end.")
+OVERLAPPING_CUT = errors.gettext_noop("Another cut of the same one is not over by then.")
+DUPLICATE_ROW = errors.gettext_noop("The row says again what line %(line)s says.")
+
+Target = tuple[str, str]  # (tranche, service code); exactly one is set
+TimeSpan = tuple[int, int]  # minutes from midnight of the schedule's day
+
+
+@dataclass
+class KnownSchedule:
+    """An existing or new schedule with its cuts by target; `lines` gives each imported cut's file line."""
+
+    imported: NewSchedule
+    cuts: dict[Target, list[TimeSpan]] = field(default_factory=dict)
+    lines: dict[tuple[Target, TimeSpan], int] = field(default_factory=dict)
+
+
+def parse_cuts(
+    inventory: Inventory, services_by_code: dict[str, Service], file: BinaryIO, file_contents: ParsedFiles
+) -> None:
+    """Add new cuts and row errors to `file_contents`. Raises TranslatableError without a `from` column."""
+    problems: list[Problem] = []
+    tranches = {service.tranche for service in services_by_code.values()} - {""}
+    known_schedules = [
+        _build_known_schedule(schedule) for schedule in inventory.schedules.prefetch_related("cuts__service")
+    ]
+    lines = 0
+    for block in table_reader.iter_blocks(file, HEADER_ALIASES, ("from",), problems):
+        lines += len(block.lines)
+        columns = {name: block.get(name) for name in COLUMNS}
+        for index, line in enumerate(block.lines.tolist()):
+            cell = {name: column[index] for name, column in columns.items()}
+            try:
+                _add_cut(known_schedules, cell, line, _parse_target(cell, tranches, services_by_code), file_contents)
+            except errors.TranslatableError as error:
+                problems.append(Problem(line, error.message, error.values))
+    if not lines and not problems:
+        problems.append(Problem(1, reading_plan.EMPTY_SCHEDULE, is_kept=True))
+    file_contents.schedules = [
+        known_schedule.imported for known_schedule in known_schedules if known_schedule.imported.cuts
+    ]
+    file_contents.problems += [("schedules", problem) for problem in sorted(problems, key=lambda problem: problem.line)]
+
+
+def _build_known_schedule(schedule: Schedule) -> KnownSchedule:
+    known_schedule = KnownSchedule(NewSchedule(schedule.name, schedule.day, schedule.season, schedule.pk))
+    for cut in schedule.cuts.all():
+        target = ("", cut.service.code) if cut.service else (cut.tranche, "")
+        known_schedule.cuts.setdefault(target, []).append((cut.start, cut.end))
+    return known_schedule
+
+
+def _parse_target(cell: dict[str, str], tranches: Iterable[str], services_by_code: dict[str, Service]) -> Target:
+    tranche, service = cell["tranche"], cell["service"]
+    if bool(tranche) == bool(service):
+        raise errors.TranslatableError(reading_plan.AMBIGUOUS_TARGET if tranche else reading_plan.MISSING_TARGET)
+    if service and service not in services_by_code:
+        raise errors.TranslatableError(reading_plan.UNKNOWN_SERVICE, value=service)
+    if tranche and tranche not in tranches:
+        raise errors.TranslatableError(reading_plan.UNKNOWN_TRANCHE, value=tranche)
+    return tranche, service
+
+
+def _add_cut(
+    known_schedules: list[KnownSchedule], cell: dict[str, str], line: int, target: Target, file_contents: ParsedFiles
+) -> None:
+    time = _parse_time_span(cell)
+    known_schedule = _get_or_add_schedule(known_schedules, cell)
+    if (target, time) in known_schedule.lines:
+        raise errors.TranslatableError(DUPLICATE_ROW, line=known_schedule.lines[target, time])
+    others = known_schedule.cuts.setdefault(target, [])
+    if time in others:
+        file_contents.unchanged_cuts += 1
+    elif any(start < time[1] and time[0] < end for start, end in others):
+        raise errors.TranslatableError(OVERLAPPING_CUT)
+    else:
+        others.append(time)
+        known_schedule.imported.cuts.append(NewCut(*target, *time))
+    known_schedule.lines[target, time] = line
+
+
+def _parse_time_span(cell: dict[str, str]) -> TimeSpan:
+    start, end = cells.parse_hour(cell["from"]), cells.parse_hour(cell["to"])
+    if not 0 <= start <= cells.MAX_HOURS:
+        raise errors.TranslatableError(reading_plan.INVALID_START, value=cell["from"])
+    if math.isnan(end):
+        raise errors.TranslatableError(MISSING_END)
+    times = round(60 * start), round(60 * min(end, cells.MAX_HOURS + 1))
+    if end > cells.MAX_HOURS or times[1] <= times[0]:
+        raise errors.TranslatableError(reading_plan.INVALID_END, value=cell["to"])
+    return times
+
+
+def _get_or_add_schedule(known_schedules: list[KnownSchedule], cell: dict[str, str]) -> KnownSchedule:
+    """Match by name, and by day if the row has one."""
+    name = text.clean_line(cell["event"])[:120]
+    if not name:
+        raise errors.TranslatableError(MISSING_NAME)
+    day = _parse_day(cell["day"])
+    same = [
+        known_schedule
+        for known_schedule in known_schedules
+        if known_schedule.imported.name == name and day in (None, known_schedule.imported.day)
+    ]
+    if len(same) > 1 and day is None:
+        raise errors.TranslatableError(AMBIGUOUS_NAME, value=name)
+    if same:
+        return same[0]
+    if day is None:
+        raise errors.TranslatableError(MISSING_DAY, value=name)
+    new_schedule = KnownSchedule(NewSchedule(name, day, text.clean_line(cell["season"])[:60]))
+    known_schedules.append(new_schedule)
+    return new_schedule
+
+
+def _parse_day(raw: str) -> date | None:
+    parsed = dates.parse_date(raw)
+    if parsed.is_unclear:
+        raise errors.TranslatableError(INVALID_DATE, value=raw)
+    return parsed.value

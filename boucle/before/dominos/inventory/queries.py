@@ -1,0 +1,214 @@
+"""Inventory reads: rows, their compiled engine model, and figure provenance."""
+
+from collections import Counter, OrderedDict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from threading import Lock
+from typing import Any
+
+import numpy as np
+from django.db.models import Count, Max, Q, QuerySet
+
+from boucle.before.dominos.engine import model
+from boucle.before.dominos.engine.model import Column, Dependencies, Model, Services
+from boucle.before.dominos.enums import Confidence, Kind
+from boucle.before.dominos.models import Challenge, Dependency, Inventory, Provenance, Schedule, Service
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.territories.models import Territory
+
+# Challenges whose inventory, service or supplier is not public.
+CLOSED_CHALLENGES = (
+    Q(challenge__service__inventory__opened_at=None)
+    | Q(challenge__service__is_open=False)
+    | Q(challenge__dependency__supplier__is_open=False)
+)
+MAX_CACHED_TOWNS = 16
+MAX_CHALLENGES = 20
+
+
+def find_inventory(slug: str) -> Inventory | None:
+    return Inventory.objects.select_related("territory").filter(slug=slug).first()
+
+
+def list_inventories(territory: Territory, *, drafts: bool = False) -> QuerySet[Inventory]:
+    """Return the inventories of a territory, its descendants and ancestors, with service and schedule counts."""
+    near = Q(territory__outward__outside=territory) | Q(territory__inward__inside=territory)
+    inventories = Inventory.objects.filter(near).select_related("territory")
+    if not drafts:
+        inventories = inventories.filter(opened_at__isnull=False)
+    counted = inventories.annotate(
+        service_count=Count("services", filter=Q(services__is_open=True), distinct=True),
+        schedule_count=Count("schedules", distinct=True),
+    )
+    return counted.order_by("name", "id").distinct()
+
+
+def list_schedules(inventory: Inventory) -> QuerySet[Schedule]:
+    return inventory.schedules.prefetch_related("cuts__service")
+
+
+def find_schedule(inventory: Inventory, slug: str) -> Schedule | None:
+    return list_schedules(inventory).filter(slug=slug).first()
+
+
+def list_services(inventory: Inventory, *, is_whole: bool) -> QuerySet[Service]:
+    """Private services are included only with `is_whole`."""
+    services = inventory.services.select_related("place")
+    return services if is_whole else services.filter(is_open=True)
+
+
+def find_service(inventory: Inventory, code: str, *, is_whole: bool) -> Service | None:
+    return list_services(inventory, is_whole=is_whole).filter(code=code).first()
+
+
+def list_tranches(inventory: Inventory) -> list[str]:
+    """Numeric names first, in numeric order."""
+    services = inventory.services.exclude(tranche="").values_list("tranche", flat=True).distinct().order_by("tranche")
+    return sorted(set(services), key=lambda name: (not name.isdigit(), int(name) if name.isdigit() else 0, name))
+
+
+@dataclass(frozen=True)
+class Town:
+    """An inventory compiled for the engine; `services[row]` and `needs[model.row[entry]]` match its arrays."""
+
+    model: Model
+    services: list[Service]
+    needs: list[Dependency]
+    rows: dict[int, int]  # service primary key → row
+    is_whole: bool
+
+
+town_cache: OrderedDict[tuple[Any, ...], Town] = OrderedDict()
+town_cache_lock = Lock()
+
+
+def get_town(inventory: Inventory, *, is_whole: bool) -> Town:
+    """LRU-cached by revision, and by creation time in case a primary key is reused."""
+    key = (inventory.pk, inventory.created_at, inventory.revision, is_whole)
+    with town_cache_lock:
+        if key in town_cache:
+            town_cache.move_to_end(key)
+            return town_cache[key]
+    town = _compile_town(inventory, is_whole)
+    with town_cache_lock:
+        town_cache[key] = town
+        while len(town_cache) > MAX_CACHED_TOWNS:
+            town_cache.popitem(last=False)
+    return town
+
+
+def _compile_town(inventory: Inventory, is_whole: bool) -> Town:
+    services = list(list_services(inventory, is_whole=is_whole).order_by("code"))
+    rows = {service.pk: row for row, service in enumerate(services)}
+    dependency_rows = _list_dependencies(inventory, rows)
+    return Town(
+        model.compile(build_service_arrays(services), _build_dependency_arrays(dependency_rows, rows)),
+        services,
+        dependency_rows,
+        rows,
+        is_whole,
+    )
+
+
+def _list_dependencies(inventory: Inventory, rows: dict[int, int]) -> list[Dependency]:
+    """Keep dependencies with both ends in `rows`, lowering "at least k" to the suppliers left."""
+    dependencies = Dependency.objects.filter(service__inventory=inventory).order_by("service__code", "pk")
+    remaining = [
+        dependency for dependency in dependencies if dependency.service_id in rows and dependency.supplier_id in rows
+    ]
+    sizes: dict[tuple[int, str, str], int] = {}
+    for dependency in remaining:
+        sizes[_get_gate_key(dependency)] = sizes.get(_get_gate_key(dependency), 0) + 1
+    for dependency in remaining:
+        dependency.need = min(dependency.need, sizes[_get_gate_key(dependency)])
+    return remaining
+
+
+def _get_gate_key(dependency: Dependency) -> tuple[int, str, str]:
+    return (dependency.service_id, dependency.gate, dependency.group)
+
+
+def build_service_arrays(services: Sequence[Service]) -> Services:
+    return Services(
+        ids=[service.code for service in services],
+        names=[service.name for service in services],
+        people=np.array([service.people for service in services], np.int64),
+        restart=np.array([service.restart for service in services], np.int32),
+        is_vital=np.array([service.is_vital for service in services], bool),
+        kind=_encode_column([service.kind for service in services]),
+        network=_encode_column([service.network for service in services]),
+        place=_encode_column([service.place.name if service.place else "" for service in services]),
+        vulnerability=_encode_column([service.vulnerability for service in services]),
+        tranche=_encode_column([service.tranche for service in services]),
+    )
+
+
+def _encode_column(labels: Sequence[str]) -> Column:
+    names = sorted(set(labels))
+    places = {name: index for index, name in enumerate(names)}
+    return Column(names, np.array([places[label] for label in labels], np.int32))
+
+
+def _build_dependency_arrays(dependency_rows: Sequence[Dependency], rows: dict[int, int]) -> Dependencies:
+    groups = {
+        name: index for index, name in enumerate(sorted({dependency.group for dependency in dependency_rows} - {""}))
+    }
+
+    def ints(name: str) -> Any:
+        return np.array([getattr(dependency, name) for dependency in dependency_rows], np.int32)
+
+    return Dependencies(
+        service=np.array([rows[dependency.service_id] for dependency in dependency_rows], np.int32),
+        supplier=np.array([rows[dependency.supplier_id] for dependency in dependency_rows], np.int32),
+        gate=np.array([model.GATES.index(dependency.gate) for dependency in dependency_rows], np.int8),
+        need=ints("need"),
+        group=np.array([groups.get(dependency.group, -1) for dependency in dependency_rows], np.int32),
+        low=ints("low"),
+        likely=ints("likely"),
+        high=ints("high"),
+        failure=np.array([dependency.failure for dependency in dependency_rows], np.float64),
+        refill=ints("refill"),
+    )
+
+
+def count_kinds(town: Town) -> list[tuple[str, int]]:
+    """Return (kind label, count) pairs, largest first."""
+    found = Counter(service.kind for service in town.services)
+    return [(str(Kind(kind).label), count) for kind, count in sorted(found.items(), key=lambda one: (-one[1], one[0]))]
+
+
+def count_confidences(inventory: Inventory) -> list[tuple[str, int]]:
+    """Count the public figures by their latest confidence level."""
+    open_services = Q(service__inventory=inventory, service__is_open=True)
+    open_needs = Q(
+        dependency__service__inventory=inventory,
+        dependency__service__is_open=True,
+        dependency__supplier__is_open=True,
+    )
+    last = Provenance.objects.filter(open_services | open_needs).values("service", "dependency", "figure")
+    ids = last.annotate(last=Max("pk")).values("last")
+    counted = Provenance.objects.filter(pk__in=ids).order_by().values("confidence").annotate(count=Count("pk"))
+    by_code = {item["confidence"]: item["count"] for item in counted}
+    return [(str(confidence.label), by_code[confidence]) for confidence in Confidence if confidence in by_code]
+
+
+def list_challenges(inventory: Inventory) -> list[Challenge]:
+    """Return the published challenges to public figures, newest first."""
+    challenges = Challenge.objects.filter(
+        service__inventory=inventory, service__is_open=True, contribution__state=State.PUBLISHED
+    )
+    hidden = Q(dependency__supplier__is_open=False)
+    return list(challenges.exclude(hidden).select_related("contribution", "service")[:MAX_CHALLENGES])
+
+
+def list_service_sources(service: Service) -> list[Provenance]:
+    return list(service.provenances.order_by("pk"))
+
+
+def list_dependency_sources(dependency_rows: list[Dependency]) -> dict[int, list[Provenance]]:
+    """Map each dependency id to its provenance history; one query."""
+    provenances: dict[int, list[Provenance]] = {dependency.pk: [] for dependency in dependency_rows}
+    for provenance in Provenance.objects.filter(dependency__in=list(provenances)).order_by("pk"):
+        if provenance.dependency_id is not None:
+            provenances[provenance.dependency_id].append(provenance)
+    return provenances

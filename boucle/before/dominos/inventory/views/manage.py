@@ -1,0 +1,247 @@
+"""Coordinator views: create and publish an inventory, and edit its services and dependencies."""
+
+from django.contrib import messages
+from django.core.paginator import Paginator
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.before.dominos.enums import Kind
+from boucle.before.dominos.inventory import access, actions, forms, queries
+from boucle.before.dominos.inventory.forms import InventoryForm
+from boucle.before.dominos.inventory.views.public import list_black_start_deadlocks
+from boucle.before.dominos.models import Dependency, Inventory, Service
+from boucle.before.dominos.queries import figures
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+
+PAGE_SIZE = 100
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def create_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Create an inventory in a territory that the user coordinates."""
+    place = territories_queries.find_by_slug(slug)
+    if place is None:
+        raise Http404
+    accounts_rules.check_coordinate(request.user, place.pk)
+    assert isinstance(request.user, User)
+    user = request.user
+    layout.set_nearest_page_context(request, place)
+    form = InventoryForm(form_actions.get_post_data(request))
+    created: list[Inventory] = []
+    if form_actions.run_form_action(
+        form, lambda: created.append(actions.create_inventory(territory=place, user=user, **form.cleaned_data))
+    ):
+        messages.success(request, _("It is created. Nobody else sees it before you open it."))
+        return access.redirect_to("keep", created[0])
+    return render(
+        request, "dominos/keep/new.html", {"place": place, "form": form}, status=form_actions.get_form_status(form)
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def inventory_dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Show an inventory's summary, and edit its name and introduction."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    initial = {"name": inventory.name, "introduction": inventory.introduction}
+    form = InventoryForm(form_actions.get_post_data(request), initial=initial)
+    if form_actions.run_form_action(
+        form, lambda: actions.update_inventory(inventory=inventory, user=user, **_get_description_fields(form))
+    ):
+        messages.success(request, _("It is saved."))
+        return access.redirect_to("keep", inventory)
+    town = queries.get_town(inventory, is_whole=True)
+    context = {
+        "form": form,
+        "town": town,
+        "kinds": queries.count_kinds(town),
+        "closed": sum(not service.is_open for service in town.services),
+        "alone": [
+            service
+            for service in town.services
+            if service.kind not in (Kind.FEEDER, Kind.SUBSTATION) and service.pk not in _get_supplied_service_ids(town)
+        ][:20],
+        "loops": list_black_start_deadlocks(town),
+        "schedule_count": inventory.schedules.count(),
+        "measure_count": inventory.measures.count(),
+    }
+    return access.render_manage_page(request, inventory, "desk", context, status=form_actions.get_form_status(form))
+
+
+def _get_description_fields(form: InventoryForm) -> dict[str, str]:
+    return {name: form.cleaned_data[name] for name in ("name", "introduction")}
+
+
+def _get_supplied_service_ids(town: queries.Town) -> set[int]:
+    return {dependency.service_id for dependency in town.needs}
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def open_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Preview what would become public, then publish the inventory."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    if request.method != "POST":
+        shown = inventory.services.filter(is_open=True).order_by("name", "code")
+        closed = inventory.services.filter(is_open=False).count()
+        return access.render_manage_page(
+            request, inventory, "open", {"shown": shown, "count": len(shown), "closed": closed}
+        )
+    form_actions.run_with_message(
+        request,
+        _("It is open: everybody reads its open services and runs."),
+        lambda: actions.open_to_public(inventory=inventory, user=user),
+    )
+    return access.redirect_to("keep", inventory)
+
+
+@require_POST
+@access.require_sign_in
+def close_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Restrict an inventory to crisis staff again."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    form_actions.run_with_message(
+        request,
+        _("It is closed again: only the crisis staff reads it. Nothing is lost."),
+        lambda: actions.close_to_public(inventory=inventory, user=user),
+    )
+    return access.redirect_to("keep", inventory)
+
+
+def _get_service_or_404(inventory: Inventory, code: str) -> Service:
+    service = queries.find_service(inventory, code, is_whole=True)
+    if service is None:
+        raise Http404
+    service.inventory = inventory
+    return service
+
+
+@require_safe
+@access.require_sign_in
+def manage_services(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List all of an inventory's services, private ones included."""
+    inventory, _user = access.get_managed_inventory(request, slug)
+    services = queries.list_services(inventory, is_whole=True).order_by("name", "code")
+    page = Paginator(services, PAGE_SIZE).get_page(request.GET.get("page"))
+    return access.render_manage_page(request, inventory, "services", {"page": page, "kinds": Kind.choices})
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def create_service(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Add a service, prefilled with the typical values of `?kind=`."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    kind = request.GET.get("kind", "")
+    form = forms.ServiceForm(
+        form_actions.get_post_data(request), inventory=inventory, initial=forms.build_typical_initial(kind)
+    )
+    if form_actions.run_form_action(
+        form,
+        lambda: actions.save_service(
+            inventory=inventory,
+            user=user,
+            code=form.cleaned_data["code"],
+            figure_source=form.get_figure_source(),
+            **form.get_model_fields(),
+        ),
+    ):
+        messages.success(request, _("It is added. What does it depend on?"))
+        return access.redirect_to("needs", inventory, form.cleaned_data["code"])
+    context = {"form": form, "kinds": Kind.choices, "kind": kind}
+    return access.render_manage_page(request, inventory, "service", context, status=form_actions.get_form_status(form))
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def edit_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
+    """Edit a service."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    service = _get_service_or_404(inventory, code)
+    form = forms.ServiceForm(form_actions.get_post_data(request), inventory=inventory, service=service)
+    if form_actions.run_form_action(
+        form,
+        lambda: actions.save_service(
+            inventory=inventory,
+            user=user,
+            code=service.code,
+            figure_source=form.get_figure_source(),
+            **form.get_model_fields(),
+        ),
+    ):
+        messages.success(request, _("It is saved."))
+        return access.redirect_to("needs", inventory, service.code)
+    return access.render_manage_page(
+        request,
+        inventory,
+        "service",
+        {"form": form, "service": service},
+        status=form_actions.get_form_status(form),
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def edit_dependencies(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
+    """List a service's dependencies and add one."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    service = _get_service_or_404(inventory, code)
+    form = forms.DependencyForm(form_actions.get_post_data(request), service=service)
+    if form_actions.run_form_action(
+        form,
+        lambda: actions.save_gate(
+            inventory=inventory,
+            user=user,
+            service=service,
+            suppliers=list(inventory.services.filter(code__in=form.cleaned_data["suppliers"]).order_by("code")),
+            figure_source=form.get_figure_source(),
+            **form.get_model_fields(),
+        ),
+    ):
+        messages.success(request, _("It is saved."))
+        return access.redirect_to("needs", inventory, service.code)
+    dependencies = list(service.needs.select_related("supplier").order_by("pk"))
+    histories = queries.list_dependency_sources(dependencies)
+    context = {
+        "form": form,
+        "service": service,
+        "needs": [
+            (dependency, figures.list_figures(dependency, histories[dependency.pk])) for dependency in dependencies
+        ],
+        "feeds": list(service.feeds.select_related("service").order_by("pk")),
+    }
+    return access.render_manage_page(request, inventory, "needs", context, status=form_actions.get_form_status(form))
+
+
+@require_POST
+@access.require_sign_in
+def delete_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
+    """Delete a service and its dependencies."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    service = _get_service_or_404(inventory, code)
+    form_actions.run_with_message(
+        request, _("It is removed."), lambda: actions.delete_service(service=service, user=user)
+    )
+    return access.redirect_to("keep_services", inventory)
+
+
+@require_POST
+@access.require_sign_in
+def delete_dependency(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
+    """Delete a dependency."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    dependency = (
+        Dependency.objects.select_related("service__inventory").filter(pk=pk, service__inventory=inventory).first()
+    )
+    if dependency is None:
+        raise Http404
+    form_actions.run_with_message(
+        request, _("It is removed."), lambda: actions.delete_dependency(dependency=dependency, user=user)
+    )
+    return access.redirect_to("needs", inventory, dependency.service.code)

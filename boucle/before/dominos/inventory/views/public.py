@@ -1,0 +1,115 @@
+"""Public views of inventories, their services and their figures."""
+
+from typing import Any
+
+from django.core.paginator import Paginator
+from django.db.models import Q
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import render
+from django.views.decorators.http import require_safe
+
+from boucle.before.dominos.engine import deadlocks
+from boucle.before.dominos.enums import Kind
+from boucle.before.dominos.inventory import access, queries
+from boucle.before.dominos.models import Dependency, Inventory, Service
+from boucle.before.dominos.queries import figures
+from boucle.before.dominos.queries.figures import SourcedFigure
+from boucle.before.dominos.runs import losses, simulation
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.core import page_cache
+from boucle.foundation.situations.views import layout
+
+MAX_INVENTORIES = 100
+TEMPLATE = "dominos/inventory.html"
+PAGE_SIZE = 50
+
+
+@require_safe
+def inventory_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's published inventories. Coordinators also see drafts."""
+    place = layout.get_open_territory_or_404(slug)
+    layout.set_nearest_page_context(request, place)
+    can_manage = request.user.is_authenticated and accounts_rules.can_coordinate(request.user, place.pk)
+    inventories = list(queries.list_inventories(place, drafts=can_manage)[:MAX_INVENTORIES])
+    response = render(request, "dominos/list.html", {"place": place, "rows": inventories, "keeps": can_manage})
+    return page_cache.mark_public_if_anonymous(request, response, place)
+
+
+@require_safe
+def inventory_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Show an inventory's schedules, service counts, deadlocks and challenges."""
+    inventory = access.get_readable_inventory(request, slug, is_whole=False)
+    town = queries.get_town(inventory, is_whole=False)
+    schedules = list(queries.list_schedules(inventory))
+    for schedule in schedules:
+        schedule.inventory = inventory
+    context = {
+        "town": town,
+        "schedules": [(schedule, losses.format_run_title(schedule)) for schedule in schedules],
+        "kinds": queries.count_kinds(town),
+        "sure": queries.count_confidences(inventory),
+        "loops": list_black_start_deadlocks(town),
+        "challenges": queries.list_challenges(inventory),
+        "window": simulation.TAIL_MINUTES // 60,
+    }
+    return access.render_reader_page(request, inventory, TEMPLATE, context, is_whole=False)
+
+
+def list_black_start_deadlocks(town: queries.Town) -> list[tuple[list[str], int]]:
+    """Return (service names, number of services blocked) for the largest deadlocks."""
+    return [
+        ([town.services[row].name for row in deadlock.loop], deadlock.held)
+        for deadlock in deadlocks.black_start(town.model)[:10]
+    ]
+
+
+@require_safe
+def service_list(request: HttpRequest, slug: str, is_whole: bool) -> HttpResponseBase:
+    """List an inventory's services, optionally filtered by `?kind=`."""
+    inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
+    kind = request.GET.get("kind", "")
+    services = queries.list_services(inventory, is_whole=is_whole).order_by("name", "code")
+    if kind in Kind.values:
+        services = services.filter(kind=kind)
+    page = Paginator(services, PAGE_SIZE).get_page(request.GET.get("page"))
+    context = {"page": page, "kind": kind, "kinds": Kind.choices}
+    return access.render_reader_page(request, inventory, "dominos/services.html", context, is_whole=is_whole)
+
+
+@require_safe
+def service_detail(request: HttpRequest, slug: str, code: str, is_whole: bool) -> HttpResponseBase:
+    """Show a service's figures, sources, dependencies and challenges."""
+    inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
+    service = queries.find_service(inventory, code, is_whole=is_whole)
+    if service is None:
+        raise Http404
+    return access.render_reader_page(
+        request,
+        inventory,
+        "dominos/service.html",
+        _build_service_context(inventory, service, is_whole),
+        is_whole=is_whole,
+    )
+
+
+def _build_service_context(inventory: Inventory, service: Service, is_whole: bool) -> dict[str, Any]:
+    dependencies = _list_visible_dependencies(service.needs, "supplier", is_whole)
+    histories = queries.list_dependency_sources(dependencies)
+    lines: list[tuple[Dependency, list[SourcedFigure]]] = [
+        (dependency, figures.list_figures(dependency, histories[dependency.pk])) for dependency in dependencies
+    ]
+    return {
+        "service": service,
+        "figures": figures.list_figures(service, queries.list_service_sources(service)),
+        "needs": lines,
+        "feeds": _list_visible_dependencies(service.feeds, "service", is_whole),
+        "challenges": [
+            challenge for challenge in queries.list_challenges(inventory) if challenge.service_id == service.pk
+        ],
+    }
+
+
+def _list_visible_dependencies(rows: Any, name: str, is_whole: bool) -> list[Dependency]:
+    """Exclude dependencies whose other end is private, unless `is_whole`."""
+    is_shown = Q() if is_whole else Q(**{f"{name}__is_open": True})
+    return list(rows.filter(is_shown).select_related(name).order_by("pk"))

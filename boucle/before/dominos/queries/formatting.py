@@ -1,0 +1,115 @@
+"""Localised formatting of numbers, times, durations and people."""
+
+from django.utils import translation
+from django.utils.formats import number_format
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext, pgettext
+
+from boucle.before.dominos.enums import Kind
+from boucle.before.dominos.models import Measure
+
+NBSP = "\u00a0"
+HOUR, DAY = 60, 24 * 60
+MAX_SHOWN_AS_MINUTES = 120
+
+
+def format_number(number: float) -> str:
+    """`14 930`."""
+    return number_format(round(number), 0, use_l10n=True, force_grouping=True)
+
+
+def format_decimal(number: float, places: int = 2) -> str:
+    return number_format(number, places, use_l10n=True)
+
+
+def format_compact(number: float) -> str:
+    """`9`, `4,2`: one decimal, unless it is zero."""
+    return format_decimal(number, 0 if round(number, 1) == round(number) else 1)
+
+
+def format_percent(share: float) -> str:
+    return _("%(number)s%%") % {"number": format_number(100 * share)}
+
+
+def format_clock(minute: int) -> str:
+    """Wall-clock time of a schedule minute: `18 h 30`, `2 h le lendemain`; in English `18:30`."""
+    day, rest = divmod(minute, DAY)
+    hour, left = divmod(rest, HOUR)
+    if (translation.get_language() or "fr").startswith("fr"):
+        clock = f"{hour}{NBSP}h" + (f"{NBSP}{left:02}" if left else "")
+    else:
+        clock = f"{hour}:{left:02}"
+    if day == 0:
+        return clock
+    if day == 1:
+        return _("%(hour)s the day after") % {"hour": clock}
+    return _("%(hour)s on day %(number)s") % {"hour": clock, "number": day + 1}
+
+
+def format_start(minute: int) -> str:
+    """Empty for a change that applies from the beginning."""
+    return _("from %(hour)s") % {"hour": format_clock(minute)} if minute else ""
+
+
+def format_availability(measure: Measure) -> str:
+    """Return a measure's lead time and the hours from which it applies."""
+    hours = dict.fromkeys(format_start(part.start) for part in measure.parts.all())
+    return ", ".join(filter(None, (measure.delay, *hours)))
+
+
+def format_duration(minutes: float) -> str:
+    """`30 min`, `3 h`, `3 h 20`."""
+    minutes = round(minutes)
+    if minutes < HOUR:
+        return f"{minutes}{NBSP}min"
+    hours, left = divmod(minutes, HOUR)
+    return f"{format_number(hours)}{NBSP}h" + (f"{NBSP}{left:02}" if left else "")
+
+
+def format_autonomy(low: int, likely: int, high: int) -> str:
+    """`no reserve`, `70 min (50–100)`, `8 h (5–12)`."""
+    if not high:
+        return _("no reserve")
+    if low == likely == high:
+        return format_duration(likely)
+    if high <= MAX_SHOWN_AS_MINUTES:
+        return f"{likely}{NBSP}min ({low}–{high})"
+    if not any(time % HOUR for time in (low, likely, high)):
+        return f"{likely // HOUR}{NBSP}h ({low // HOUR}–{high // HOUR})"
+    return f"{format_duration(likely)} ({format_duration(low)}–{format_duration(high)})"
+
+
+def format_people(count: int) -> str:
+    return ngettext("%(count)s person", "%(count)s people", count) % {"count": format_number(count)}
+
+
+def format_person_hours(hours: float) -> str:
+    return _("%(count)s person-hours") % {"count": format_number(hours)}
+
+
+def join_names(names: list[str]) -> str:
+    """`A, B et C`."""
+    if len(names) < 2:
+        return "".join(names)
+    return _("%(first)s and %(last)s") % {"first": ", ".join(names[:-1]), "last": names[-1]}
+
+
+def get_loss_label(kind: str) -> str:
+    """Return what people lose with this kind of service, or ""."""
+    return {
+        Kind.MAST: pgettext("lost", "the telephone"),
+        Kind.EXCHANGE: pgettext("lost", "the telephone"),
+        Kind.PUMP: pgettext("lost", "water"),
+        Kind.RESERVOIR: pgettext("lost", "water"),
+        Kind.TREATMENT: pgettext("lost", "water"),
+        Kind.GAS: pgettext("lost", "gas"),
+        Kind.HEAT: pgettext("lost", "heating"),
+        Kind.LIFT: pgettext("lost", "their lift"),
+        Kind.SCHOOL: pgettext("lost", "their school"),
+        Kind.SHOP: pgettext("lost", "their food shop"),
+        Kind.PHARMACY: pgettext("lost", "their pharmacy"),
+        Kind.FUEL: pgettext("lost", "fuel"),
+        Kind.DEVICES: pgettext("lost", "the device that they depend on"),
+        Kind.CARE_HOME: pgettext("lost", "what their care home needs"),
+        Kind.HOSPITAL: pgettext("lost", "what their hospital needs"),
+    }.get(Kind(kind), "")

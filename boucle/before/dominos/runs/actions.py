@@ -1,0 +1,139 @@
+"""Queue Monte Carlo computations and run them in the worker's background.
+
+The engine is imported only when there is something to compute.
+"""
+
+import logging
+from datetime import timedelta
+
+from django.db import transaction
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.before.dominos import rules
+from boucle.before.dominos.models import Computed, Schedule
+from boucle.before.dominos.models.computed import Stage
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import background, clock, wakeup
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+logger = logging.getLogger("boucle.work")
+DEFAULT_SEED, DEFAULT_DRAWS = 20261118, 1000
+STALE_AFTER = timedelta(minutes=15)  # running for longer means that its worker died
+MAX_QUEUED_PER_RUN = 50
+TASK_NAME = "dominos"
+MIN_DRAWS, MAX_DRAWS = 100, 10_000
+MAX_SEED = 2**31 - 1
+
+
+def start_computations() -> int:
+    """Queue missing computations and start the pending ones, unless one is running; return how many."""
+    if background.is_running(TASK_NAME):
+        return 0
+    queue_missing()
+    waiting = list(_list_pending().values_list("pk", flat=True))
+    if waiting:
+        background.start(TASK_NAME, lambda: _run_computations(waiting))
+    return len(waiting)
+
+
+def queue_missing() -> None:
+    """Queue one computation per schedule of each published inventory, at its current revision."""
+    schedules = Schedule.objects.filter(inventory__opened_at__isnull=False, cuts__isnull=False).distinct()
+    for schedule in _list_missing(schedules):
+        Computed.objects.get_or_create(
+            schedule=schedule,
+            is_whole=False,
+            revision=schedule.inventory.revision,
+            seed=DEFAULT_SEED,
+            draws=DEFAULT_DRAWS,
+            defaults={"asked_at": clock.now()},
+        )
+        # Drop computations still queued for an older revision.
+        Computed.objects.filter(schedule=schedule, stage=Stage.WAITING).exclude(
+            revision=schedule.inventory.revision
+        ).delete()
+
+
+def _list_missing(schedules: QuerySet[Schedule]) -> list[Schedule]:
+    existing = Computed.objects.filter(
+        schedule=OuterRef("pk"), is_whole=False, revision=OuterRef("inventory__revision")
+    )
+    found = schedules.filter(~Exists(existing))
+    return list(found.select_related("inventory").order_by("pk")[:MAX_QUEUED_PER_RUN])
+
+
+def _list_pending() -> QuerySet[Computed]:
+    is_abandoned = Q(stage=Stage.RUNNING, asked_at__lt=clock.now() - STALE_AFTER)
+    return Computed.objects.filter(Q(stage=Stage.WAITING) | is_abandoned).order_by("pk")
+
+
+def _run_computations(ids: list[int]) -> None:
+    for pk in ids:
+        run_computation(pk)
+
+
+def run_computation(pk: int) -> None:
+    """A failure marks this computation as failed and does not stop the others."""
+    computation = _claim_computation(pk)
+    if computation is None:
+        return
+    from boucle.before.dominos.runs import results
+
+    try:
+        result = results.compute_results(
+            computation, lambda number: Computed.objects.filter(pk=pk).update(steps_done=number)
+        )
+    except Exception as error:  # shown on the page; retried on request
+        logger.warning("dominos failed", extra={"error": type(error).__name__})
+        Computed.objects.filter(pk=pk).update(stage=Stage.FAILED)
+        return
+    _save_results(computation, result)
+
+
+@transaction.atomic
+def _claim_computation(pk: int) -> Computed | None:
+    """Lock the row and mark it running; None if it is finished or its inventory has changed."""
+    computations = Computed.objects.select_for_update(of=("self",)).select_related("schedule__inventory__territory")
+    computation = computations.filter(pk=pk).first()
+    if computation is None or computation.stage in (Stage.DONE, Stage.FAILED):
+        return None
+    if computation.revision != computation.schedule.inventory.revision:
+        computation.delete()
+        return None
+    computation.stage, computation.asked_at = Stage.RUNNING, clock.now()
+    computation.save(update_fields=["stage", "asked_at"])
+    return computation
+
+
+def _save_results(computation: Computed, result: dict[str, object]) -> None:
+    """Replace the results of other revisions and invalidate the cached pages."""
+    from boucle.foundation.territories import actions as territories_actions
+
+    with transaction.atomic():
+        computation.stage, computation.result, computation.computed_at = Stage.DONE, result, clock.now()
+        computation.save(update_fields=["stage", "result", "computed_at"])
+        others = Computed.objects.filter(schedule=computation.schedule, is_whole=computation.is_whole)
+        others.exclude(revision=computation.revision).delete()
+        territories_actions.bump_revision(territory_id=computation.schedule.inventory.territory_id)
+
+
+@transaction.atomic
+def queue_computation(*, schedule: Schedule, user: User, draws: int, seed: int, is_whole: bool = False) -> Computed:
+    """Idempotent for the same seed and draws, except that a failed computation is retried."""
+    rules.check_manage(schedule.inventory, user)
+    if not MIN_DRAWS <= draws <= MAX_DRAWS or not 0 <= seed <= MAX_SEED:
+        raise NotAllowedError(_("Between 100 and 10,000 draws."))
+    computation, _new = Computed.objects.get_or_create(
+        schedule=schedule,
+        is_whole=is_whole,
+        revision=schedule.inventory.revision,
+        seed=seed,
+        draws=draws,
+        defaults={"asked_at": clock.now()},
+    )
+    if computation.stage == Stage.FAILED:
+        computation.stage, computation.steps_done = Stage.WAITING, 0
+        computation.save(update_fields=["stage", "steps_done"])
+    wakeup.wake_workers()
+    return computation

@@ -1,0 +1,261 @@
+"""Comparison charts: measures, loss breakdowns, rankings and tornado."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.before.dominos.engine import measures as dominos_measures
+from boucle.before.dominos.enums import Kind
+from boucle.before.dominos.models import Measure
+from boucle.before.dominos.queries import formatting
+from boucle.before.dominos.runs import results
+from boucle.before.dominos.runs.results import Results
+from boucle.before.dominos.runs.simulation import Run
+from boucle.foundation.figures.engine.figure import Figure, Table
+from boucle.foundation.figures.engine.levels import Level, LevelChart
+
+MAX_BARS = 8
+MIN_PERSON_HOURS = 0.5  # less is shown as zero
+
+
+@dataclass(frozen=True)
+class MeasureEffect:
+    measure: Measure
+    amount: float
+    band: tuple[float, float] | None
+    vital: list[str]  # codes of the vital services that it saves
+
+
+def _list_effects(run: Run, stored: Results) -> list[MeasureEffect]:
+    """Return each measure's saving, largest first; without stored results, computed now and without a band."""
+    measures_by_id = {measure.pk: measure for measure in run.schedule.inventory.measures.prefetch_related("parts")}
+    if stored.result:
+        return [
+            MeasureEffect(measures_by_id[measure["id"]], measure["spared"], tuple(measure["band"]), measure["vital"])
+            for measure in stored.result["measures"]
+            if measure["id"] in measures_by_id
+        ]
+    measures = {measure.name: measure for measure in measures_by_id.values()}
+    engine_measures = [results.to_engine_measure(run.town, measure) for measure in measures_by_id.values()]
+    benefits = dominos_measures.compare(
+        run.town.model, run.outages, run.horizon, [measure for measure in engine_measures if measure.parts]
+    )
+    return [MeasureEffect(measures[benefit.measure.name], benefit.spared, None, []) for benefit in benefits]
+
+
+def build_measures_chart(run: Run, stored: Results) -> Figure | None:
+    effects = _list_effects(run, stored)
+    if not effects:
+        return None
+    top = max(max(effect.band[1] if effect.band else 0, effect.amount) for effect in effects) or 1
+    levels = [
+        Level(
+            effect.measure.name,
+            max(0.0, effect.amount),
+            f"− {formatting.format_number(effect.amount)}"
+            if effect.amount >= MIN_PERSON_HOURS
+            else formatting.format_number(0),
+            low=max(0.0, effect.band[0]) if effect.band else None,
+            high=max(0.0, effect.band[1]) if effect.band else None,
+            note=_format_price(effect.measure),
+        )
+        for effect in effects[:MAX_BARS]
+    ]
+    return Figure(
+        key="measures",
+        headline=_format_measures_headline(effects),
+        reading=_format_measures_caption(run, stored),
+        title=_("Measures by the person-hours that they spare"),
+        description=", ".join(
+            f"{effect.measure.name} {formatting.format_number(effect.amount)}" for effect in effects[:MAX_BARS]
+        ),
+        picture=LevelChart(levels, top=1.02 * top),
+        table=_build_measures_table(effects, stored),
+    )
+
+
+def _format_price(measure: Measure) -> str:
+    cost = "" if measure.cost is None else _("%(count)s €") % {"count": formatting.format_number(measure.cost)}
+    return " · ".join(part for part in (cost, formatting.format_availability(measure)) if part)
+
+
+def _format_measures_headline(effects: Sequence[MeasureEffect]) -> str:
+    if effects[0].amount < MIN_PERSON_HOURS:
+        return _("None of these measures spares anything this time")
+    return _("First by what it spares: %(name)s") % {"name": effects[0].measure.name}
+
+
+def _format_measures_caption(run: Run, stored: Results) -> str:
+    message = _("Person-hours spared, of %(count)s.") % {"count": formatting.format_number(run.tally.total)}
+    if stored.row is None:
+        return message
+    return f"{message} {_('Line: nine draws in ten.')}"
+
+
+def _build_measures_table(effects: Sequence[MeasureEffect], stored: Results) -> Table:
+    lines = [
+        (
+            effect.measure.name,
+            formatting.format_number(effect.amount),
+            _format_band(effect.band),
+            "–"
+            if effect.measure.cost is None
+            else _("%(count)s €") % {"count": formatting.format_number(effect.measure.cost)},
+            formatting.format_availability(effect.measure) or "–",
+        )
+        for effect in effects
+    ]
+    caption = _("Their effects do not all add up.")
+    if stored.row is not None:
+        drawn = _("%(draws)s draws, seed %(seed)s.")
+        caption = f"{drawn % {'draws': formatting.format_number(stored.row.draws), 'seed': stored.row.seed}} {caption}"
+    head = (_("Measure"), _("Spares (p·h)"), _("Between"), _("Cost"), _("When"))
+    return Table(caption, head, lines, texts=(4,))
+
+
+def _format_band(band: tuple[float, float] | None) -> str:
+    if band is None:
+        return "–"
+    return _("%(low)s and %(high)s") % {
+        "low": formatting.format_number(band[0]),
+        "high": formatting.format_number(band[1]),
+    }
+
+
+def format_vital_caution(run: Run, stored: Results) -> str:
+    """Warn that the ranking undervalues measures that save a vital service for few people."""
+    effects = [effect for effect in _list_effects(run, stored) if effect.vital] if stored.result else []
+    services = {service.code: service for service in run.town.services}
+    last = min(effects, key=lambda effect: effect.amount, default=None)
+    if last is None or last.vital[0] not in services:
+        return _("Person-hours count people, not lives: vital functions come first, whatever their rank.")
+    message = _(
+        "“%(measure)s” spares %(count)s person-hours, and keeps “%(name)s”."
+        " Vital functions come first, whatever the rank."
+    )
+    return message % {
+        "measure": last.measure.name,
+        "count": formatting.format_number(last.amount),
+        "name": services[last.vital[0]].name,
+    }
+
+
+def build_breakdown_chart(key: str, rows: Sequence[tuple[str, float]]) -> Figure | None:
+    """Chart indirect losses: `key` is "places" (by commune) or "people" (by vulnerability)."""
+    if not rows:
+        return None
+    total = sum(amount for _name, amount in rows)
+    is_place = key == "places"
+    levels = [Level(name, amount, formatting.format_number(amount)) for name, amount in rows[:MAX_BARS]]
+    message = _("%(name)s loses most by ricochet") if is_place else _("Who loses most: %(name)s")
+    column = _("Commune") if is_place else _("People")
+    return Figure(
+        key=key,
+        headline=message % {"name": rows[0][0]},
+        reading=_("Person-hours lost by ricochet, of %(count)s.") % {"count": formatting.format_number(total)},
+        title=_("Person-hours lost, by commune") if is_place else _("Person-hours lost, by vulnerability"),
+        description=", ".join(f"{name} {formatting.format_number(amount)}" for name, amount in rows[:MAX_BARS]),
+        picture=LevelChart(levels, top=rows[0][1], has_track=True),
+        table=Table(
+            _("One person without one service for one hour."),
+            (column, _("Person-hours")),
+            [(name, formatting.format_number(amount)) for name, amount in rows],
+        ),
+    )
+
+
+def list_named_deadlocks(run: Run, stored: Results) -> list[tuple[list[str], int]]:
+    """Return (service names, number of services blocked) for each deadlock after this schedule."""
+    names = {row.code: row.name for row in run.town.services}
+    rows = stored.result["deadlocks"] if stored.result else []
+    return [([names.get(code, code) for code in row["loop"]], row["held"]) for row in rows]
+
+
+def build_ranking_chart(run: Run, rows: Sequence[dict[str, Any]], *, is_pair: bool) -> Figure | None:
+    """Chart the costliest single or paired losses."""
+    names = {row.code: row.name for row in run.town.services}
+    cases = [(" + ".join(names.get(code, code) for code in row["services"]), row["cost"], row["more"]) for row in rows]
+    if not cases:
+        return None
+    amounts = [(name, more if is_pair else cost) for name, cost, more in cases]
+    levels = [Level(name, amount, formatting.format_number(amount)) for name, amount in amounts[:MAX_BARS]]
+    hours = results.CONTINGENCY_MINUTES // 60
+    lines: list[tuple[str, ...]]
+    if is_pair:
+        headline = _("Together worse than apart: %(name)s")
+        reading = _("Person-hours that two losses at once cost beyond the sum of each alone, for %(hours)s h.")
+        head = [_("Two services"), _("Beyond the sum (p·h)"), _("Both together (p·h)")]
+        lines = [(name, formatting.format_number(more), formatting.format_number(cost)) for name, cost, more in cases]
+    else:
+        headline = _("Costs most when it is lost alone: %(name)s")
+        reading = _("Person-hours lost when it alone is out for %(hours)s h.")
+        head, lines = (
+            [_("Service"), _("Person-hours")],
+            [(name, formatting.format_number(cost)) for name, cost, _more in cases],
+        )
+    return Figure(
+        key="pairs" if is_pair else "single",
+        headline=headline % {"name": cases[0][0]},
+        reading=reading % {"hours": hours},
+        title=_("Two services lost together") if is_pair else _("One service lost alone"),
+        description=", ".join(f"{name} {formatting.format_number(amount)}" for name, amount in amounts[:MAX_BARS]),
+        picture=LevelChart(levels, top=amounts[0][1], has_track=True),
+        table=Table(_("The costliest first."), head, lines),
+    )
+
+
+def build_tornado_chart(run: Run, rows: Sequence[dict[str, Any]]) -> Figure | None:
+    """Chart how far the total varies with each family's autonomy."""
+    if not rows:
+        return None
+    ends = [value for row in rows for value in (row["least"], row["most"])] + [run.tally.total]
+    low, high = min(ends), max(ends)
+    padding = (high - low) * 0.03 or 1
+    levels = [
+        Level(
+            str(Kind(row["kind"]).label),
+            row["least"],
+            formatting.format_number(abs(row["least"] - row["most"])),
+            start=row["most"],
+            note=_("fed by %(supplier)s: %(spread)s")
+            % {"supplier": Kind(row["supplier"]).label, "spread": _format_range(row)},
+        )
+        for row in rows[:MAX_BARS]
+    ]
+    count = ngettext("%(count)s family", "%(count)s families", len(rows)) % {
+        "count": formatting.format_number(len(rows))
+    }
+    return Figure(
+        key="tornado",
+        headline=_("Know this autonomy better first: %(name)s") % {"name": _format_family(rows[0])},
+        reading=_(
+            "Person-hours lost, with the autonomies of one family at their longest, then at their shortest; %(count)s"
+            " whose autonomy is not sure. Line: all at their likely value, %(total)s."
+        )
+        % {"count": count, "total": formatting.format_number(run.tally.total)},
+        title=_("What each autonomy changes"),
+        description=", ".join(f"{_format_family(row)} {_format_range(row)}" for row in rows[:MAX_BARS]),
+        picture=LevelChart(levels, top=high + padding, bottom=low - padding, mark=run.tally.total, has_track=True),
+        table=Table(
+            _("Person-hours."),
+            (_("Family"), _("At their longest"), _("At their shortest")),
+            [
+                (_format_family(row), formatting.format_number(row["most"]), formatting.format_number(row["least"]))
+                for row in rows
+            ],
+        ),
+    )
+
+
+def _format_family(row: dict[str, Any]) -> str:
+    return _("%(service)s, fed by %(supplier)s") % {
+        "service": Kind(row["kind"]).label,
+        "supplier": Kind(row["supplier"]).label,
+    }
+
+
+def _format_range(row: dict[str, Any]) -> str:
+    return f"{formatting.format_number(row['most'])}–{formatting.format_number(row['least'])}"

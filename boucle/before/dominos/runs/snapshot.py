@@ -1,0 +1,238 @@
+"""The state of a run at one minute (lost, on reserve, next to fail), and its SVG map."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+import numpy as np
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.before.dominos.models import Service
+from boucle.before.dominos.queries import formatting
+from boucle.before.dominos.runs import simulation
+from boucle.before.dominos.runs.simulation import Run
+from boucle.foundation.core import tiles
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
+
+MAX_NAMES = 6
+WIDTH, HEIGHT = 640, 420
+MARGIN = 0.08
+MIN_SPAN_DEGREES = 0.01
+MAX_BORDERS, MAX_OUTLINE_SIZE = 40, 8_000
+MAX_NUMBERED_MARKS = 30  # numbered marks are also listed beside the map
+MAX_DOTS = 400
+GRID = 1000
+MARK_RADIUS = 14
+
+
+@dataclass(frozen=True)
+class StateGroup:
+    mark: str  # class in work.css: a shape and a colour
+    title: str
+    names: str
+
+
+@dataclass(frozen=True)
+class Snapshot:
+    minute: int
+    clock: str
+    lost: list[int]  # service rows
+    on_reserve: list[int]
+    groups: list[StateGroup]
+    next_clock: str
+    next_names: str
+
+
+def build_snapshot(run: Run, minute: int) -> Snapshot:
+    down = run.losses.down_at(minute)
+    reserve_flags = simulation.flag_on_reserve(run, minute)
+    lost, on_reserve = (_sort_by_people(run, np.flatnonzero(flags).tolist()) for flags in (down, reserve_flags))
+    count_up = len(run.town.services) - len(lost) - len(on_reserve)
+    groups = [
+        StateGroup("stuck", _format_stopped(len(lost)), _format_names(run, lost)),
+        StateGroup("soon", _format_on_reserve(len(on_reserve)), _format_reserve_names(run, on_reserve, minute)),
+        StateGroup("published", _format_running(count_up), ""),
+    ]
+    return Snapshot(minute, formatting.format_clock(minute), lost, on_reserve, groups, *_find_next_break(run, minute))
+
+
+def _sort_by_people(run: Run, rows: Sequence[int]) -> list[int]:
+    """Vital services first, then by people served."""
+    services = run.town.services
+    return sorted((int(row) for row in rows), key=lambda row: (not services[row].is_vital, -services[row].people, row))
+
+
+def _format_stopped(count: int) -> str:
+    return ngettext("%(count)s stopped", "%(count)s stopped", count) % {"count": formatting.format_number(count)}
+
+
+def _format_on_reserve(count: int) -> str:
+    return ngettext("%(count)s on a reserve", "%(count)s on a reserve", count) % {
+        "count": formatting.format_number(count)
+    }
+
+
+def _format_running(count: int) -> str:
+    return ngettext("%(count)s running", "%(count)s running", count) % {"count": formatting.format_number(count)}
+
+
+def _format_names(run: Run, rows: Sequence[int]) -> str:
+    return _truncate_names([run.town.services[row].name for row in rows])
+
+
+def _truncate_names(names: list[str]) -> str:
+    if len(names) <= MAX_NAMES:
+        return ", ".join(names)
+    more = len(names) - MAX_NAMES + 1
+    message = ngettext("and %(count)s other", "and %(count)s others", more) % {"count": formatting.format_number(more)}
+    return f"{', '.join(names[: MAX_NAMES - 1])} {message}"
+
+
+def _format_reserve_names(run: Run, rows: Sequence[int], minute: int) -> str:
+    """Add the time left for those that will be lost."""
+    return _truncate_names(
+        [_format_time_left(run.town.services[row], _find_time_left(run, row, minute)) for row in rows]
+    )
+
+
+def _format_time_left(service: Service, minutes: int | None) -> str:
+    if minutes is None:
+        return service.name
+    return _("%(name)s (%(time)s left)") % {"name": service.name, "time": formatting.format_duration(minutes)}
+
+
+def _find_time_left(run: Run, row: int, minute: int) -> int | None:
+    """Return the minutes until the service is lost, or None if its reserve outlasts the shortage."""
+    for start, end in simulation.list_reserve_spans(run, row):
+        if start <= minute < end:
+            return end - minute if any(lost == end for lost, _ in simulation.list_loss_spans(run, row)) else None
+    return None
+
+
+def _find_next_break(run: Run, minute: int) -> tuple[str, str]:
+    """Return the time of the next loss and the names of the services lost then."""
+    later = run.losses.start[run.losses.start > minute]
+    if not len(later):
+        return "", ""
+    first = int(later.min())
+    rows = run.losses.service[run.losses.start == first]
+    return formatting.format_clock(first), _format_names(run, _sort_by_people(run, rows.tolist()))
+
+
+@dataclass(frozen=True)
+class MapMark:
+    number: int
+    x: float
+    y: float
+    state: str  # lost, standing
+    name: str
+    code: str
+
+    @property
+    def shape(self) -> str:
+        """A square if stopped, a diamond if on reserve, so that state does not rely on colour."""
+        if self.state == "lost":
+            return f"M{self.x - 11} {self.y - 11}h22v22h-22z"
+        return f"M{self.x} {self.y - 14}l14 14-14 14-14-14z"
+
+    @property
+    def y_text(self) -> float:
+        return self.y + 4.5
+
+
+@dataclass(frozen=True)
+class SnapshotMap:
+    width: int
+    height: int
+    borders: list[str]
+    marks: list[MapMark]
+    dots: str  # SVG path of the running services
+    towns: list[tuple[str, float, float]]
+    unplaced: list[tuple[str, str, str]]  # (code, name, state) of affected services without a point
+
+
+def build_snapshot_map(run: Run, snapshot: Snapshot) -> SnapshotMap | None:
+    """None if no service is located."""
+    services = run.town.services
+    placed = [row for row, service in enumerate(services) if service.lat is not None and service.lon is not None]
+    if not placed:
+        return None
+    box = _compute_bounding_box([(float(services[row].lat or 0), float(services[row].lon or 0)) for row in placed])
+    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
+    positions = dict(zip(placed, _project_services(view, run, placed), strict=True))
+    affected = [(row, "lost") for row in snapshot.lost] + [(row, "standing") for row in snapshot.on_reserve]
+    marks = [
+        MapMark(number, *positions[row], state, services[row].name, services[row].code)
+        for number, (row, state) in enumerate(
+            [item for item in affected if item[0] in positions][:MAX_NUMBERED_MARKS], start=1
+        )
+    ]
+    busy = {row for row, _state in affected}
+    communes = _list_communes(run.schedule.inventory.territory)
+    return SnapshotMap(
+        WIDTH,
+        HEIGHT,
+        [
+            path
+            for _one, path in territories_queries.build_outline_paths(
+                communes, box, WIDTH, HEIGHT, most=MAX_OUTLINE_SIZE
+            )
+        ],
+        _spread_marks(marks),
+        "".join(f"M{positions[row][0]} {positions[row][1]}h0" for row in placed[:MAX_DOTS] if row not in busy),
+        _place_commune_labels(view, communes),
+        [(services[row].code, services[row].name, state) for row, state in affected if row not in positions],
+    )
+
+
+def _compute_bounding_box(points: Sequence[tuple[float, float]]) -> tiles.Box:
+    lats, lons = [lat for lat, _lon in points], [lon for _lat, lon in points]
+    tall = max((max(lats) - min(lats)) * MARGIN, MIN_SPAN_DEGREES / 2)
+    wide = max((max(lons) - min(lons)) * MARGIN, MIN_SPAN_DEGREES / 2)
+    return tiles.Box(min(lats) - tall, min(lons) - wide, max(lats) + tall, max(lons) + wide)
+
+
+def _project_services(view: outlines.Viewport, run: Run, rows: Sequence[int]) -> list[tuple[float, float]]:
+    points = np.array([[run.town.services[row].lon, run.town.services[row].lat] for row in rows], float)
+    return [(round(float(x), 1), round(float(y), 1)) for x, y in view.project(points)]
+
+
+def _spread_marks(marks: list[MapMark]) -> list[MapMark]:
+    """Shift overlapping marks apart."""
+    map_marks: list[MapMark] = []
+    for map_mark in marks:
+        x, y = (
+            min(max(map_mark.x, MARK_RADIUS), WIDTH - MARK_RADIUS),
+            min(max(map_mark.y, MARK_RADIUS), HEIGHT - MARK_RADIUS),
+        )
+        while any(abs(x - other.x) < 2 * MARK_RADIUS and abs(y - other.y) < 2 * MARK_RADIUS for other in map_marks):
+            x, y = (
+                (x + 2 * MARK_RADIUS, y) if x + 3 * MARK_RADIUS < WIDTH else (float(MARK_RADIUS), y + 2 * MARK_RADIUS)
+            )
+        map_marks.append(
+            MapMark(map_mark.number, round(x, 1), round(y, 1), map_mark.state, map_mark.name, map_mark.code)
+        )
+    return map_marks
+
+
+def _list_communes(territory: Territory) -> list[Territory]:
+    if territory.level == Level.COMMUNE:
+        return [territory]
+    return list(territories_queries.list_communes(territory).order_by("-population", "code")[:MAX_BORDERS])
+
+
+def _place_commune_labels(view: outlines.Viewport, communes: Sequence[Territory]) -> list[tuple[str, float, float]]:
+    """Label the communes whose centre is in view, skipping overlaps."""
+    names: list[tuple[str, float, float]] = []
+    for territory in communes:
+        if territory.lat is None or territory.lon is None:
+            continue
+        x, y = (float(side) for side in view.project(np.array([[territory.lon, territory.lat]]))[0])
+        half = 4 * len(territory.name)
+        is_free = all(abs(y - b) > 22 or abs(x - a) > half + 4 * len(name) for name, a, b in names)
+        if half < x < WIDTH - half and 16 < y < HEIGHT - 8 and is_free:
+            names.append((territory.name, round(x, 1), round(y, 1)))
+    return names

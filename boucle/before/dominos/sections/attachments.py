@@ -1,0 +1,284 @@
+"""Attach a run to a plan section, and turn its risks and measures into notes, sections or plan measures."""
+
+from typing import Any
+from uuid import UUID, uuid5
+
+from django.conf import settings
+from django.contrib import messages
+from django.db import transaction
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.before.dominos.inventory import access
+from boucle.before.dominos.models import Attachment, Inventory, Measure, Schedule
+from boucle.before.dominos.queries import formatting
+from boucle.before.dominos.runs import losses
+from boucle.before.dominos.sections.panel import AttachedRun, SecondaryRisk, build_attached_run
+from boucle.before.plans import rules
+from boucle.before.plans.actions import invalidate_pages
+from boucle.before.plans.enums import Speaker
+from boucle.before.plans.models import Measure as PlanMeasure
+from boucle.before.plans.models import Note, Plan, Section
+from boucle.before.plans.notes import actions as notes_actions
+from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.plans.sections import tree
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.territories import queries as territories_queries
+
+NOTE_KEY_NAMESPACE = UUID("0198c7a2-5e0f-7c31-9d54-6a1b2f8e4d70")
+MAX_SECTIONS = 300
+ACTIVE_STATES = (State.PROPOSED, State.PUBLISHED)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def attach_to_section(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
+    """Attach a run to one of the plan sections that the user may edit."""
+    inventory, row, user = _load_schedule(request, slug, schedule)
+    sections = _list_writable_sections(inventory, user)
+    if request.method == "POST":
+        section = next((candidate for candidate in sections if str(candidate.pk) == request.POST.get("section")), None)
+        if section is None:
+            raise Http404
+        created: list[Attachment] = []
+        if form_actions.run_with_message(
+            request,
+            _("The section shows this run."),
+            lambda: created.append(attach_run(schedule=row, section=section, user=user)),
+        ):
+            return access.redirect_to("discuss", inventory, row.slug, created[0].pk)
+    attached = {attachment.section_id: attachment for attachment in row.attachments.all()}
+    context = {
+        "inventory": inventory,
+        "schedule": row,
+        "title": losses.format_run_title(row),
+        "sections": [(candidate, attached.get(candidate.pk)) for candidate in sections],
+    }
+    return render(request, "dominos/keep/join.html", context)
+
+
+def _load_schedule(request: HttpRequest, slug: str, schedule: str) -> tuple[Inventory, Schedule, User]:
+    """Needs only read access to the inventory: permission comes from the section."""
+    inventory = access.get_readable_inventory(request, slug, is_whole=False)
+    assert isinstance(request.user, User)
+    return inventory, access.get_schedule_or_404(inventory, schedule), request.user
+
+
+def _list_writable_sections(inventory: Inventory, user: User) -> list[Section]:
+    """Return the sections that the user may edit, in plans of this territory, its ancestors or descendants."""
+    places = {inventory.territory_id, *territories_queries.list_descendant_ids(inventory.territory)}
+    places |= set(territories_queries.list_ancestor_ids(inventory.territory_id))
+    sections = Section.objects.filter(plan__territory__in=places, contribution__state__in=ACTIVE_STATES)
+    sections = sections.select_related("plan__territory", "contribution").order_by("plan__name", "position", "pk")
+    is_managed: dict[int, bool] = {}
+    shown = []
+    for section in sections[:MAX_SECTIONS]:
+        if section.plan_id not in is_managed:
+            is_managed[section.plan_id] = rules.can_manage(section.plan, user)
+        if is_managed[section.plan_id] or rules.is_section_owner(section, user):
+            shown.append(section)
+    return shown
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def attachment_detail(request: HttpRequest, slug: str, schedule: str, pk: int) -> HttpResponseBase:
+    """Carry an attached run's secondary risks and measures into the plan, or detach it."""
+    inventory, row, user = _load_schedule(request, slug, schedule)
+    attachment = (
+        row.attachments.select_related("section__plan__territory", "section__contribution").filter(pk=pk).first()
+    )
+    if attachment is None:
+        raise Http404
+    rules.check_write(attachment.section, user)
+    if request.method == "POST":
+        if "detach" in request.POST:
+            _detach_run(attachment=attachment, user=user)
+            messages.success(request, _("The section no longer shows this run."))
+            return access.redirect_to("join", inventory, row.slug)
+        _handle_adoption(request, attachment, user)
+        return access.redirect_to("discuss", inventory, row.slug, pk)
+    attachment.schedule = row
+    return render(
+        request, "dominos/keep/discuss.html", {"inventory": inventory, **_build_attachment_context(attachment, user)}
+    )
+
+
+def _build_attachment_context(attachment: Attachment, user: User) -> dict[str, Any]:
+    section, run = attachment.section, build_attached_run(attachment)
+    return {
+        "attachment": attachment,
+        "section": section,
+        "run": run,
+        "taken": set(section.measures.values_list("title", flat=True)),
+        "told": _list_risk_notes(attachment, run),
+        "below": set(section.children.values_list("contribution__title", flat=True)),
+        "keeps_plan": rules.can_manage(section.plan, user),
+    }
+
+
+def _list_risk_notes(attachment: Attachment, run: AttachedRun) -> list[tuple[Any, list[Any], list[Any]]]:
+    """Return (risk, its existing notes, sections without such a note) for each risk."""
+    public_sections = _list_readable_sections(attachment.section.plan)
+    keys = {
+        _build_note_key(attachment, section, risk.name): (risk.name, section.pk)
+        for risk in run.risks
+        for section, _label in public_sections
+    }
+    notes = _find_notes({key: name for key, (name, _pk) in keys.items()})
+    risk_notes = []
+    for risk in run.risks:
+        existing = notes.get(risk.name, [])
+        noted_section_ids = {note.section_id for note in existing}
+        risk_notes.append(
+            (
+                risk,
+                existing,
+                [(section, label) for section, label in public_sections if section.pk not in noted_section_ids],
+            )
+        )
+    return risk_notes
+
+
+def _list_readable_sections(plan: Plan) -> list[tuple[Section, str]]:
+    """Return the public sections with their numbers, in plan order."""
+    return [(node.section, node.label) for node in tree.build_tree(plan, is_staff=False).nodes]
+
+
+def _find_notes(keys: dict[object, str]) -> dict[str, list[Note]]:
+    """Group the notes with these form keys by risk; one query."""
+    notes = Note.objects.filter(contribution__form_key__in=list(keys))
+    found: dict[str, list[Note]] = {}
+    for note in notes.select_related("contribution", "section__contribution").order_by("contribution"):
+        found.setdefault(keys[note.contribution.form_key], []).append(note)
+    return found
+
+
+def _handle_adoption(request: HttpRequest, attachment: Attachment, user: User) -> None:
+    measure = attachment.schedule.inventory.measures.filter(pk=_parse_id(request.POST.get("measure", ""))).first()
+    risk = request.POST.get("risk", "")
+    try:
+        if "note" in request.POST:
+            _add_risk_note(request, attachment, user, request.POST["note"])
+        elif measure is not None:
+            role = request.POST.get("role", "").strip() or _("crisis coordination")
+            _copy_measure_to_plan(section=attachment.section, measure=measure, user=user, role=role)
+            messages.success(request, _("It is a measure of the section."))
+        elif risk in {secondary_risk.name for secondary_risk in build_attached_run(attachment).risks}:
+            _create_risk_section(section=attachment.section, user=user, risk=risk)
+            messages.success(request, _("It is a section in draft, below this one."))
+    except NotAllowedError as error:
+        messages.error(request, str(error))
+
+
+def _add_risk_note(request: HttpRequest, attachment: Attachment, user: User, name: str) -> None:
+    run = build_attached_run(attachment)
+    risk = next((secondary_risk for secondary_risk in run.risks if secondary_risk.name == name), None)
+    offered = {str(candidate.pk): candidate for candidate, _label in _list_readable_sections(attachment.section.plan)}
+    section = offered.get(request.POST.get("section", ""))
+    if risk is None or section is None:
+        raise NotAllowedError(_("Choose the section that the note is for."))
+    note_text = _format_risk_note(attachment, run, risk)
+    created = _create_risk_note(attachment=attachment, section=section, user=user, risk=name, text=note_text)
+    is_public = created.state == State.PUBLISHED
+    messages.success(
+        request,
+        _("It is a note on the section, and waits for its answer.")
+        if is_public
+        else _("It is a note on the section: a referent reads it first."),
+    )
+
+
+def _format_risk_note(attachment: Attachment, run: AttachedRun, risk: SecondaryRisk) -> str:
+    schedule = attachment.schedule
+    path = reverse("dominos:run", args=[schedule.inventory.slug, schedule.slug])
+    template = _(
+        "A secondary risk, computed by the dominoes: %(name)s (%(kind)s) is lost at %(when)s. %(title)s: %(address)s"
+    )
+    values = {"name": risk.name, "kind": risk.kind, "when": risk.when, "title": run.title}
+    return template % {**values, "address": settings.ORIGIN.rstrip("/") + path}
+
+
+def _parse_id(text: str) -> int:
+    return int(text) if text.isascii() and text.isdigit() and len(text) < 10 else 0
+
+
+@transaction.atomic
+def attach_run(*, schedule: Schedule, section: Section, user: User) -> Attachment:
+    """Idempotent. Raises NotAllowedError if the inventory is unpublished, since the section is public."""
+    rules.check_write(section, user)
+    if not schedule.inventory.is_open:
+        raise NotAllowedError(_("Open the inventory to the public first: the section shows its figures to everybody."))
+    created, _new = Attachment.objects.get_or_create(
+        schedule=schedule, section=section, defaults={"attached_at": clock.now()}
+    )
+    invalidate_pages(section.plan)
+    return created
+
+
+@transaction.atomic
+def _detach_run(*, attachment: Attachment, user: User) -> None:
+    rules.check_write(attachment.section, user)
+    section = attachment.section
+    attachment.delete()
+    invalidate_pages(section.plan)
+
+
+@transaction.atomic
+def _copy_measure_to_plan(*, section: Section, measure: Measure, user: User, role: str) -> PlanMeasure:
+    """Returns the section's existing measure of that title, if any."""
+    rules.check_write(section, user)
+    existing = section.measures.filter(title=measure.name[:160]).first()
+    if existing is not None:
+        return existing
+    return sections_actions.add_measure(
+        section=section, user=user, title=measure.name, role=role, moment=formatting.format_availability(measure)[:60]
+    )
+
+
+@transaction.atomic
+def _create_risk_note(*, attachment: Attachment, section: Section, user: User, risk: str, text: str) -> Contribution:
+    """Add a secondary risk as a note on a section; idempotent.
+
+    It is published at once if the user manages the plan, else moderated. Raises NotAllowedError if the section is not
+    public or belongs to another plan.
+    """
+    rules.check_write(attachment.section, user)
+    if section.plan_id != attachment.section.plan_id:
+        raise NotAllowedError(_("This section is of another plan."))
+    by = lifecycle_rules.Principal(user=user)
+    created = notes_actions.submit_note(
+        section=section, text=text, speaker=Speaker.SERVICE, by=by, form_key=_build_note_key(attachment, section, risk)
+    )
+    if created.is_new and rules.can_manage(section.plan, user):
+        return lifecycle_actions.publish(contribution=created.contribution, by=by)
+    return created.contribution
+
+
+def _build_note_key(attachment: Attachment, section: Section, risk: str) -> UUID:
+    """Deterministic form key: one note per run, section and risk."""
+    return uuid5(
+        NOTE_KEY_NAMESPACE, f"{attachment.schedule.inventory.slug}/{attachment.schedule.slug}/{section.pk}/{risk}"
+    )
+
+
+@transaction.atomic
+def _create_risk_section(*, section: Section, user: User, risk: str) -> Section:
+    """Add a secondary risk as a draft subsection, for the plan's staff to write."""
+    rules.check_manage(section.plan, user)
+    existing = section.children.filter(contribution__title=risk[:120]).first()
+    if existing is not None:
+        return existing
+    return sections_actions.add_section(
+        plan=section.plan, user=user, title=risk[:120], parent=section, hazard=section.hazard
+    )

@@ -1,0 +1,281 @@
+"""Edit injects, activate a scenario, end the activation and save its debrief."""
+
+from collections.abc import Collection
+from datetime import date, datetime, timedelta
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from boucle.before.plans import actions, rules
+from boucle.before.plans.activation import rules as activation_rules
+from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans.activation.actions.alerts import alert_people
+from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.models import Activation, Debrief, Inject, Measure, Recipient, Scenario
+from boucle.commons.moderation.actions import situation as moderation_situation
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.models import ContactReading
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks import queries as tasks_queries
+from boucle.foundation.tasks.enums import OPEN_STATUSES
+
+INJECT_FIELD_LENGTHS = {"title": 160, "role": 60, "expected": 500}
+MAX_TEXT_LENGTH = 2000
+ALLOWED_NATURES = (Nature.EXERCISE, Nature.REAL, Nature.PLANNED)
+MILESTONE_NATURES = (Nature.EXERCISE, Nature.REAL)  # a real activation counts as an exercise in every regime
+MAX_START_OFFSET = timedelta(days=365)  # between now and the start
+DEBRIEF_TEXT_FIELDS = ("expected", "happened", "why", "next")
+
+
+@transaction.atomic
+def add_inject(*, scenario: Scenario, user: User, form_key: UUID | None = None, **fields: Any) -> Inject:
+    """`fields`: minutes (from the start), title, text (Markdown), role, expected. Idempotent on `form_key`."""
+    rules.check_manage(scenario.plan, user)
+    lock_scenario(scenario)
+    result = Inject.objects.filter(form_key=form_key).first() if form_key else None
+    return result or _save_inject(Inject(scenario=scenario, form_key=form_key), fields)
+
+
+@transaction.atomic
+def update_inject(*, inject: Inject, user: User, **fields: Any) -> Inject:
+    """An inject already played is retired and replaced, so that past exercises keep its text."""
+    rules.check_manage(inject.scenario.plan, user)
+    lock_scenario(inject.scenario)
+    reloaded = Inject.objects.select_related("scenario__plan").get(pk=inject.pk)
+    if not reloaded.played.exists():
+        return _save_inject(reloaded, fields)
+    _retire_inject(reloaded)
+    current = {name: getattr(reloaded, name) for name in ("minutes", "title", "text", "role", "expected")}
+    return _save_inject(Inject(scenario=reloaded.scenario), current | fields)
+
+
+@transaction.atomic
+def remove_inject(*, inject: Inject, user: User) -> None:
+    """Delete an inject, or retire it if it has been played."""
+    rules.check_manage(inject.scenario.plan, user)
+    lock_scenario(inject.scenario)
+    reloaded = Inject.objects.filter(pk=inject.pk).first()
+    if reloaded is None:
+        return
+    if reloaded.played.exists():
+        _retire_inject(reloaded)
+    else:
+        reloaded.delete()
+
+
+def lock_scenario(scenario: Scenario) -> Scenario:
+    return Scenario.objects.select_for_update(of=("self",)).get(pk=scenario.pk)
+
+
+def _retire_inject(inject: Inject) -> None:
+    inject.is_retired = True
+    inject.save(update_fields=["is_retired"])
+
+
+def _save_inject(inject: Inject, fields: dict[str, Any]) -> Inject:
+    for name, value in fields.items():
+        setattr(inject, name, value)
+    for name, max_length in INJECT_FIELD_LENGTHS.items():
+        setattr(inject, name, text.clean_line(getattr(inject, name))[:max_length])
+    inject.text = text.clean(inject.text)[:MAX_TEXT_LENGTH]
+    if not inject.title:
+        raise NotAllowedError(_("Say in a few words what happens."))
+    inject.save()
+    return inject
+
+
+def lock_activation(activation: Activation) -> Activation:
+    activations = Activation.objects.select_related("situation", "scenario__plan__territory")
+    return activations.select_for_update(of=("self",)).get(pk=activation.pk)
+
+
+@transaction.atomic
+def activate_scenario(
+    *,
+    scenario: Scenario,
+    user: User,
+    nature: Nature,
+    name: str,
+    end_review_on: date,
+    starts_at: datetime | None = None,
+    form_key: UUID | None = None,
+    plays_alone: bool = False,
+) -> Activation:
+    """Atomically open the situation, create a task per measure, record section revisions and send the alerts.
+
+    Tasks are due relative to `starts_at` (default: now). With `plays_alone`, an exercise's injects play automatically.
+    Idempotent on `form_key`.
+
+    Raises ForbiddenError for non-managers, NotAllowedError without measures or with an invalid nature or start, and
+    ValidationError for the situation's fields.
+    """
+    plan = scenario.plan
+    rules.check_manage(plan, user)
+    Scenario.objects.select_for_update(of=("self",)).get(pk=scenario.pk)  # serialises a double submission
+    result = scenarios.find_activation_by_key(form_key)
+    if result is not None:
+        return result
+    start = starts_at or clock.now()
+    _validate_activation(nature, start)
+    measures = _require_measures(scenario)
+    situation = moderation_situation.activate(
+        territory=plan.territory,
+        by=user,
+        template=scenario.template,
+        form_key=form_key,
+        name=name,
+        nature=nature,
+        end_review_on=end_review_on,
+    )
+    drafts = [_build_task_draft(measure, start) for measure in measures]
+    created_tasks = tasks_actions.create_tasks(territory=plan.territory, drafts=drafts, by=user, situation=situation)
+    result = _create_activation(scenario, situation, start, user, plays_alone=plays_alone)
+    alert_people(activation=result, measure_tasks=list(zip(measures, created_tasks, strict=True)), by=user)
+    return result
+
+
+def _require_measures(scenario: Scenario) -> list[Measure]:
+    measures = list(scenarios.list_active_measures(scenario))
+    if not measures:
+        raise NotAllowedError(_("This scenario holds no measure: choose what is to be done first."))
+    return measures
+
+
+def _create_activation(
+    scenario: Scenario, situation: Situation, start: datetime, user: User, *, plays_alone: bool
+) -> Activation:
+    return Activation.objects.create(
+        scenario=scenario,
+        situation=situation,
+        revisions=scenarios.get_section_revisions(scenario.plan),
+        started_at=start,
+        started_by=user,
+        plays_alone=plays_alone and situation.nature == Nature.EXERCISE,
+    )
+
+
+def _validate_activation(nature: Nature, start: datetime) -> None:
+    if nature not in ALLOWED_NATURES:
+        raise NotAllowedError(_("Say whether it is an exercise, real or planned."))
+    if abs(start - clock.now()) > MAX_START_OFFSET:
+        raise NotAllowedError(_("The start is more than a year away: check its year."))
+
+
+def _build_task_draft(measure: Measure, start: datetime) -> tasks_actions.TaskDraft:
+    due = start + timedelta(minutes=measure.minutes) if measure.minutes is not None else None
+    return tasks_actions.TaskDraft(
+        title=measure.title,
+        detail=measure.detail,
+        role=measure.role,
+        due_at=due,
+        origin=measure.section.contribution,
+    )
+
+
+def read_recipients(*, activation: Activation, reader: User) -> list[Recipient]:
+    """For crisis staff. Access to contact details is logged once an hour, since the board refreshes constantly."""
+    recipients = list(activation.recipients.select_related("user", "contact", "email", "reached_by"))
+    contacts = [each.contact for each in recipients if each.contact]
+    recent = ContactReading.objects.filter(reader=reader, contact__in=contacts, at__gt=clock.now() - timedelta(hours=1))
+    logged = set(recent.values_list("contact", flat=True))
+    lifecycle_actions.log_contact_access(contacts=[each for each in contacts if each.pk not in logged], reader=reader)
+    return recipients
+
+
+def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
+    """Record that somebody was reached by phone, or undo it. The first caller stays on record."""
+    rules.check_staff(recipient.activation.scenario.plan, user)
+    Recipient.objects.filter(pk=recipient.pk, reached_at__isnull=is_reached).update(
+        reached_at=clock.now() if is_reached else None, reached_by=user if is_reached else None
+    )
+
+
+@transaction.atomic
+def end_activation(
+    *, activation: Activation, user: User, dropped: Collection[int] = (), reason: str = ""
+) -> Activation:
+    """End an activation, dropping the open tasks whose ids are in `dropped`; the others stay open.
+
+    An exercise or real activation adds a milestone to the plan. No-op if already ended. Raises NotAllowedError if tasks
+    are dropped without a reason.
+    """
+    activation_rules.check_run(activation, user)
+    locked = lock_activation(activation)
+    if locked.ended_at is not None:
+        return locked
+    for task in tasks_queries.list_situation_tasks(locked.situation).filter(
+        standing__in=OPEN_STATUSES, pk__in=list(dropped)
+    ):
+        tasks_actions.drop_task(task=task, by=user, reason=reason)
+    # If cancelled before its start, it ends at its start time.
+    locked.ended_at, locked.ended_by = max(clock.now(), locked.started_at), user
+    locked.save(update_fields=["ended_at", "ended_by"])
+    if locked.situation.nature in MILESTONE_NATURES and locked.started_at <= clock.now():
+        day = timezone.localdate(locked.started_at)
+        actions.add_milestone(
+            plan=locked.scenario.plan, user=user, type=MilestoneType.EXERCISED, on=day, note=locked.situation.name
+        )
+    return locked
+
+
+@transaction.atomic
+def save_debrief(*, activation: Activation, user: User, seen: str | None = None, **fields: Any) -> Debrief:
+    """`fields`: format, held_on, people (a count), expected, happened, why, next (Markdown).
+
+    `seen` is the version that the form showed (see `get_debrief_version`). Raises ForbiddenError for non-managers;
+    NotAllowedError before the end, for an invalid date, without the first two texts, or after a concurrent edit.
+    """
+    activation_rules.check_run(activation, user)
+    locked = lock_activation(activation)
+    activation_rules.check_ended(locked)
+    debrief = Debrief.objects.filter(activation=locked).first() or Debrief(activation=locked)
+    before = {name: getattr(debrief, name) for name in fields}
+    for name, value in fields.items():
+        setattr(debrief, name, text.clean(value) if name in DEBRIEF_TEXT_FIELDS else value)
+    if debrief.pk and all(getattr(debrief, name) == value for name, value in before.items()):
+        return debrief  # a resubmitted form
+    if seen is not None and seen != get_debrief_version(Debrief.objects.filter(activation=locked).first()):
+        raise NotAllowedError(
+            _("Somebody wrote this debrief since you opened this page. Read it again; what you wrote is still below.")
+        )
+    _validate_debrief(locked, debrief)
+    debrief.written_at, debrief.written_by = clock.now(), user
+    debrief.save()
+    actions.invalidate_pages(locked.scenario.plan)
+    return debrief
+
+
+def get_debrief_version(debrief: Debrief | None) -> str:
+    """Optimistic locking token; it changes on every save."""
+    return debrief.written_at.isoformat() if debrief else ""
+
+
+def _validate_debrief(activation: Activation, debrief: Debrief) -> None:
+    if not debrief.expected or not debrief.happened:
+        raise NotAllowedError(_("Say what was expected, and what happened."))
+    if not _get_start_date(activation) <= debrief.held_on <= clock.today():
+        raise NotAllowedError(_("The debrief was held between the day it began and today: check its date."))
+
+
+def _get_start_date(activation: Activation) -> date:
+    return timezone.localdate(activation.started_at)
+
+
+@transaction.atomic
+def set_debrief_public(*, activation: Activation, user: User, is_open: bool) -> Debrief:
+    activation_rules.check_run(activation, user)
+    debrief = Debrief.objects.select_for_update(of=("self",)).filter(activation=activation).first()
+    if debrief is None:
+        raise NotAllowedError(_("Write the debrief first."))
+    debrief.is_open = is_open
+    debrief.save(update_fields=["is_open"])
+    actions.invalidate_pages(activation.scenario.plan)
+    return debrief

@@ -1,0 +1,85 @@
+"""Play injects, manually or automatically at their scheduled minute."""
+
+from datetime import timedelta
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.activation import rules
+from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans.activation.actions.activations import lock_activation
+from boucle.before.plans.models import Activation, Inject, Played
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.enums import Nature
+
+MAX_OBSERVATION_LENGTH = 1000
+
+
+@transaction.atomic
+def play_inject(*, activation: Activation, inject: Inject, user: User, seen: str = "") -> Played:
+    """Reveal an inject to the players and send it to the crisis room. Idempotent.
+
+    Raises outside an exercise, after it has ended, or for an inject of another scenario.
+    """
+    rules.check_run(activation, user)
+    locked = lock_activation(activation)
+    rules.check_playable(locked)
+    if inject.scenario_id != locked.scenario_id or inject.is_retired:
+        raise NotAllowedError(_("This inject is not of this scenario any more."))
+    return _deliver_inject(locked, inject, user, seen)
+
+
+def _deliver_inject(activation: Activation, inject: Inject, by: User | None, seen: str = "") -> Played:
+    """Record and broadcast an inject, once. The caller must hold the lock on the activation."""
+    defaults = {"at": clock.now(), "by": by, "seen": text.clean_line(seen)[:MAX_OBSERVATION_LENGTH]}
+    played, is_new = Played.objects.get_or_create(activation=activation, inject=inject, defaults=defaults)
+    if is_new:
+        key = f"inject:{played.pk}"
+        registry.broadcast_news(
+            registry.ExerciseNews(activation.situation, key, inject.title, inject.text, inject.role)
+        )
+    return played
+
+
+@transaction.atomic
+def save_observation(*, played: Played, user: User, seen: str) -> Played:
+    """Record how the players reacted to an inject, for the debrief."""
+    rules.check_run(played.activation, user)
+    played.seen = text.clean_line(seen)[:MAX_OBSERVATION_LENGTH]
+    played.save(update_fields=["seen"])
+    return played
+
+
+@transaction.atomic
+def set_autoplay(*, activation: Activation, user: User, alone: bool) -> Activation:
+    """Switch automatic playing of injects on or off."""
+    rules.check_run(activation, user)
+    locked = lock_activation(activation)
+    rules.check_playable(locked)
+    locked.plays_alone = alone
+    locked.save(update_fields=["plays_alone"])
+    return locked
+
+
+def play_due_injects() -> int:
+    """Play the due injects of all autoplay exercises and return how many were played."""
+    running = Activation.objects.filter(
+        plays_alone=True, ended_at=None, situation__closed_at=None, situation__nature=Nature.EXERCISE
+    )
+    return sum(_play_activation_injects(activation) for activation in running)
+
+
+@transaction.atomic
+def _play_activation_injects(activation: Activation) -> int:
+    locked = lock_activation(activation)
+    if locked.ended_at is not None:  # ended before the lock was taken
+        return 0
+    minutes = (clock.now() - locked.started_at) / timedelta(minutes=1)
+    due = scenarios.list_injects(locked.scenario).filter(minutes__lte=minutes)
+    waiting = list(due.exclude(played__activation=locked))
+    for inject in waiting:
+        _deliver_inject(locked, inject, None)
+    return len(waiting)

@@ -1,0 +1,94 @@
+"""Charts of an activation's tasks by role: done, under way, late and remaining."""
+
+from collections.abc import Sequence
+
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from boucle.before.plans.activation.board import ActivationStats, Board
+from boucle.foundation.figures.engine.figure import Figure, Table
+from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
+from boucle.foundation.tasks.engine import TaskCounts
+
+STYLES = ("f-loop", "f-blue", "f-clay", "f-line")
+Roles = Sequence[tuple[str, TaskCounts]]
+
+
+def build_progress_chart(board: Board) -> Figure:
+    tally = board.tally
+    headline = _("%(done)s done, %(open)s still to do") % {"done": tally.done, "open": tally.open}
+    reading = _("One bar for each role; late is what is still open past its hour.")
+    return _build_role_chart("progress", headline, reading, board.by_role)
+
+
+def build_outcome_chart(activation_figures: ActivationStats) -> Figure:
+    tally = activation_figures.tally
+    headline = _("%(done)s done out of %(total)s") % {"done": tally.done, "total": tally.total - tally.dropped}
+    headline += _(", %(dropped)s dropped") % {"dropped": tally.dropped} if tally.dropped else ""
+    headline += _(", %(late)s of them late") % {"late": tally.late_done} if tally.late_done else ""
+    return _build_role_chart(
+        "outcome", headline, _("One bar for each role, counted when it ended."), activation_figures.by_role
+    )
+
+
+def _build_role_chart(key: str, headline: str, reading: str, roles: Roles) -> Figure:
+    names = (
+        pgettext("tasks", "done"),
+        pgettext("tasks", "under way"),
+        pgettext("tasks", "late"),
+        pgettext("tasks", "to do"),
+    )
+    return Figure(
+        key=key,
+        headline=headline,
+        reading=reading,
+        title=_("Tasks by role"),
+        description=". ".join(f"{_format_role(role)}: {_format_tally(tally)}" for role, tally in roles) + ".",
+        picture=StackedBarChart(
+            [Stack(_format_role(role), _compute_shares(tally), _format_tally(tally)) for role, tally in roles],
+            names,
+            STYLES,
+        ),
+        table=Table(
+            caption=_("How many tasks, by role"),
+            head=_get_column_labels(),
+            rows=[_build_role_row(role, tally) for role, tally in roles],
+        ),
+    )
+
+
+def _get_column_labels() -> list[str]:
+    return [
+        _("Role"),
+        pgettext("tasks", "On time"),
+        pgettext("tasks", "Done"),
+        pgettext("tasks", "Under way"),
+        pgettext("tasks", "Late"),
+        pgettext("tasks", "Open"),
+        pgettext("tasks", "Dropped"),
+    ]
+
+
+def _format_role(role: str) -> str:
+    return role or _("people by name")
+
+
+def _format_tally(tally: TaskCounts) -> str:
+    text = _("%(done)s of %(total)s") % {"done": tally.done, "total": tally.total - tally.dropped}
+    text += _(", %(dropped)s dropped") % {"dropped": tally.dropped} if tally.dropped else ""
+    return text + (_(", %(late)s late") % {"late": tally.late_open} if tally.late_open else "")
+
+
+def _compute_shares(tally: TaskCounts) -> list[float]:
+    """Return the done, under way, late and remaining shares of the tasks that were not dropped."""
+    total = tally.total - tally.dropped
+    if not total:
+        return [0.0, 0.0, 0.0, 0.0]
+    late = min(tally.late_open, tally.open)
+    under_way = min(tally.under_way, tally.open - late)
+    return [part / total for part in (tally.done, under_way, late, tally.open - late - under_way)]
+
+
+def _build_role_row(role: str, tally: TaskCounts) -> list[str | float]:
+    counts = (tally.on_time, tally.done, tally.under_way, tally.late_open, tally.open, tally.dropped)
+    return [_format_role(role), *counts]

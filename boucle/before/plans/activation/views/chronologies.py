@@ -1,0 +1,171 @@
+"""Import the chronology of a past crisis as an exercise's injects."""
+
+from typing import Any, BinaryIO
+
+from django import forms
+from django.contrib import messages
+from django.db import transaction
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext
+from django.views.decorators.http import require_http_methods
+
+from boucle.before.plans import rules, views
+from boucle.before.plans.activation import engine
+from boucle.before.plans.activation.actions import activations as activation_activations
+from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans.activation.forms import MAX_EXERCISE_MINUTES
+from boucle.before.plans.activation.views import activations
+from boucle.before.plans.models import Inject, Scenario
+from boucle.foundation import files
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import text as core_text
+from boucle.foundation.files.cells import dates
+from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+
+HEADER_ALIASES = {
+    "day": ("date", "jour", "day"),
+    "hour": ("heure", "hour", "time", "moment", "horaire"),
+    "what": ("fait", "evenement", "quoi", "description", "event", "fact", "what", "texte", "message"),
+    "where": ("lieu", "ou", "commune", "where", "place"),
+    "source": ("source", "selon", "origine", "lien", "url"),
+}
+DEFAULT_MINUTES = 120
+MAX_UPLOAD_BYTES = 5_000_000
+MAX_INJECTS = 300
+
+
+class ChronologyForm(forms.Form):
+    file = forms.FileField(
+        label=gettext_lazy("The file"),
+        help_text=gettext_lazy("A line for each event: its day, its hour, what happened; where, and who says so."),
+        widget=forms.FileInput(attrs={"accept": ".xlsx,.xls,.ods,.csv,.tsv,.txt"}),
+        error_messages={"required": gettext_lazy("Choose a file.")},
+    )
+    minutes = forms.IntegerField(
+        label=gettext_lazy("Played in how many minutes"),
+        min_value=10,
+        max_value=MAX_EXERCISE_MINUTES,
+        initial=DEFAULT_MINUTES,
+    )
+    begins_at = forms.DateTimeField(
+        label=gettext_lazy("From"),
+        help_text=gettext_lazy("Empty: the two days in which most happened."),
+        required=False,
+        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M"),
+    )
+    ends_at = forms.DateTimeField(
+        label=gettext_lazy("Until"),
+        required=False,
+        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M"),
+    )
+
+    def clean_file(self) -> Any:
+        file = self.cleaned_data["file"]
+        if file.size > MAX_UPLOAD_BYTES:
+            message = _("The file weighs more than %(most)s MB: cut it in several.")
+            raise forms.ValidationError(message % {"most": MAX_UPLOAD_BYTES // 1_000_000})
+        return file
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def upload_chronology(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Import a file of events as injects, compressed to the exercise's length."""
+    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    scenario, user = activations.get_scenario_or_404(plan, number), current_user.get_member(request)
+    form = ChronologyForm(form_actions.get_post_data(request), request.FILES or None)
+    counts: list[int] = []
+    if form_actions.run_form_action(form, lambda: counts.append(_import_chronology(scenario, user, form.cleaned_data))):
+        message = ngettext("%(number)d inject was added.", "%(number)d injects were added.", counts[0])
+        messages.success(request, message % {"number": counts[0]})
+        return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")
+    context = {"plan": plan, "scenario": scenario, "form": form}
+    return activations.render_activation_page(request, "chronology", context, status=form_actions.get_form_status(form))
+
+
+def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any]) -> int:
+    events = parse_events(cleaned["file"], cleaned["file"].name)
+    if not any(event.at for event in events):
+        raise NotAllowedError(_("No line has a day that can be read: write it as 14/07/2021."))
+    start, end = engine.find_busiest_window(events)
+    if cleaned["begins_at"]:
+        start = cleaned["begins_at"].replace(tzinfo=None)
+        end = max(event.at for event in events if event.at)
+    if cleaned["ends_at"]:
+        end = cleaned["ends_at"].replace(tzinfo=None)
+    return create_injects(
+        scenario=scenario, user=user, timed=engine.rescale_times(events, start, end, cleaned["minutes"])
+    )
+
+
+def parse_events(file: BinaryIO, name: str) -> list[engine.Event]:
+    """Raises NotAllowedError if the file is not a table or lacks a date or event column."""
+    names = {alias: field for field, aliases in HEADER_ALIASES.items() for alias in aliases}
+    try:
+        table = files.read_table(file, name=name, known=list(names))
+        rows = list(table.rows)
+    except files.UnreadableFileError as error:
+        raise NotAllowedError(_(error.message) % error.values) from error
+    fields = {
+        names[normalize_header(column)]: column
+        for column in reversed(table.columns)
+        if normalize_header(column) in names
+    }
+    if not {"day", "what"} <= set(fields):
+        raise NotAllowedError(_("Two columns are needed: “date” and “event”. Name them so, then bring the file again."))
+    order = dates.detect_date_order(row.cells.get(fields["day"], "") for row in rows)
+    lines = []
+    for row in rows:
+        cells = {field: core_text.clean_line(row.cells.get(column, "")) for field, column in fields.items()}
+        if not cells["what"]:
+            continue
+        day = dates.parse_date(cells["day"], order).value if cells["day"] else None
+        hour = core_text.fold(cells.get("hour", ""))
+        lines.append((row.line, day, hour, cells["what"], _format_origin(cells)))
+    return engine.build_events(lines)
+
+
+def _format_origin(cells: dict[str, str]) -> str:
+    """Return the place, time and source shown below an event: sources may disagree."""
+    when = " ".join(filter(None, (cells["day"], cells.get("hour", ""))))
+    description = ", ".join(filter(None, (cells.get("where", ""), when)))
+    source = cells.get("source", "")
+    return "\n\n".join(
+        filter(None, (description, _("According to: %(source)s") % {"source": source} if source else ""))
+    )
+
+
+@transaction.atomic
+def create_injects(*, scenario: Scenario, user: User, timed: list[tuple[int, engine.Event]]) -> int:
+    """Skip injects that exist with the same minute and title; return how many were created."""
+    rules.check_manage(scenario.plan, user)
+    if not timed:
+        raise NotAllowedError(_("Nothing happened between these two moments: choose others."))
+    if len(timed) > MAX_INJECTS:
+        raise NotAllowedError(_("More than %(most)d events: choose a shorter part.") % {"most": MAX_INJECTS})
+    activation_activations.lock_scenario(scenario)
+    existing = set(scenarios.list_injects(scenario).values_list("minutes", "title"))
+    new = []
+    for minute, event in timed:
+        title, rest = _split_title(event.title)
+        if (minute, title) not in existing:
+            text = "\n\n".join(filter(None, (rest, event.text)))
+            new.append(Inject(scenario=scenario, minutes=minute, title=title, text=text[:2000]))
+    Inject.objects.bulk_create(new)
+    return len(new)
+
+
+def _split_title(description: str) -> tuple[str, str]:
+    """Return (title, text); a long event is truncated in the title and repeated whole in the text."""
+    max_length = activation_activations.INJECT_FIELD_LENGTHS["title"]
+    return (
+        (description, "")
+        if len(description) <= max_length
+        else (f"{description[: max_length - 1].rstrip()}…", description)
+    )

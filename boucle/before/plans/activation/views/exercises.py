@@ -1,0 +1,189 @@
+"""Views to schedule an exercise, build one from open lessons, or cancel one."""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import uuid4
+
+from django import forms
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.before.plans import views
+from boucle.before.plans.activation.actions import exercises
+from boucle.before.plans.activation.actions.exercises import MAX_LESSONS
+from boucle.before.plans.activation.views import activations
+from boucle.before.plans.law import deadlines
+from boucle.before.plans.models import Exercise, Plan, Scenario
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import clock
+from boucle.foundation.core.fields import LineField
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.registry import PastLesson
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+
+MAX_TITLE_LENGTH = 110  # leaves room for a numeric suffix
+
+
+class ExerciseForm(forms.Form):
+    title = LineField(
+        label=gettext_lazy("Title of the exercise"),
+        help_text=gettext_lazy("What is tried, with whom: “A cold evening, with the care home”."),
+        max_length=120,
+        error_messages={"required": gettext_lazy("Give the exercise a title.")},
+    )
+    on = forms.DateField(label=gettext_lazy("Day"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"))
+    scenario = forms.ModelChoiceField(
+        label=gettext_lazy("Scenario that it plays"),
+        queryset=Scenario.objects.none(),
+        required=False,
+        empty_label=gettext_lazy("Not chosen yet"),
+    )
+    is_open = forms.BooleanField(
+        label=gettext_lazy("Everybody may know the day"),
+        help_text=gettext_lazy("Unticked, only the crisis staff sees it: an exercise that comes as a surprise."),
+        required=False,
+    )
+    form_key = forms.UUIDField(required=False, widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, plan: Plan, **options: Any) -> None:
+        super().__init__(*args, **{"initial": {"form_key": uuid4()}, **options})
+        self.fields["on"].widget.attrs["min"] = clock.today().isoformat()
+        field = self.fields["scenario"]
+        assert isinstance(field, forms.ModelChoiceField)
+        field.queryset = plan.scenarios.order_by("name", "id")
+
+
+class LessonExerciseForm(ExerciseForm):
+    lessons = forms.MultipleChoiceField(
+        label=gettext_lazy("Lessons that it plays"),
+        widget=forms.CheckboxSelectMultiple,
+        error_messages={"required": gettext_lazy("Choose at least one lesson that is still open.")},
+    )
+
+    def __init__(self, *args: Any, plan: Plan, offered: Sequence[PastLesson], **options: Any) -> None:
+        super().__init__(*args, plan=plan, **options)
+        del self.fields["scenario"]
+        self.offered = {str(past_lesson.contribution): past_lesson for past_lesson in offered}
+        field = self.fields["lessons"]
+        assert isinstance(field, forms.MultipleChoiceField)
+        field.choices = [(key, _format_lesson_label(past_lesson)) for key, past_lesson in self.offered.items()]
+
+    def get_exercise_fields(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        return {**data, "lessons": [self.offered[key] for key in data["lessons"]]}
+
+
+def _format_lesson_label(past_lesson: PastLesson) -> str:
+    return f"{past_lesson.title} ({past_lesson.event})" if past_lesson.event else past_lesson.title
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def create_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Schedule an exercise, with the legal deadlines shown next to the form."""
+    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    scenario_id = request.GET.get("scenario", "")
+    initial = {"scenario": scenario_id} if scenario_id.isdecimal() else {}
+    form = ExerciseForm(form_actions.get_post_data(request), plan=plan, **({"initial": initial} if initial else {}))
+    user = current_user.get_member(request)
+    if form_actions.run_form_action(
+        form, lambda: exercises.schedule_exercise(plan=plan, user=user, **form.cleaned_data)
+    ):
+        messages.success(request, _("The exercise is planned: it stands in the calendar, and you will be reminded."))
+        return redirect("plans:scenarios", plan.slug)
+    exercise_clocks = [
+        shown_clock
+        for shown_clock in deadlines.list_legal_deadlines(plan, is_staff=True)
+        if shown_clock.requires_exercise
+    ]
+    context = {"plan": plan, "form": form, "clocks": exercise_clocks}
+    return activations.render_activation_page(
+        request, "exercise_form", context, status=form_actions.get_form_status(form)
+    )
+
+
+@require_POST
+@views.require_sign_in
+def cancel_exercise(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Cancel a scheduled exercise."""
+    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    user = current_user.get_member(request)
+    message = _("The exercise is called off.")
+    form_actions.run_with_message(
+        request, message, lambda: exercises.cancel_exercise(plan=plan, user=user, number=number)
+    )
+    return redirect("plans:scenarios", plan.slug)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def create_lesson_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Create an exercise from open lessons, with suggested defaults. `?lesson=` preselects one lesson."""
+    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    user, requested = current_user.get_member(request), _get_requested_lessons(request, plan)
+    newest = exercises.list_offered_lessons(plan)
+    offered = requested + [past_lesson for past_lesson in newest if past_lesson not in requested]
+    form = LessonExerciseForm(
+        form_actions.get_post_data(request),
+        plan=plan,
+        offered=offered,
+        initial=_get_exercise_initial(plan, requested, offered[:MAX_LESSONS]),
+    )
+    created: list[Exercise] = []
+    if form_actions.run_form_action(
+        form,
+        lambda: created.append(
+            exercises.create_exercise_from_lessons(plan=plan, user=user, **form.get_exercise_fields())
+        ),
+    ):
+        messages.success(
+            request,
+            _("The exercise is planned for %(day)s. Read its injects again: each comes from a lesson.")
+            % {"day": date_format(created[0].on, "j F Y")},
+        )
+        return redirect(exercises.get_exercise_url(created[0]) + "#injects")
+    context = {"plan": plan, "form": form, "offered": offered, "is_cut": len(newest) == exercises.MAX_OFFERED_LESSONS}
+    return activations.render_activation_page(request, "rehearse", context, status=form_actions.get_form_status(form))
+
+
+def _get_requested_lessons(request: HttpRequest, plan: Plan) -> list[PastLesson]:
+    """Return the lesson named in the query string, however old, if the plan may use it."""
+    contribution = (
+        lifecycle_queries.find_by_reference(request.GET.get("lesson", "")) if request.GET.get("lesson") else None
+    )
+    return exercises.list_offered_lessons(plan, among=[contribution.pk]) if contribution is not None else []
+
+
+def _get_exercise_initial(plan: Plan, requested: list[PastLesson], newest: list[PastLesson]) -> dict[str, Any]:
+    """Suggest the requested or newest lessons, an unused title and a date."""
+    title = requested[0].title if requested else _("What we have learnt")
+    full_title = (_("Put to the test: %(title)s") % {"title": title})[:MAX_TITLE_LENGTH]
+    return {
+        "title": exercises.build_unique_title(plan, full_title),
+        "on": exercises.suggest_date(),
+        "lessons": [str(past_lesson.contribution) for past_lesson in requested or newest],
+        "form_key": uuid4(),
+    }
+
+
+@require_safe
+@views.require_sign_in
+def choose_exercise_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Choose the plan in which to exercise a territory's lessons. Redirects if there is only one."""
+    place = territories_queries.find_by_slug(slug)
+    if place is None:
+        raise Http404
+    managed = exercises.list_managed_plans(place, request.user)
+    query = f"?{request.GET.urlencode()}" if request.GET else ""
+    if len(managed) == 1:
+        return redirect(reverse("plans:exercise_rehearse", args=[managed[0].slug]) + query)
+    layout.set_nearest_page_context(request, place)
+    return render(request, "plans/active/rehearse_choose.html", {"place": place, "plans": managed, "query": query})

@@ -1,0 +1,217 @@
+"""Views to edit scenarios and their injects, and to activate a scenario."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.before.plans import rules, views
+from boucle.before.plans.activation.actions import activations as activation_activations
+from boucle.before.plans.activation.actions import alerts, exercises, scenarios
+from boucle.before.plans.activation.forms import (
+    ActivateForm,
+    InjectForm,
+    ScenarioForm,
+    get_inject_initial,
+    get_scenario_initial,
+)
+from boucle.before.plans.activation.views import activations
+from boucle.before.plans.models import Activation, Inject, Plan, Scenario
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import text
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.enums import Nature
+
+MAX_LENGTHS = {"title": 160, "text": 2000, "expected": 500}
+
+
+@require_safe
+@views.require_sign_in
+def scenario_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a plan's scenarios with its running and past activations."""
+    plan = activations.get_plan_or_404(request, slug)
+    used = list(scenarios.list_activations(plan))
+    context = {
+        "plan": plan,
+        "scenarios": scenarios.list_scenarios(plan),
+        "running": [activation for activation in used if activation.ended_at is None],
+        "ended": [activation for activation in used if activation.ended_at is not None],
+        "exercises": exercises.list_upcoming_exercises(plan, is_staff=True),
+        "overdue": exercises.list_overdue_exercises(plan),
+        "keeps": rules.can_manage(plan, request.user),
+    }
+    return activations.render_activation_page(request, "scenarios", context)
+
+
+@require_safe
+@views.require_sign_in
+def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Show a scenario. Only plan managers see its injects, since other staff may be players."""
+    plan = activations.get_plan_or_404(request, slug)
+    scenario = activations.get_scenario_or_404(plan, number)
+    can_manage = rules.can_manage(plan, request.user)
+    past_uses = scenarios.get_scenario_history(scenario)
+    context = {
+        "plan": plan,
+        "scenario": scenario,
+        "keeps": can_manage,
+        "sections": _group_measures_by_section(scenario),
+        "injects": list(scenarios.list_injects(scenario)) if can_manage else [],
+        "left": past_uses,
+        "to_play": [past_lesson for past_lesson in past_uses.learnt if past_lesson.is_open] if can_manage else [],
+    }
+    return activations.render_activation_page(request, "scenario", context)
+
+
+def _group_measures_by_section(scenario: Scenario) -> list[tuple[Any, list[Any]]]:
+    groups: dict[int, tuple[Any, list[Any]]] = {}
+    for measure in scenarios.list_active_measures(scenario):
+        groups.setdefault(measure.section_id, (measure.section, []))[1].append(measure)
+    return list(groups.values())
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def create_scenario(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Create a scenario from a name and a selection of measures."""
+    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    return _handle_scenario_form(request, plan, None)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def edit_scenario(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Edit a scenario."""
+    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    return _handle_scenario_form(request, plan, activations.get_scenario_or_404(plan, number))
+
+
+def _handle_scenario_form(request: HttpRequest, plan: Plan, scenario: Scenario | None) -> HttpResponseBase:
+    form = ScenarioForm(form_actions.get_post_data(request), plan=plan, initial=get_scenario_initial(scenario))
+    saved: list[Scenario] = []
+    if form_actions.run_form_action(form, lambda: saved.append(_save_scenario(request, plan, scenario, form))):
+        messages.success(request, _("“%(name)s” is written.") % {"name": saved[0].name})
+        return redirect("plans:scenario", plan.slug, saved[0].pk)
+    context = {"plan": plan, "scenario": scenario, "form": form}
+    return activations.render_activation_page(
+        request, "scenario_form", context, status=form_actions.get_form_status(form)
+    )
+
+
+def _save_scenario(request: HttpRequest, plan: Plan, scenario: Scenario | None, form: ScenarioForm) -> Scenario:
+    user, data = current_user.get_member(request), form.cleaned_data
+    if scenario is None:
+        return scenarios.create_scenario(plan=plan, user=user, form_key=data["form_key"], **form.get_scenario_fields())
+    return scenarios.update_scenario(scenario=scenario, user=user, seen=data["seen"], **form.get_scenario_fields())
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def confirm_activation(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Activate a scenario: open a situation with one task per measure, then redirect to the board."""
+    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    scenario = activations.get_scenario_or_404(plan, number)
+    form = ActivateForm(form_actions.get_post_data(request), scenario=scenario)
+    saved: list[Activation] = []
+    if form_actions.run_form_action(
+        form, lambda: saved.append(_start_activation(request, scenario, form.cleaned_data))
+    ):
+        messages.success(request, _("“%(name)s” is open.") % {"name": saved[0].situation.name})
+        return redirect("plans:board", saved[0].pk)
+    context = {
+        "plan": plan,
+        "scenario": scenario,
+        "form": form,
+        "measures": list(scenarios.list_active_measures(scenario)),
+        "has_injects": scenarios.list_injects(scenario).exists(),
+        "left": scenarios.get_scenario_history(scenario),
+        "letters": alerts.count_emails(plan, current_user.get_member(request)),
+    }
+    return activations.render_activation_page(request, "activate", context, status=form_actions.get_form_status(form))
+
+
+def _start_activation(request: HttpRequest, scenario: Scenario, data: dict[str, Any]) -> Activation:
+    return activation_activations.activate_scenario(
+        scenario=scenario,
+        user=current_user.get_member(request),
+        nature=Nature(data["nature"]),
+        name=data["name"],
+        starts_at=data["starts_at"],
+        end_review_on=data["end_review_on"],
+        form_key=data["form_key"],
+        plays_alone=data["plays_alone"],
+    )
+
+
+def _get_inject_or_404(plan: Plan, number: int, inject: int) -> tuple[Scenario, Inject]:
+    scenario = activations.get_scenario_or_404(plan, number)
+    row = scenarios.list_injects(scenario).select_related("scenario__plan").filter(pk=inject).first()
+    if row is None:
+        raise Http404
+    return scenario, row
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def create_inject(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Add an inject to a scenario."""
+    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    return _handle_inject_form(request, plan, activations.get_scenario_or_404(plan, number), None)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def edit_inject(request: HttpRequest, slug: str, number: int, inject: int) -> HttpResponseBase:
+    """Edit an inject. Past exercises keep the version that they played."""
+    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    return _handle_inject_form(request, plan, *_get_inject_or_404(plan, number, inject))
+
+
+def _handle_inject_form(
+    request: HttpRequest, plan: Plan, scenario: Scenario, inject: Inject | None
+) -> HttpResponseBase:
+    form = InjectForm(
+        form_actions.get_post_data(request),
+        initial={**get_inject_initial(inject), **_get_inject_prefill(request, inject)},
+    )
+    if form_actions.run_form_action(form, lambda: _save_inject(request, scenario, inject, form)):
+        messages.success(request, _("It is saved."))
+        return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")
+    context = {"plan": plan, "scenario": scenario, "inject": inject, "form": form}
+    return activations.render_activation_page(
+        request, "inject_form", context, status=form_actions.get_form_status(form)
+    )
+
+
+def _get_inject_prefill(request: HttpRequest, inject: Inject | None) -> dict[str, str]:
+    """Return a new inject's initial values from the query string, as set by the link on an open lesson."""
+    if inject is not None:
+        return {}
+    values = {name: text.clean_line(request.GET.get(name, "")) for name in ("title", "text", "expected")}
+    return {name: value[: MAX_LENGTHS[name]] for name, value in values.items() if value}
+
+
+def _save_inject(request: HttpRequest, scenario: Scenario, inject: Inject | None, form: InjectForm) -> Inject:
+    user, fields = current_user.get_member(request), form.get_inject_fields()
+    if inject is not None:
+        return activation_activations.update_inject(inject=inject, user=user, **fields)
+    return activation_activations.add_inject(
+        scenario=scenario, user=user, form_key=form.cleaned_data["form_key"], **fields
+    )
+
+
+@require_POST
+@views.require_sign_in
+def delete_inject(request: HttpRequest, slug: str, number: int, inject: int) -> HttpResponseBase:
+    """Remove an inject from a scenario."""
+    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    scenario, row = _get_inject_or_404(plan, number, inject)
+    user = current_user.get_member(request)
+    form_actions.run_with_message(
+        request, _("It is removed."), lambda: activation_activations.remove_inject(inject=row, user=user)
+    )
+    return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")

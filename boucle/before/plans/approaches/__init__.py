@@ -1,0 +1,1 @@
+"""Four planning approaches, and where people place them on two axes."""

@@ -1,0 +1,115 @@
+"""Scatter chart of placements, with its headline and data table."""
+
+from collections.abc import Sequence
+
+from django.utils.formats import number_format
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.before.plans.approaches import engine, placements
+from boucle.foundation.figures.engine.figure import Figure, Table
+
+
+def get_axis_labels() -> tuple[str, str, str, str]:
+    return _("top down"), _("bottom up"), _("linear"), _("circular")
+
+
+def build_placement_chart(placed_subjects: Sequence[placements.PlacedSubject]) -> Figure | None:
+    """Return None until at least one subject has enough placements."""
+    shown = [placed_subject for placed_subject in placed_subjects if placed_subject.summary is not None]
+    if not shown:
+        return None
+    return Figure(
+        key="carte",
+        headline=_format_headline(placed_subjects),
+        reading=_(
+            "Each mark is one person. The dotted frame holds the half of them that is closest to the middle; from the"
+            " table you read where it stands. Under %(least)s people, nothing is shown."
+        )
+        % {"least": placements.MIN_PARTICIPANTS},
+        title=_("Where people place the ways of planning"),
+        description="; ".join(_format_subject(placed_subject) for placed_subject in shown),
+        picture=engine.QuadrantChart(
+            clouds=[
+                engine.build_cloud(
+                    placed_subject.name,
+                    _format_people_count(placed_subject.summary),
+                    placed_subject.points,
+                    placed_subject.summary.x,
+                    placed_subject.summary.y,
+                )
+                for placed_subject in shown
+                if placed_subject.summary is not None
+            ],
+            ends=get_axis_labels(),
+        ),
+        table=_build_table(placed_subjects),
+    )
+
+
+def _format_headline(placed_subjects: Sequence[placements.PlacedSubject]) -> str:
+    """Describe where people place the current plan, if enough of them did."""
+    today = next(
+        (
+            placed_subject.summary
+            for placed_subject in placed_subjects
+            if placed_subject.code == placements.CURRENT_PLAN_CODE
+        ),
+        None,
+    )
+    if today is None:
+        return _("What people say of the ways of planning")
+    return _("This plan is made %(side)s, and its work is %(turn)s: so says the middle of %(people)s") % {
+        "side": _("rather from the top down") if today.x.median < 0 else _("rather from the bottom up"),
+        "turn": _("rather linear") if today.y.median < 0 else _("rather circular"),
+        "people": _format_people_count(today),
+    }
+
+
+def _format_people_count(summary: engine.Summary | None) -> str:
+    number = summary.people if summary else 0
+    return ngettext("%(number)s person", "%(number)s people", number) % {"number": number}
+
+
+def _format_subject(placed_subject: placements.PlacedSubject) -> str:
+    assert placed_subject.summary is not None
+    return _("%(name)s: %(x)s across, %(y)s upwards") % {
+        "name": placed_subject.name,
+        "x": _format_integer(placed_subject.summary.x.median),
+        "y": _format_integer(placed_subject.summary.y.median),
+    }
+
+
+def _build_table(placed_subjects: Sequence[placements.PlacedSubject]) -> Table:
+    head = [
+        _("Way of planning"),
+        _("People"),
+        _("From top down (-100) to bottom up (100): median"),
+        _("Middle half"),
+        _("From linear (-100) to circular (100): median"),
+        _("Middle half"),
+    ]
+    caption = _("Median: as many people on either side. Middle half: half of the people are between these two numbers.")
+    return Table(caption, head, [_build_row(placed_subject) for placed_subject in placed_subjects])
+
+
+def _build_row(placed_subject: placements.PlacedSubject) -> list[str]:
+    if placed_subject.summary is None:
+        return [placed_subject.name, _("fewer than %(least)s") % {"least": placements.MIN_PARTICIPANTS}, "", "", "", ""]
+    x, y = placed_subject.summary.x, placed_subject.summary.y
+    return [
+        placed_subject.name,
+        _format_integer(placed_subject.summary.people),
+        _format_integer(x.median),
+        _format_quartile_range(x),
+        _format_integer(y.median),
+        _format_quartile_range(y),
+    ]
+
+
+def _format_quartile_range(spread: engine.Spread) -> str:
+    return _("%(low)s to %(high)s") % {"low": _format_integer(spread.low), "high": _format_integer(spread.high)}
+
+
+def _format_integer(number: float) -> str:
+    return number_format(round(number), 0, use_l10n=True, force_grouping=True)

@@ -1,0 +1,146 @@
+"""Load the four planning approaches, choose one for a plan, and save and summarise people's placements."""
+
+import json
+from collections import defaultdict
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import lru_cache
+from importlib import resources
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import get_language
+from django.utils.translation import gettext as _
+
+from boucle.before.plans import actions, rules
+from boucle.before.plans.approaches import engine
+from boucle.before.plans.models import Placement, Plan, Section
+from boucle.before.plans.models.placement import AXIS_LIMIT
+from boucle.before.plans.sections import actions as sections_actions
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, ids
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+MIN_PARTICIPANTS = 5  # fewer could be identified
+CURRENT_PLAN_CODE = ""  # the plan as it is made today
+COMPARISON_ROWS = ("stakes", "actors", "principles", "dynamics", "pluses", "minuses")
+
+
+@dataclass(frozen=True)
+class Approach:
+    """A planning approach in one language. All have the same six rows, for side-by-side comparison."""
+
+    code: str
+    name: str
+    summary: str
+    rows: dict[str, list[str]]
+    steps: list[str]
+
+
+@lru_cache(maxsize=4)
+def _load_approaches(language: str) -> tuple[Approach, ...]:
+    text = resources.files("boucle.before.plans").joinpath("data/models.json").read_text(encoding="utf-8")
+    return tuple(_parse_approach(model, language) for model in json.loads(text)["models"])
+
+
+def _parse_approach(data: dict[str, Any], language: str) -> Approach:
+    localized = data[language]
+    return Approach(
+        code=data["code"],
+        name=localized["name"],
+        summary=localized["summary"],
+        rows={name: localized[name] for name in COMPARISON_ROWS},
+        steps=localized["steps"],
+    )
+
+
+def list_approaches() -> tuple[Approach, ...]:
+    """Return the approaches in the reader's language, defaulting to French."""
+    return _load_approaches("en" if (get_language() or "fr").startswith("en") else "fr")
+
+
+def find_approach(code: str) -> Approach | None:
+    return next((approach for approach in list_approaches() if approach.code == code), None)
+
+
+def list_subjects() -> list[tuple[str, str]]:
+    """Return (code, name) for everything that people place: each approach, and the current plan."""
+    return [
+        *((approach.code, approach.name) for approach in list_approaches()),
+        (CURRENT_PLAN_CODE, _("This plan, as it is made today")),
+    ]
+
+
+def hash_participant(plan: Plan, token: str) -> str:
+    """Hash a participant's token with the plan id, so that it cannot be linked across plans."""
+    return ids.hash_secret(f"{plan.pk}:{token}")
+
+
+def get_own_placements(plan: Plan, token: str) -> dict[str, tuple[int, int]]:
+    if not token:
+        return {}
+    placements = Placement.objects.filter(plan=plan, voice_hash=hash_participant(plan, token))
+    return {placement.model: (placement.x, placement.y) for placement in placements}
+
+
+@dataclass(frozen=True)
+class PlacedSubject:
+    """A subject and its placements; with too few, `summary` is None and `points` is empty."""
+
+    code: str
+    name: str
+    summary: engine.Summary | None
+    points: list[engine.Point]
+
+
+def list_placed_subjects(plan: Plan) -> list[PlacedSubject]:
+    points: defaultdict[str, list[engine.Point]] = defaultdict(list)
+    for code, x, y in Placement.objects.filter(plan=plan).values_list("model", "x", "y").order_by("model", "x", "y"):
+        points[code].append((x, y))
+    placed_subjects = []
+    for code, name in list_subjects():
+        summary = engine.summarise_points(points[code], MIN_PARTICIPANTS)
+        placed_subjects.append(PlacedSubject(code, name, summary, points[code] if summary else []))
+    return placed_subjects
+
+
+@transaction.atomic
+def choose_approach(*, plan: Plan, user: User, code: str, with_steps: bool = False) -> Section | None:
+    """Set the plan's approach. `with_steps` also creates, once, a draft section that lists its steps.
+
+    Raises for an unknown code.
+    """
+    rules.check_manage(plan, user)
+    chosen = find_approach(code)
+    if chosen is None:
+        raise NotAllowedError(_("Choose one of the four ways of planning."))
+    plan.model = chosen.code
+    plan.save(update_fields=["model"])
+    actions.invalidate_pages(plan)
+    title = core_text.clean_line(_("How this plan is made: %(way)s") % {"way": chosen.name})
+    if not with_steps or plan.sections.filter(contribution__title=title).exists():
+        return None
+    text = "\n".join(f"{number}. {step}" for number, step in enumerate(chosen.steps, start=1))
+    return sections_actions.add_section(plan=plan, user=user, title=title, text=text)
+
+
+@transaction.atomic
+def save_placements(*, plan: Plan, voice: str, points: Mapping[str, tuple[int, int] | None]) -> None:
+    """Save one person's placements by approach code ("" is the current plan); None deletes one.
+
+    Raises for an unknown code or a point outside the axes.
+    """
+    for code, point in points.items():
+        if code and find_approach(code) is None:
+            raise NotAllowedError(_("Choose one of the four ways of planning."))
+        placements = Placement.objects.filter(plan=plan, model=code, voice_hash=hash_participant(plan, voice))
+        if point is None:
+            placements.delete()
+        elif max(abs(point[0]), abs(point[1])) > AXIS_LIMIT:
+            raise NotAllowedError(_("A place on the axes goes from -100 to 100."))
+        else:
+            fields = {"x": point[0], "y": point[1], "day": clock.today()}
+            Placement.objects.update_or_create(
+                plan=plan, model=code, voice_hash=hash_participant(plan, voice), defaults=fields
+            )

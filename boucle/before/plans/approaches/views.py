@@ -1,0 +1,197 @@
+"""Views to compare planning approaches, place them on two axes and choose one."""
+
+import secrets
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django import forms
+from django.conf import settings
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.before.plans import rules, views
+from boucle.before.plans.approaches import charts, placements
+from boucle.before.plans.models import Plan
+from boucle.before.plans.models.placement import AXIS_LIMIT
+from boucle.foundation.core import page_cache
+from boucle.foundation.guard import actions as guard_actions
+from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+
+SLIDER_STEP = 5
+CENTRE = (0, 0)
+Points = dict[str, tuple[int, int] | None]
+COOKIE_NAME = "boucle_way"  # signed random token; only its hash is stored
+COOKIE_MAX_AGE = 365 * 24 * 60 * 60
+INVALID_FORM_STATUS, RATE_LIMITED_STATUS = 422, 429
+ROW_LABELS = {
+    "stakes": gettext_lazy("What is at stake"),
+    "actors": gettext_lazy("Who takes part"),
+    "principles": gettext_lazy("How it works"),
+    "dynamics": gettext_lazy("How it changes"),
+    "pluses": gettext_lazy("Pluses"),
+    "minuses": gettext_lazy("Minuses"),
+}
+
+
+@dataclass(frozen=True)
+class PlacementRow:
+    """The fields for one subject: an "I place it" checkbox and two sliders."""
+
+    code: str
+    name: str
+    box: forms.BoundField
+    x: forms.BoundField
+    y: forms.BoundField
+
+
+def _build_axis_field(label: Any) -> forms.IntegerField:
+    slider = forms.NumberInput(attrs={"type": "range", "min": -AXIS_LIMIT, "max": AXIS_LIMIT, "step": SLIDER_STEP})
+    return forms.IntegerField(
+        label=label, min_value=-AXIS_LIMIT, max_value=AXIS_LIMIT, initial=0, required=False, widget=slider
+    )
+
+
+class PlacementForm(forms.Form):
+    """A moved slider counts as a placement even if unticked; unticked and unmoved deletes the placement."""
+
+    def __init__(
+        self,
+        *args: Any,
+        subjects: Sequence[tuple[str, str]],
+        mine: dict[str, tuple[int, int]],
+        **options: Any,
+    ) -> None:
+        super().__init__(*args, **options)
+        self.subjects, self.mine = subjects, mine
+        for code, _name in subjects:
+            x, y = mine.get(code, CENTRE)
+            self.fields[f"box-{code}"] = forms.BooleanField(
+                label=gettext_lazy("I place it"), required=False, initial=code in mine
+            )
+            self.fields[f"x-{code}"] = _build_axis_field(gettext_lazy("From top down to bottom up"))
+            self.fields[f"y-{code}"] = _build_axis_field(gettext_lazy("From linear to circular"))
+            self.fields[f"x-{code}"].initial, self.fields[f"y-{code}"].initial = x, y
+
+    def rows(self) -> list[PlacementRow]:
+        return [
+            PlacementRow(code, name, self[f"box-{code}"], self[f"x-{code}"], self[f"y-{code}"])
+            for code, name in self.subjects
+        ]
+
+    def points(self) -> Points:
+        """Return the placements to save, by code; None deletes one."""
+        return {code: self.point(code) for code, _name in self.subjects if self.should_save(code)}
+
+    def should_save(self, code: str) -> bool:
+        return code in self.mine or self.point(code) is not None
+
+    def point(self, code: str) -> tuple[int, int] | None:
+        data = self.cleaned_data
+        position = (data.get(f"x-{code}") or 0, data.get(f"y-{code}") or 0)
+        return position if data.get(f"box-{code}") or position != self.mine.get(code, CENTRE) else None
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def approach_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Compare the four planning approaches, chart people's placements, and save one's own."""
+    plan = views.get_readable_plan(request, slug)
+    token = _get_participant_token(request)
+    form = _build_placement_form(plan, token, request)
+    if not form.is_bound:
+        return page_cache.mark_private(_render_approaches(request, plan, form))
+    visitor = guard_rules.get_visitor(request)
+    guard_actions.record_submission(network=visitor.network)
+    if visitor.is_blocked:
+        message = _("A great many forms came from your network this hour. Send it again in an hour.")
+        return page_cache.mark_private(
+            _render_approaches(request, plan, form, message=message, status=RATE_LIMITED_STATUS)
+        )
+    if not form.is_valid():
+        return page_cache.mark_private(_render_approaches(request, plan, form, status=INVALID_FORM_STATUS))
+    return _handle_placements(request, plan, form, token or secrets.token_urlsafe(16))
+
+
+def _get_participant_token(request: HttpRequest) -> str:
+    """Return the browser's token, or "" if its cookie is missing or forged."""
+    signed_cookie = request.get_signed_cookie(COOKIE_NAME, default="", salt="boucle.plans.way", max_age=COOKIE_MAX_AGE)
+    return str(signed_cookie)
+
+
+def _build_placement_form(plan: Plan, token: str, request: HttpRequest) -> PlacementForm:
+    return PlacementForm(
+        form_actions.get_post_data(request),
+        subjects=placements.list_subjects(),
+        mine=placements.get_own_placements(plan, token),
+    )
+
+
+def _handle_placements(request: HttpRequest, plan: Plan, form: PlacementForm, token: str) -> HttpResponseBase:
+    try:
+        placements.save_placements(plan=plan, voice=token, points=form.points())
+    except NotAllowedError as error:
+        return page_cache.mark_private(
+            _render_approaches(request, plan, form, message=str(error), status=INVALID_FORM_STATUS)
+        )
+    response = redirect(f"{request.path}?kept=1#places")
+    response.set_signed_cookie(
+        COOKIE_NAME,
+        token,
+        salt="boucle.plans.way",
+        max_age=COOKIE_MAX_AGE,
+        path=request.path,
+        httponly=True,
+        samesite="Lax",
+        secure=settings.SESSION_COOKIE_SECURE,
+    )
+    return page_cache.mark_private(response)
+
+
+def _render_approaches(
+    request: HttpRequest, plan: Plan, form: PlacementForm, *, message: str = "", status: int = 200
+) -> HttpResponse:
+    approaches, placed = placements.list_approaches(), placements.list_placed_subjects(plan)
+    context: dict[str, Any] = {
+        "plan": plan,
+        "ways": approaches,
+        "grid": [(head, [approach.rows[name] for approach in approaches]) for name, head in ROW_LABELS.items()],
+        "columns": [
+            (approach, [(head, approach.rows[name]) for name, head in ROW_LABELS.items()]) for approach in approaches
+        ],
+        "chosen": placements.find_approach(plan.model),
+        "form": form,
+        "figure": charts.build_placement_chart(placed),
+        "ends": charts.get_axis_labels(),
+        "least": placements.MIN_PARTICIPANTS,
+        "said": message,
+        "is_kept": "kept" in request.GET and not form.is_bound,
+        "may_keep": request.user.is_authenticated and rules.can_manage(plan, request.user),
+    }
+    return views.render_plan_page(request, "plans/ways.html", context, status=status)
+
+
+@require_POST
+@views.require_sign_in
+def choose_approach(request: HttpRequest, slug: str) -> HttpResponse:
+    """Set a plan's planning approach, optionally creating a draft section from its steps."""
+    plan, user = views.get_managed_plan(request, slug)
+    try:
+        section = placements.choose_approach(
+            plan=plan, user=user, code=request.POST.get("way", ""), with_steps=bool(request.POST.get("steps"))
+        )
+    except NotAllowedError as error:
+        messages.error(request, str(error))
+        return redirect("plans:ways", plan.slug)
+    if section is not None:
+        messages.success(request, _("The plan follows this way. Its steps are a section in draft."))
+        return views.redirect_to_section(section)
+    messages.success(request, _("The plan follows this way."))
+    return redirect("plans:ways", plan.slug)

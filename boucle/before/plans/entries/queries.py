@@ -1,0 +1,316 @@
+"""Query and format the entries of a section or plan: public ones for everyone, all for crisis staff."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from itertools import groupby
+from typing import Any
+
+from django.db.models import Count, Max, Min, Q, QuerySet
+from django.utils import formats
+from django.utils.translation import gettext_lazy as _
+
+from boucle.before.plans.entries import types
+from boucle.before.plans.entries.types import EntryType
+from boucle.before.plans.enums import MilestoneType, Ownership
+from boucle.before.plans.models import Entry, EntryChange, Means, Message, Person, Plan, Section
+from boucle.foundation.core import clock, sms
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory, Within
+
+SECTION_ORDERING = ("section__position", "section_id")
+VERIFICATION_WINDOW = timedelta(days=31)  # calling a whole directory takes days, not months
+MAX_HISTORY_ITEMS = 300
+EXTRA_LABELS = {
+    "is_open": _("shown to the public"),
+    "contact": _("whom to reach"),
+    "lat": _("latitude"),
+    "lon": _("longitude"),
+}
+
+
+@dataclass(frozen=True)
+class Cell:
+    label: Any
+    value: str
+    is_number: bool
+
+
+@dataclass(frozen=True)
+class EntryRow:
+    entry: Entry
+    cells: list[Cell]
+    contact: Contact | None  # crisis staff only
+
+    @property
+    def size(self) -> sms.MessageSize | None:
+        """The SMS size of a message entry."""
+        return sms.measure_message(self.entry.text) if isinstance(self.entry, Message) else None
+
+
+@dataclass(frozen=True)
+class EntryGroup:
+    """A group of rows; `totals` holds (type label, quantity) pairs."""
+
+    label: Any
+    rows: list[EntryRow]
+    totals: list[tuple[Any, int]]
+
+
+@dataclass(frozen=True)
+class CallChainLink:
+    """One rank in the call order, with the deputies to try in turn."""
+
+    row: EntryRow
+    deputies: list[EntryRow]
+
+
+@dataclass(frozen=True)
+class EntryList:
+    type: EntryType
+    rows: list[EntryRow]
+    is_staff: bool
+    totals: list[tuple[Any, int]] = field(default_factory=list)
+    groups: list[EntryGroup] = field(default_factory=list)
+    chain: list[CallChainLink] = field(default_factory=list)
+    others: list[EntryRow] = field(default_factory=list)
+
+    @property
+    def headers(self) -> list[tuple[Any, bool]]:
+        """(label, is numeric) for each column."""
+        return [(self.type.labels[name], _is_number_field(self.type, name)) for name in self.type.columns]
+
+
+def list_entries(section: Section, *, is_staff: bool) -> EntryList | None:
+    """Return a section's entries in order, in one query, or None for a text-only section."""
+    type_ = types.BY_CONTENT.get(section.content)
+    if type_ is None:
+        return None
+    return build_entry_list(type_, _get_entry_queryset(section, type_, is_staff=is_staff), is_staff=is_staff)
+
+
+def build_entry_list(type_: EntryType, entries: Iterable[Entry], *, is_staff: bool) -> EntryList:
+    rows = [_build_row(type_, entry, is_staff) for entry in entries]
+    return EntryList(
+        type_,
+        rows,
+        is_staff,
+        totals=[(type_.labels[name], _sum_column(rows, name)) for name in type_.totals if _sum_column(rows, name)],
+        groups=list(_group_rows(rows, type_)) if type_.groups else [],
+        **_build_call_chain(rows),
+    )
+
+
+def _get_entry_queryset(section: Section, type_: EntryType, *, is_staff: bool) -> QuerySet[Entry]:
+    entries: QuerySet[Entry] = type_.model._default_manager.filter(section=section)
+    if is_staff:
+        return select_related_columns(entries, type_, is_staff=True)
+    return (
+        entries.none()
+        if type_.is_never_public
+        else select_related_columns(_filter_public(entries), type_, is_staff=False)
+    )
+
+
+def select_related_columns(entries: QuerySet[Entry], type_: EntryType, *, is_staff: bool) -> QuerySet[Entry]:
+    """Join the relations shown in cells; contacts only for crisis staff."""
+    relations = [name for name in ("territory", "stands_in_for") if name in type_.labels]
+    return entries.select_related(*relations, *(["contact"] if is_staff and type_.has_contact else []))
+
+
+def _filter_public(entries: QuerySet[Entry]) -> QuerySet[Entry]:
+    return entries.filter(is_open=True)
+
+
+def _build_row(type_: EntryType, entry: Entry, is_staff: bool) -> EntryRow:
+    contact = getattr(entry, "contact", None) if is_staff and type_.has_contact else None
+    return EntryRow(entry, [_build_cell(type_, entry, name) for name in type_.columns], contact)
+
+
+def _build_cell(type_: EntryType, entry: Entry, name: str) -> Cell:
+    return Cell(type_.labels[name], format_value(entry, name), _is_number_field(type_, name))
+
+
+def format_value(entry: Entry, name: str) -> str:
+    display: Callable[[], Any] | None = getattr(entry, f"get_{name}_display", None)
+    value = display() if display else getattr(entry, name)
+    if value is None:
+        return ""
+    if isinstance(value, list):
+        return "\n".join(map(str, value))
+    return str(formats.localize(value)) if isinstance(value, int | float) else str(value)
+
+
+def _is_number_field(type_: EntryType, name: str) -> bool:
+    return type_.model._meta.get_field(name).get_internal_type() in {"PositiveIntegerField", "FloatField"}
+
+
+def _sum_column(rows: Iterable[EntryRow], name: str) -> int:
+    return sum(getattr(row.entry, name) or 0 for row in rows)
+
+
+def _group_rows(rows: Sequence[EntryRow], type_: EntryType) -> Iterator[EntryGroup]:
+    """Group rows by the type's grouping field, in the order of its choices."""
+    for value, label in type_.model._meta.get_field(type_.groups).flatchoices:  # type: ignore[union-attr]  # a plain field
+        members = [row for row in rows if getattr(row.entry, type_.groups) == value]
+        if members:
+            yield EntryGroup(label, members, _sum_by_type(members))
+
+
+def _sum_by_type(rows: Iterable[EntryRow]) -> list[tuple[Any, int]]:
+    """Sum quantities per type: two buses and two pumps are not four of anything."""
+    ordered = sorted(rows, key=lambda row: format_value(row.entry, "variety"))
+    return [
+        (kind, sum(getattr(row.entry, "quantity", None) or 1 for row in members))  # unknown counts as one
+        for kind, members in groupby(ordered, lambda row: format_value(row.entry, "variety"))
+    ]
+
+
+def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:
+    """Return a directory's call chain with deputies, and the people outside it."""
+    people = [row for row in rows if isinstance(row.entry, Person)]
+    deputies_by_id: dict[int, list[EntryRow]] = {}
+    for row in people:
+        deputies_by_id.setdefault(getattr(row.entry, "stands_in_for_id", None) or 0, []).append(row)
+    chain = [
+        CallChainLink(row, list(_list_deputies(row, deputies_by_id, {row.entry.pk})))
+        for row in people
+        if _get_rank(row)
+    ]
+    seen = {row.entry.pk for link in chain for row in [link.row, *link.deputies]}
+    return {"chain": chain, "others": [row for row in people if row.entry.pk not in seen]}
+
+
+def _list_deputies(row: EntryRow, deputies_by_id: dict[int, list[EntryRow]], seen: set[int]) -> Iterator[EntryRow]:
+    """Yield a person's deputies recursively, stopping at cycles."""
+    for deputy in deputies_by_id.get(row.entry.pk, []):
+        if deputy.entry.pk not in seen:
+            seen.add(deputy.entry.pk)
+            yield deputy
+            yield from _list_deputies(deputy, deputies_by_id, seen)
+
+
+def _get_rank(row: EntryRow) -> int | None:
+    return row.entry.rank if isinstance(row.entry, Person) else None
+
+
+def _get_ordering(model: type[Entry]) -> list[Any]:
+    return list(model._meta.ordering or [])
+
+
+def find_plan(slug: str) -> Plan | None:
+    return Plan.objects.select_related("territory").filter(slug=slug).first()
+
+
+def list_public_entries(model: type[Entry], plan: Plan) -> QuerySet[Entry]:
+    """Return the public entries of the published sections of a public plan."""
+    return _filter_published(_filter_public(list_all_entries(model, plan))).exclude(section__plan__opened_at=None)
+
+
+def list_all_entries(model: type[Entry], plan: Plan) -> QuerySet[Entry]:
+    """Return all entries in plan order. For crisis staff only."""
+    entries: QuerySet[Entry] = model._default_manager.filter(section__plan=plan)
+    return entries.select_related("section__contribution").order_by(*SECTION_ORDERING, *_get_ordering(model))
+
+
+def _filter_published(entries: QuerySet[Entry]) -> QuerySet[Entry]:
+    return entries.filter(section__contribution__state=State.PUBLISHED)
+
+
+def list_people(plan: Plan) -> QuerySet[Person]:
+    """Return the plan's directory with contacts. For crisis staff only."""
+    people = Person.objects.filter(section__plan=plan).select_related(
+        "section__contribution", "stands_in_for", "contact"
+    )
+    return people.order_by(*SECTION_ORDERING, *_get_ordering(Person))
+
+
+def list_means(plan: Plan) -> QuerySet[Means]:
+    """Return the plan's means with contacts. For crisis staff only."""
+    means = Means.objects.filter(section__plan=plan).select_related("section__contribution", "contact")
+    return means.order_by(*SECTION_ORDERING, *_get_ordering(Means))
+
+
+@dataclass(frozen=True)
+class Lender:
+    """A plan and the means it pools."""
+
+    plan: Plan
+    means: list[Means]
+
+
+def list_lenders(plan: Plan, *, is_staff: bool) -> list[Lender]:
+    """Return the means pooled by neighbouring plans, by name, then by the plan itself, without contacts.
+
+    The public sees public entries of public plans. Crisis staff also see the others, since pooling offers them to
+    neighbours.
+    """
+    plans = _list_neighbours(plan)
+    rows = Means.objects.filter(ownership=Ownership.POOLED, section__plan__in=[plan, *plans])
+    rows = rows.filter(section__contribution__state=State.PUBLISHED).select_related("section__plan__territory")
+    if not is_staff:
+        rows = rows.filter(is_open=True).exclude(section__plan__opened_at=None)
+    means_by_plan: dict[int, list[Means]] = {}
+    for means in rows.order_by("variety", "minutes", "name", "id"):
+        means_by_plan.setdefault(means.section.plan_id, []).append(means)
+    return [Lender(each, means_by_plan[each.pk]) for each in [*plans, plan] if each.pk in means_by_plan]
+
+
+def _list_neighbours(plan: Plan) -> list[Plan]:
+    """Return the plans that share a territory or a basin with this one."""
+    basins = Territory.objects.filter(level=Level.BASIN, inward__inside__in=plan.place_ids)
+    same_basin = Within.objects.filter(outside__in=basins.order_by().values("pk")).values("inside")
+    near = Q(territory__in=plan.place_ids) | Q(shared_with__in=plan.place_ids) | Q(territory__in=same_basin)
+    plans = Plan.objects.filter(near).exclude(pk=plan.pk).select_related("territory").distinct()
+    return list(plans.order_by("name", "id"))
+
+
+def find_verification_date(plan: Plan) -> date | None:
+    """Return the latest verification date if every directory entry was verified within the last month."""
+    days = Person.objects.filter(section__plan=plan).aggregate(
+        first=Min("checked_on"), last=Max("checked_on"), lines=Count("pk"), checked=Count("checked_on")
+    )
+    first: date | None = days["first"]
+    last: date | None = days["last"]
+    if first is None or days["checked"] < days["lines"] or first < clock.today() - VERIFICATION_WINDOW:
+        return None
+    return last
+
+
+def find_unrecorded_verification(plan: Plan) -> date | None:
+    """Return the date to record as "contacts verified", or None if there is no new one."""
+    day = find_verification_date(plan)
+    if day is None or plan.milestones.filter(type=MilestoneType.CONTACTS, on__gte=day - VERIFICATION_WINDOW).exists():
+        return None
+    return day
+
+
+@dataclass(frozen=True)
+class ChangedValue:
+    """One changed field. For personal data `has_values` is False: only the fact of the change is stored."""
+
+    label: Any
+    before: str
+    after: str
+    is_kept: bool
+
+
+@dataclass(frozen=True)
+class HistoryItem:
+    change: EntryChange
+    values: list[ChangedValue]
+
+
+def list_history(section: Section) -> list[HistoryItem]:
+    """Return at most 300 history items, in a constant number of queries."""
+    entry_changes = EntryChange.objects.filter(section=section).select_related("by")
+    return [HistoryItem(change, list(_list_changed_values(change))) for change in entry_changes[:MAX_HISTORY_ITEMS]]
+
+
+def _list_changed_values(change: EntryChange) -> Iterator[ChangedValue]:
+    labels = {**EXTRA_LABELS, **types.BY_CONTENT[change.content].labels}
+    for name, values in change.changed.items():
+        before, after = [*values, "", ""][:2]
+        yield ChangedValue(labels.get(name, name), before, after, bool(values))

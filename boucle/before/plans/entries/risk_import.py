@@ -1,0 +1,222 @@
+"""Import the risks of a plan's communes from the national register (GASPAR in France). Idempotent."""
+
+import json
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, BinaryIO, Protocol
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.before.plans import queries
+from boucle.before.plans.entries import actions
+from boucle.before.plans.entries.importer import ImportedRow, ImportReport
+from boucle.before.plans.enums import Content
+from boucle.before.plans.models import Plan, Risk, Section
+from boucle.commons.opendata.actions import rows as opendata_rows
+from boucle.commons.opendata.enums import Outcome
+from boucle.foundation import files
+from boucle.foundation.accounts.models import User
+from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories.models import Territory
+
+GASPAR_CODES: dict[str, Any] = json.loads(
+    (Path(__file__).parents[1] / "data" / "gaspar.json").read_text(encoding="utf-8")
+)
+GASPAR_HEADERS: dict[str, tuple[str, ...]] = {
+    "commune": ("cod commune", "code commune", "code insee", "insee", "codeinsee"),
+    "name": ("lib commune", "libelle commune", "commune", "nom commune"),
+    "code": ("num risque", "numero risque", "code risque"),
+    "label": ("lib risque long", "lib risque", "libelle risque long", "libelle risque", "risque"),
+}
+INSEE_CODE_LENGTH = 5
+
+
+@dataclass(frozen=True)
+class RiskRow:
+    """A row of a national file. `problem` is "quote", "cells", "empty", "commune" (missing) or "code" (unknown)."""
+
+    line: int
+    commune: str  # INSEE code
+    commune_name: str
+    code: str
+    label: str
+    hazard: str  # a value of enums.Hazard
+    problem: str = ""
+
+
+class NoNationalFileError(Exception):
+    """The country publishes no risk register."""
+
+
+class MissingRiskColumnsError(Exception):
+    """The file lacks the columns of the national register."""
+
+
+class NationalRiskParser(Protocol):
+    country: str
+    source: str  # credited next to each risk
+
+    def rows(self, file: BinaryIO) -> Iterator[RiskRow]:
+        """Yield the file's rows in order. Raises if it is unreadable, lacks columns, or the country has no register."""
+
+
+class BelgianRiskParser:
+    country = "BE"
+    source = ""
+
+    def rows(self, file: BinaryIO) -> Iterator[RiskRow]:
+        raise NoNationalFileError
+
+
+class FrenchRiskParser:
+    country = "FR"
+    source = "Géorisques, GASPAR"
+
+    def rows(self, file: BinaryIO) -> Iterator[RiskRow]:
+        table = files.read_table(file, known=[name for names in GASPAR_HEADERS.values() for name in names])
+        columns = _map_gaspar_columns(table.columns)
+        if not {"commune", "code"} <= set(columns):
+            raise MissingRiskColumnsError
+        return (_parse_gaspar_row(row, columns) for row in table.rows)
+
+
+def _map_gaspar_columns(header: Sequence[str]) -> dict[str, str]:
+    """Map our field names to the file's column names."""
+    folded = {normalize_header(column): column for column in reversed(header)}
+    candidates = {name: [folded[each] for each in known if each in folded] for name, known in GASPAR_HEADERS.items()}
+    return {name: matches[0] for name, matches in candidates.items() if matches}
+
+
+def _parse_gaspar_row(row: files.Row, columns: dict[str, str]) -> RiskRow:
+    cell = {name: row.cells.get(column, "").strip() for name, column in columns.items()}
+    code = cell.get("code", "").split(".")[0]
+    commune = _parse_insee_code(cell.get("commune", ""))
+    label, hazard = resolve_risk_code(code, cell.get("label", ""))
+    problem = row.problem or ("" if commune else "commune") or ("" if hazard else "code")
+    return RiskRow(row.line, commune, cell.get("name", ""), code, label, hazard, problem)
+
+
+def _parse_insee_code(text: str) -> str:
+    code = text.upper().split(".")[0]
+    return code.zfill(INSEE_CODE_LENGTH) if code.isdecimal() and len(code) < INSEE_CODE_LENGTH else code
+
+
+def resolve_risk_code(code: str, label: str) -> tuple[str, str]:
+    """Return (label, hazard) from the code, or else from keywords in the label; hazard is "" if unknown."""
+    known = GASPAR_CODES["codes"].get(code)
+    if known:
+        return str(known["label"]), str(known["hazard"])
+    folded = normalize_header(label)
+    candidates = [hazard for hazard, words in GASPAR_CODES["words"].items() if any(word in folded for word in words)]
+    return label, candidates[0] if label and candidates else ("other" if label and code.isdecimal() else "")
+
+
+PARSERS: Mapping[str, NationalRiskParser] = {each.country: each for each in (FrenchRiskParser(), BelgianRiskParser())}
+
+
+def get_risk_section(plan: Plan) -> Section:
+    """Return the plan's first risks section; raises if there is none."""
+    sections = plan.sections.filter(content=Content.RISKS).select_related("contribution", "plan__territory")
+    section = sections.order_by("parent", "position", "pk").first()
+    if section is None:
+        raise NotAllowedError(_("No section of this plan lists risks: add one, and choose “risks” as its content."))
+    return section
+
+
+@transaction.atomic
+def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_trial: bool) -> ImportReport:
+    """Import the rows of the plan's communes; `user` is None from the command line.
+
+    Raises if the country has no register or the file is not that register.
+    """
+    actions.check_can_edit(section, user)
+    parser = _get_national_parser(section.plan)
+    try:
+        rows = list(parser.rows(file))
+    except NoNationalFileError as error:
+        raise NotAllowedError(_get_no_register_message()) from error
+    except MissingRiskColumnsError as error:
+        raise NotAllowedError(
+            _("This is no GASPAR file: it needs the columns cod_commune and num_risque. Download it from Géorisques.")
+        ) from error
+    except files.UnreadableFileError as error:
+        raise NotAllowedError(_(error.message) % error.values) from error
+    reader = RiskImporter(section, rows)
+    report = ImportReport(is_trial)
+    drafts = [reader.build_draft(row, parser.source) for row in rows if reader.accept_row(row, report)]
+    if not is_trial:
+        actions.add_entries(section=section, user=user, model=Risk, drafts=drafts)
+    return report
+
+
+def _get_national_parser(plan: Plan) -> NationalRiskParser:
+    national_risks = PARSERS.get(plan.territory.country)
+    if national_risks is None:
+        raise NotAllowedError(_("Boucle knows no national list of risks for this country: write them one by one."))
+    return national_risks
+
+
+def _get_no_register_message() -> str:
+    return _(
+        "Belgium publishes no national list of the risks of each municipality: write them here one by one, from your"
+        " own inventory of risks."
+    )
+
+
+def drop_other_communes(text: str, report: ImportReport) -> str:
+    """Remove other communes' lines from a national file, so that it is small enough to repost."""
+    other_lines = {row.line for row in report.rows if row.is_outside_plan}
+    lines = text.splitlines(keepends=True)
+    return "".join(line for number, line in enumerate(lines, start=1) if number not in other_lines)
+
+
+class RiskImporter:
+    """Classify the rows of one file against communes and existing risks, which are loaded once."""
+
+    def __init__(self, section: Section, rows: Iterable[RiskRow]) -> None:
+        codes = {row.commune for row in rows}
+        self.section = section
+        self.here = {
+            territory.code: territory for territory in queries.list_communes(section.plan).filter(code__in=codes)
+        }
+        self.known = set(Territory.objects.filter(code__in=codes).values_list("code", flat=True))
+        risks = Risk.objects.filter(section=section).exclude(code="").values_list("territory__code", "code")
+        self.seen = set(risks)
+
+    def accept_row(self, row: RiskRow, report: ImportReport) -> bool:
+        imported_row = self.classify_row(row)
+        report.rows.append(imported_row)
+        return imported_row.outcome == Outcome.IMPORTED
+
+    def classify_row(self, row: RiskRow) -> ImportedRow:
+        title = ", ".join(part for part in (row.commune_name or row.commune, row.label or row.code) if part)[:160]
+        reason = self.get_rejection_reason(row)
+        if reason:
+            return ImportedRow(
+                row.line, title, Outcome.SKIPPED, reason, row.problem == "" and row.commune not in self.here
+            )
+        if (row.commune, row.code) in self.seen:
+            return ImportedRow(row.line, title, Outcome.KNOWN)
+        self.seen.add((row.commune, row.code))
+        return ImportedRow(row.line, title, Outcome.IMPORTED)
+
+    def get_rejection_reason(self, row: RiskRow) -> str:
+        """Return why the row is rejected, or ""."""
+        if row.problem in ("quote", "cells", "empty"):
+            return opendata_rows.format_parse_error(row.problem)
+        if row.problem == "commune":
+            return _("No commune is named.")
+        if row.commune not in self.known:
+            return _("“%(code)s” is no commune that Boucle knows.") % {"code": row.commune[:20]}
+        if row.commune not in self.here:
+            return _("This commune lies outside the territories of the plan.")
+        if row.problem == "code":
+            return _("“%(code)s” is no code of the list of risks.") % {"code": row.code[:20]}
+        return ""
+
+    def build_draft(self, row: RiskRow, source: str) -> actions.EntryDraft:
+        fields = {"territory": self.here[row.commune], "code": row.code[:20], "label": row.label[:160]}
+        return actions.EntryDraft({**fields, "hazard": row.hazard, "source": source})

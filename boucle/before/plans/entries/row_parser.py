@@ -1,0 +1,113 @@
+"""Convert imported cells into entry form data, with notes on how they were interpreted."""
+
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.entries import engine, keywords
+from boucle.before.plans.enums import Content
+from boucle.foundation import files
+from boucle.foundation.core import text
+from boucle.foundation.files import queries as files_queries
+from boucle.foundation.files.cells import kinds, numbers, scalars
+from boucle.foundation.files.cells.result import ParsedCell
+
+COUNT_FIELDS = frozenset({"quantity", "people", "minutes", "seats", "beds", "rank"})
+PHONE_FIELDS = frozenset({"public_phone", "contact_phone"})
+TYPE_KEYWORDS: Mapping[str, Mapping[str, str]] = {Content.STAKES: keywords.STAKES, Content.MEANS: keywords.MEANS}
+
+
+@dataclass
+class ParsedRow:
+    """Form data for one row; `deputy_of` is the job title this person stands in for, as written in the file."""
+
+    data: dict[str, str]
+    notes: list[str] = field(default_factory=list)
+    deputy_of: str = ""
+
+
+class RowParser:
+    """Parse rows. `choices` maps field → value → labels; `variety` is the type of rows that give none."""
+
+    def __init__(
+        self,
+        content: str,
+        columns: Mapping[str, str],
+        rows: Sequence[files.Row],
+        choices: Mapping[str, Mapping[str, Sequence[str]]],
+        variety: str,
+    ) -> None:
+        self.columns, self.choices, self.names = columns, choices, TYPE_KEYWORDS.get(content, {})
+        self.signs = {
+            column: numbers.detect_decimal_separator({row.cells.get(column, "") for row in rows})
+            for column, name in columns.items()
+            if name in COUNT_FIELDS
+        }
+        self.variety = variety or self.guess_default_type(rows)
+
+    def guess_default_type(self, rows: Sequence[files.Row]) -> str:
+        """Return the most common type guessed from the rows' names, or ""."""
+        column = next((column for column, name in self.columns.items() if name == "name"), "")
+        guessed = Counter(kinds.guess_kind(row.cells.get(column, ""), self.names) for row in rows)
+        del guessed[""]
+        return guessed.most_common(1)[0][0] if guessed else ""
+
+    def parse(self, row: files.Row) -> ParsedRow:
+        parsed = ParsedRow({})
+        for column, name in self.columns.items():
+            cell = text.clean_line(row.cells.get(column, ""))
+            if name and cell:
+                parsed.data[name] = self.parse_cell(column, name, cell, parsed.notes)
+        parsed.deputy_of = parsed.data.pop("stands_in_for", "")
+        _normalize_contact(parsed.data)
+        if self.names:
+            self.fill_type(parsed)
+        if "ownership" in self.choices and not parsed.data.get("ownership"):
+            parsed.data["ownership"] = kinds.guess_kind(parsed.data.get("holder", ""), keywords.OWNERSHIP) or "own"
+        return parsed
+
+    def parse_cell(self, column: str, name: str, cell: str, notes: list[str]) -> str:
+        if name in COUNT_FIELDS:
+            reading = numbers.parse_number(cell, self.signs[column], is_whole=True)
+            return _format_parsed_number(cell, reading, notes, lambda value: f"{value:.0f}")
+        if name == "hours_without_power":
+            return _format_parsed_number(cell, numbers.parse_hours(cell), notes, lambda value: f"{value:g}")
+        if name in PHONE_FIELDS:
+            return scalars.format_phones(cell)
+        if name in self.choices and name != "variety":
+            known = keywords.OWNERSHIP if name == "ownership" else {}
+            return engine.find_choice(cell, self.choices[name]) or kinds.guess_kind(cell, known) or cell
+        return cell
+
+    def fill_type(self, parsed: ParsedRow) -> None:
+        """Take the type from its cell, else from the row's name, else from the default."""
+        text = parsed.data.get("variety", "")
+        found = engine.find_choice(text, self.choices["variety"]) or kinds.guess_kind(text, self.names)
+        if not found:
+            found = kinds.guess_kind(parsed.data.get("name", ""), self.names) or self.variety
+            if found:
+                label = self.choices["variety"][found][0]
+                parsed.notes.append(_("No kind that is known: taken as “%(kind)s”.") % {"kind": label})
+        parsed.data["variety"] = found or text
+
+
+def _format_parsed_number(
+    cell: str, reading: ParsedCell[float], notes: list[str], formatter: Callable[[float], str]
+) -> str:
+    """Format a parsed number; unparseable text is returned as is, for the form to reject."""
+    if reading.note:
+        notes.append(files_queries.format_cell_note(reading))
+    return cell if reading.is_unclear else "" if reading.value is None else formatter(reading.value)
+
+
+def _normalize_contact(data: dict[str, Any]) -> None:
+    """Merge first and last names, and move a phone number found in the name to the phone field."""
+    first = data.pop("contact_first_name", "")
+    name = " ".join(part for part in (first, data.get("contact_name", "")) if part)
+    if name and not data.get("contact_phone") and scalars.PHONE_NUMBER.fullmatch(name):
+        name, data["contact_phone"] = "", scalars.format_phones(name)
+    if name or "contact_name" in data:
+        data["contact_name"] = name

@@ -1,0 +1,125 @@
+"""Views for a section's entry list and history, and the lookups shared by all entry views."""
+
+from datetime import date
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.urls import NoReverseMatch, reverse
+from django.views.decorators.http import require_safe
+
+from boucle.before.plans import rules, views
+from boucle.before.plans.entries import access, engine, queries, types
+from boucle.before.plans.entries.types import EntryType
+from boucle.before.plans.enums import Content
+from boucle.before.plans.models import Entry, Plan, Section
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import page_cache
+from boucle.foundation.situations.views import layout
+
+INVALID_FORM_STATUS = 422
+
+
+@require_safe
+def entry_list(request: HttpRequest, reference: str) -> HttpResponse:
+    """List a section's entries: public ones for everyone, all for crisis staff."""
+    section = _get_readable_section(request, reference)
+    visible = access.get_visible_entries(section=section, reader=request.user)
+    can_write = rules.can_write(section, request.user)
+    context = {
+        "entries": visible,
+        "is_staff": visible is not None and visible.is_staff,
+        "has_points": visible is not None and any(getattr(row.entry, "lat", None) is not None for row in visible.rows),
+        "edits": can_write,
+        "can_export": can_write and access.can_export(section.plan, request.user),
+        "can_import": section.content == Content.RISKS or section.content in engine.HEADERS,
+        "verify_on": _find_pending_verification(request, section),
+        "frame": "site/work.html" if can_write else "site/base.html",
+    }
+    response = render_entries_page(request, section, "list", context)
+    return page_cache.mark_public_if_anonymous(request, response, section.plan.territory)
+
+
+def _find_pending_verification(request: HttpRequest, section: Section) -> date | None:
+    """Return the date that a plan manager may record as "contacts verified"."""
+    if section.content != Content.DIRECTORY or not rules.can_manage(section.plan, request.user):
+        return None
+    return queries.find_unrecorded_verification(section.plan)
+
+
+@require_safe
+@views.require_sign_in
+def entry_history(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Show who changed a section's entries and when, to crisis staff."""
+    section = get_section_or_404(reference)
+    rules.check_staff(section.plan, request.user)
+    _set_section_context(request, section)
+    return render_entries_page(request, section, "history", {"lines": queries.list_history(section)})
+
+
+def get_section_or_404(reference: str) -> Section:
+    sections = Section.objects.select_related("contribution", "plan__territory", "parent")
+    is_plain = reference.isascii() and reference.isalnum()
+    section = sections.filter(contribution__reference=reference).first() if is_plain else None
+    if section is None:
+        raise Http404
+    return section
+
+
+def _get_readable_section(request: HttpRequest, reference: str) -> Section:
+    """Return the section, or raise Http404 if the user may not read it."""
+    section = get_section_or_404(reference)
+    if not access.can_read_section(section, request.user):
+        raise Http404
+    return _set_section_context(request, section)
+
+
+def get_editable_section(request: HttpRequest, reference: str) -> tuple[Section, User, EntryType]:
+    """Return (section, user, entry type). Raises without write permission, and Http404 for a text-only section."""
+    section = get_section_or_404(reference)
+    rules.check_write(section, request.user)
+    assert isinstance(request.user, User)
+    type_ = types.BY_CONTENT.get(section.content)
+    if type_ is None:
+        raise Http404
+    return _set_section_context(request, section), request.user, type_
+
+
+def find_entry(section: Section, type_: EntryType, number: int) -> Entry | None:
+    entries = type_.model._default_manager.select_related("section__plan", "section__contribution")
+    entry: Entry | None = entries.filter(section=section, pk=number).first()
+    return entry
+
+
+def _set_section_context(request: HttpRequest, section: Section) -> Section:
+    set_plan_context(request, section.plan)
+    return section
+
+
+def set_plan_context(request: HttpRequest, plan: Plan) -> None:
+    layout.set_nearest_page_context(request, plan.territory)
+
+
+def render_entries_page(
+    request: HttpRequest, section: Section, template: str, context: dict[str, Any], *, status: int = 200
+) -> HttpResponse:
+    context = {
+        "section": section,
+        "plan": section.plan,
+        "section_url": reverse_or_empty("section", section.contribution.reference),
+        "plan_url": reverse_or_empty("plan", section.plan.slug),
+        "frame": "site/work.html",
+        **context,
+    }
+    return render(request, f"plans/entries/{template}.html", context, status=status)
+
+
+def reverse_or_empty(route: str, *args: str) -> str:
+    try:
+        return reverse(f"plans:{route}", args=args)
+    except NoReverseMatch:
+        return ""
+
+
+def redirect_to_entries(section: Section) -> HttpResponse:
+    return redirect("plans:entries", section.contribution.reference)

@@ -1,0 +1,186 @@
+"""GeoJSON and CSV downloads of entries, and the page of means pooled by neighbouring plans."""
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+import orjson
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import render
+from django.utils.text import slugify
+from django.views.decorators.http import require_safe
+
+from boucle.before.plans import rules, views
+from boucle.before.plans.entries import access, queries
+from boucle.before.plans.entries.views import detail
+from boucle.before.plans.models import Entry, Means, Person, Plan, Stake
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, csv_writer, downloads, page_cache
+
+GEOJSON_CONTENT_TYPE = "application/geo+json"
+
+# Export columns are documented in docs/how-to: never rename them.
+STAKE_COLUMNS = ("variety", "name", "address", "people", "need", "source")
+MEANS_COLUMNS = ("variety", "name", "quantity", "ownership", "holder", "place", "minutes", "source")
+PERSON_COLUMNS = ("rank", "function", "organisation", "discipline", "public_phone")
+COMMON_COLUMNS = ("section", "checked_on")
+CONTACT_COLUMNS = ("contact_name", "contact_phone", "contact_email")
+
+
+@require_safe
+def download_stakes(request: HttpRequest, slug: str) -> HttpResponse:
+    """Download a plan's public stakes as GeoJSON."""
+    return _build_public_geojson_response(slug, Stake)
+
+
+@require_safe
+def download_means(request: HttpRequest, slug: str) -> HttpResponse:
+    """Download a plan's public means as GeoJSON."""
+    return _build_public_geojson_response(slug, Means)
+
+
+def _build_public_geojson_response(slug: str, model: type[Entry]) -> HttpResponse:
+    plan = _get_plan_or_404(slug)
+    if not plan.is_open:
+        raise Http404
+    response = HttpResponse(
+        _serialize_geojson(queries.list_public_entries(model, plan)), content_type=GEOJSON_CONTENT_TYPE
+    )
+    response["Access-Control-Allow-Origin"] = "*"  # open data
+    return page_cache.mark_public(response, plan.territory)
+
+
+@require_safe
+@views.require_sign_in
+def download_all_stakes(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Download all of a plan's stakes as GeoJSON, for crisis staff."""
+    return _build_staff_geojson_response(request, slug, Stake)
+
+
+@require_safe
+@views.require_sign_in
+def download_all_means(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Download all of a plan's means as GeoJSON, for crisis staff."""
+    return _build_staff_geojson_response(request, slug, Means)
+
+
+def _build_staff_geojson_response(request: HttpRequest, slug: str, model: type[Entry]) -> HttpResponse:
+    plan, _user = _get_exportable_plan(request, slug)
+    body = _serialize_geojson(queries.list_all_entries(model, plan))
+    return _as_attachment(
+        HttpResponse(body, content_type=GEOJSON_CONTENT_TYPE), plan, model.__name__.lower(), "geojson"
+    )
+
+
+@require_safe
+@views.require_sign_in
+def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Download the directory as CSV, with private numbers. Access to each contact is logged."""
+    plan, user = _get_exportable_plan(request, slug)
+    return _build_csv_response(
+        request, plan, "directory", _list_directory_rows(access.export_people(plan=plan, reader=user))
+    )
+
+
+@require_safe
+@views.require_sign_in
+def download_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Download the inventory of means as CSV. Access to each contact is logged."""
+    plan, user = _get_exportable_plan(request, slug)
+    return _build_csv_response(
+        request, plan, "means", _list_inventory_rows(access.export_means(plan=plan, reader=user))
+    )
+
+
+def _build_csv_response(request: HttpRequest, plan: Plan, name: str, rows: Any) -> HttpResponse:
+    body = b"".join(csv_writer.stream_rows(rows, for_excel="tableur" in request.GET))
+    return _as_attachment(HttpResponse(body, content_type=csv_writer.CONTENT_TYPE), plan, name, "csv")
+
+
+def _get_exportable_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
+    plan = _get_plan_or_404(slug)
+    access.check_export(plan, request.user)
+    assert isinstance(request.user, User)
+    return plan, request.user
+
+
+def _get_plan_or_404(slug: str) -> Plan:
+    plan = queries.find_plan(slug)
+    if plan is None:
+        raise Http404
+    return plan
+
+
+def _as_attachment(response: HttpResponse, plan: Plan, name: str, suffix: str) -> HttpResponse:
+    filename = f"{slugify(plan.slug)}-{name}-{clock.today()}.{suffix}"
+    return page_cache.mark_private(downloads.as_file(response, filename))
+
+
+@require_safe
+def neighbour_list(request: HttpRequest, slug: str) -> HttpResponse:
+    """List the means pooled by neighbouring plans. Crisis staff also see those that are not public."""
+    plan = _get_plan_or_404(slug)
+    if not rules.can_read(plan, request.user):
+        raise Http404
+    detail.set_plan_context(request, plan)
+    is_staff = rules.is_staff(plan, request.user)
+    context = {
+        "plan": plan,
+        "plan_url": detail.reverse_or_empty("plan", plan.slug),
+        "lenders": queries.list_lenders(plan, is_staff=is_staff),
+        "is_staff": is_staff,
+        "frame": "site/work.html" if is_staff else "site/base.html",
+    }
+    response = render(request, "plans/entries/neighbours.html", context)
+    return page_cache.mark_public_if_anonymous(request, response, plan.territory)
+
+
+def _serialize_geojson(entries: Iterable[Entry]) -> bytes:
+    """Serialise as RFC 7946; an entry without a point gets a null geometry."""
+    features = [_build_feature(entry) for entry in entries]
+    return orjson.dumps({"type": "FeatureCollection", "features": features}) + b"\n"
+
+
+def _build_feature(entry: Entry) -> dict[str, Any]:
+    names = STAKE_COLUMNS if isinstance(entry, Stake) else MEANS_COLUMNS
+    lat, lon = getattr(entry, "lat", None), getattr(entry, "lon", None)
+    geometry = {"type": "Point", "coordinates": [lon, lat]} if lat is not None else None
+    properties = {name: getattr(entry, name) for name in names} | _get_common_values(entry)
+    return {"type": "Feature", "geometry": geometry, "properties": properties}
+
+
+def _get_common_values(entry: Entry) -> dict[str, Any]:
+    return {
+        "section": entry.section.contribution.reference,
+        "checked_on": entry.checked_on.isoformat() if entry.checked_on else None,
+    }
+
+
+def _list_directory_rows(people: Iterable[Person]) -> Iterator[list[Any]]:
+    """Yield the header, then one row per person in call order. Contains personal data."""
+    yield [*PERSON_COLUMNS, "stands_in_for", *CONTACT_COLUMNS, *COMMON_COLUMNS]
+    for person in people:
+        yield [
+            *_list_cells(person, PERSON_COLUMNS),
+            str(person.stands_in_for or ""),
+            *_list_contact_cells(person),
+            *_get_common_values(person).values(),
+        ]
+
+
+def _list_inventory_rows(means: Iterable[Means]) -> Iterator[list[Any]]:
+    yield [*MEANS_COLUMNS, "lat", "lon", "is_open", *CONTACT_COLUMNS, *COMMON_COLUMNS]
+    for row in means:
+        yield [
+            *_list_cells(row, (*MEANS_COLUMNS, "lat", "lon", "is_open")),
+            *_list_contact_cells(row),
+            *_get_common_values(row).values(),
+        ]
+
+
+def _list_cells(entry: Entry, names: Iterable[str]) -> list[Any]:
+    return [getattr(entry, name) for name in names]
+
+
+def _list_contact_cells(row: Person | Means) -> list[str]:
+    contact = row.contact
+    return [contact.name, contact.phone, contact.email] if contact else ["", "", ""]

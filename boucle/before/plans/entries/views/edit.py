@@ -1,0 +1,229 @@
+"""Views to add, edit, reorder, remove and verify entries."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.before.plans import views
+from boucle.before.plans.entries import access, actions, queries
+from boucle.before.plans.entries.access import StaleEntryError
+from boucle.before.plans.entries.base_form import EntryForm, build_entry_form
+from boucle.before.plans.entries.forms import MessageForm
+from boucle.before.plans.entries.views import detail
+from boucle.before.plans.enums import EntryVerb
+from boucle.before.plans.models import Entry, Section
+from boucle.foundation.core import sms
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+
+METHODS = ["GET", "HEAD", "POST"]
+
+
+@require_http_methods(METHODS)
+@views.require_sign_in
+def create_entry(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Add an entry to a section. The "add another" button returns an empty form."""
+    section, user, _type = detail.get_editable_section(request, reference)
+    form = build_entry_form(section, form_actions.get_post_data(request))
+    if _is_message_preview(request, form):
+        return _render_message_preview(request, section, form)
+    if form.is_bound and form.is_valid():
+        created: list[Entry] = []
+        if _try_to_save(form, lambda: created.append(_add_entry_from_form(section, user, form))):
+            messages.success(request, _("“%(name)s” is added.") % {"name": created[0]})
+            return (
+                redirect("plans:entry_add", reference)
+                if "more" in request.POST
+                else detail.redirect_to_entries(section)
+            )
+    return _render_entry_form(request, section, form)
+
+
+def _add_entry_from_form(section: Section, user: Any, form: EntryForm) -> Entry:
+    return actions.add_entry(
+        section=section,
+        user=user,
+        model=form.type.model,
+        fields=form.get_entry_values(),
+        contact=form.get_contact_details(),
+        form_key=form.cleaned_data["form_key"],
+    )
+
+
+@require_http_methods(METHODS)
+@views.require_sign_in
+def edit_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Edit an entry."""
+    section, user, type_ = detail.get_editable_section(request, reference)
+    entry = detail.find_entry(section, type_, number)
+    if entry is None:
+        return _redirect_removed_entry(request, section, number)
+    access.log_contact_access(entry=entry, reader=user)  # the form shows personal data
+    form = build_entry_form(section, form_actions.get_post_data(request), instance=entry)
+    if _is_message_preview(request, form):
+        return _render_message_preview(request, section, form, entry)
+    if form.is_bound and form.is_valid() and _try_to_save(form, lambda: _update_entry_from_form(entry, user, form)):
+        messages.success(request, _("“%(name)s” is saved.") % {"name": form.instance})
+        return detail.redirect_to_entries(section)
+    return _render_entry_form(request, section, form, entry)
+
+
+def _update_entry_from_form(entry: Entry, user: Any, form: EntryForm) -> Entry:
+    return actions.update_entry(
+        entry=entry,
+        user=user,
+        fields=form.get_entry_values(),
+        contact=form.get_contact_details(),
+        seen=form.cleaned_data["seen"],
+    )
+
+
+def _try_to_save(form: EntryForm, action: Any) -> bool:
+    """Run the action and turn its errors into form errors. After an edit conflict, the form can be resubmitted."""
+    try:
+        action()
+    except StaleEntryError as error:
+        form.add_error(None, str(error))
+        form.mark_conflict(_get_current_version(form))
+        return False
+    except NotAllowedError as error:
+        form.add_error(None, str(error))
+        return False
+    return True
+
+
+def _get_current_version(form: EntryForm) -> int:
+    version: int = form.type.model._default_manager.values_list("version", flat=True).get(pk=form.instance.pk)
+    return version
+
+
+def _render_entry_form(
+    request: HttpRequest, section: Section, form: EntryForm, entry: Entry | None = None
+) -> HttpResponse:
+    context = {
+        "form": form,
+        "entry": entry,
+        "type": form.type,
+        "theirs": _list_conflicting_values(form),
+        "size": _measure_message_text(form),
+    }
+    return detail.render_entries_page(
+        request, section, "edit", context, status=detail.INVALID_FORM_STATUS if form.errors else 200
+    )
+
+
+def _list_conflicting_values(form: EntryForm) -> list[tuple[Any, str]]:
+    """After an edit conflict, return the (label, value) pairs now in the database."""
+    if not form.has_conflict:
+        return []
+    current = form.type.model._default_manager.get(pk=form.instance.pk)
+    return [(label, queries.format_value(current, name)) for name, label in form.type.labels.items()]
+
+
+def _is_message_preview(request: HttpRequest, form: EntryForm) -> bool:
+    """True if the request only composes or measures a message, without saving."""
+    return isinstance(form, MessageForm) and "compose" in request.POST
+
+
+def _render_message_preview(
+    request: HttpRequest, section: Section, form: EntryForm, entry: Entry | None = None
+) -> HttpResponse:
+    """Redisplay the form with the text composed from its five parts."""
+    assert isinstance(form, MessageForm)
+    data = request.POST.copy()
+    data["text"] = form.compose_text() or data.get("text", "")
+    initial: dict[str, Any] = {name: data.get(name, "") for name in form.fields}
+    initial["is_open"] = "is_open" in data
+    preview_form = build_entry_form(section, instance=entry, initial=initial)
+    return _render_entry_form(request, section, preview_form, entry)
+
+
+def _measure_message_text(form: EntryForm) -> sms.MessageSize | None:
+    if not isinstance(form, MessageForm):
+        return None
+    text = str(form["text"].value() or "")
+    return sms.measure_message(text) if text else None
+
+
+@require_http_methods(METHODS)
+@views.require_sign_in
+def delete_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Confirm and delete an entry. Its last values stay in the history."""
+    section, user, type_ = detail.get_editable_section(request, reference)
+    entry = detail.find_entry(section, type_, number)
+    if entry is None:
+        return _redirect_removed_entry(request, section, number)
+    if request.method != "POST":
+        return detail.render_entries_page(request, section, "remove", {"entry": entry, "type": type_})
+    seen = request.POST.get("seen", "")
+    form_actions.run_with_message(
+        request,
+        _("“%(name)s” is removed.") % {"name": entry},
+        lambda: actions.remove_entry(
+            entry=entry, user=user, seen=int(seen) if seen.isdecimal() and len(seen) < 10 else None
+        ),
+    )
+    return detail.redirect_to_entries(section)
+
+
+def _redirect_removed_entry(request: HttpRequest, section: Section, number: int) -> HttpResponse:
+    """Redirect with a notice if the entry was already removed; raise Http404 if it never existed."""
+    if not section.entry_changes.filter(entry=number, content=section.content, verb=EntryVerb.REMOVED).exists():
+        raise Http404
+    messages.info(request, _("This line was removed already."))
+    return detail.redirect_to_entries(section)
+
+
+@require_POST
+@views.require_sign_in
+def move_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Move an entry one place up or down."""
+    section, user, type_ = detail.get_editable_section(request, reference)
+    entry = detail.find_entry(section, type_, number)
+    if entry is None:
+        return _redirect_removed_entry(request, section, number)
+    is_up = request.POST.get("way") == "up"
+    form_actions.run_with_message(request, "", lambda: actions.move_entry(entry=entry, user=user, is_up=is_up))
+    return detail.redirect_to_entries(section)
+
+
+@require_POST
+@views.require_sign_in
+def verify_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Mark an entry as verified today."""
+    section, user, type_ = detail.get_editable_section(request, reference)
+    entry = detail.find_entry(section, type_, number)
+    if entry is None:
+        return _redirect_removed_entry(request, section, number)
+    form_actions.run_with_message(
+        request,
+        _("“%(name)s” is checked today.") % {"name": entry},
+        lambda: actions.verify_entry(entry=entry, user=user),
+    )
+    return detail.redirect_to_entries(section)
+
+
+@require_POST
+@views.require_sign_in
+def verify_all_entries(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Mark all entries of a section as verified today."""
+    section, user, _type = detail.get_editable_section(request, reference)
+    done = actions.verify_entries(section=section, user=user)
+    message = ngettext("%(count)s line is checked today.", "%(count)s lines are checked today.", done)
+    messages.success(request, message % {"count": done} if done else _("All lines were checked today already."))
+    return detail.redirect_to_entries(section)
+
+
+@require_POST
+@views.require_sign_in
+def verify_directory(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Record that the plan's contacts were verified, which restarts the legal deadline."""
+    section, user, _type = detail.get_editable_section(request, reference)
+    done = _("The plan now says that its contacts were verified.")
+    form_actions.run_with_message(request, done, lambda: actions.record_contacts_verified(plan=section.plan, user=user))
+    return detail.redirect_to_entries(section)

@@ -1,0 +1,105 @@
+"""Checklist coverage chart, with its headline and data table."""
+
+from collections.abc import Mapping
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext, pgettext
+
+from boucle.before.plans.law import checklists
+from boucle.before.plans.law.engine import Coverage, EvaluatedChapter, Verdict, WaffleChart, WaffleRow
+from boucle.before.plans.law.regimes import Checklist
+from boucle.foundation.figures.engine.figure import Figure, Table
+
+
+def build_coverage_chart(checklist: Checklist, coverage: Coverage) -> Figure:
+    rows = [
+        WaffleRow(
+            checklists.localize(chapter.title),
+            _format_short_chapter_label(chapter),
+            [line.verdict for line in chapter.lines],
+        )
+        for chapter in coverage.chapters
+    ]
+    name = checklists.localize(checklist.regime.name)
+    return Figure(
+        key=f"law-{checklist.regime.code}",
+        headline=_format_coverage_headline(coverage.counts),
+        reading=_format_chart_caption(checklist, name),
+        title=_("What the plan covers: %(name)s") % {"name": name},
+        description=_format_chart_description(coverage.counts),
+        picture=WaffleChart(rows, get_verdict_labels()),
+        table=_build_coverage_table(checklist, coverage),
+    )
+
+
+def _format_coverage_headline(counts: Mapping[Verdict, int]) -> str:
+    """Format as `32 of 42 points are covered, 4 are missing, 2 are late`, omitting zeros."""
+    covered, total = counts[Verdict.COVERED], sum(counts.values())
+    message = ngettext("%(n)s of %(all)s points is covered", "%(n)s of %(all)s points are covered", covered)
+    return ", ".join([message % {"n": covered, "all": total}, *_format_gaps(counts)])
+
+
+def _format_gaps(counts: Mapping[Verdict, int]) -> list[str]:
+    missing, late = counts[Verdict.MISSING], counts[Verdict.LATE]
+    parts = []
+    if missing:
+        parts.append(ngettext("%(n)s is missing", "%(n)s are missing", missing) % {"n": missing})
+    if late:
+        parts.append(ngettext("%(n)s is late", "%(n)s are late", late) % {"n": late})
+    return parts
+
+
+def _format_chart_caption(checklist: Checklist, name: str) -> str:
+    texts = ", ".join(checklists.localize(text.name) for text in checklist.version.texts)
+    return _("%(name)s: %(texts)s. One square per point.") % {"name": name, "texts": texts}
+
+
+def _format_chart_description(counts: Mapping[Verdict, int]) -> str:
+    message = _("%(covered)s covered, %(partial)s in part, %(late)s late, %(missing)s missing, of %(all)s points.")
+    return message % {**{str(verdict): count for verdict, count in counts.items()}, "all": sum(counts.values())}
+
+
+def format_chapter_label(chapter: EvaluatedChapter) -> str:
+    """Format as `5 of 7, 1 is missing, 1 is late`."""
+    return ", ".join([_format_covered_share(chapter), *_format_gaps(_count_verdicts(chapter))])
+
+
+def _format_short_chapter_label(chapter: EvaluatedChapter) -> str:
+    """Format as `5 of 7, 1 is missing`, which fits next to the chapter's name on a phone."""
+    return ", ".join([_format_covered_share(chapter), *_format_gaps({**_count_verdicts(chapter), Verdict.LATE: 0})])
+
+
+def _format_covered_share(chapter: EvaluatedChapter) -> str:
+    return _("%(n)s of %(all)s") % {"n": chapter.count(Verdict.COVERED), "all": len(chapter.lines)}
+
+
+def _count_verdicts(chapter: EvaluatedChapter) -> dict[Verdict, int]:
+    return {verdict: chapter.count(verdict) for verdict in Verdict}
+
+
+def get_verdict_labels() -> dict[Verdict, str]:
+    return {
+        Verdict.COVERED: pgettext("point of the law", "covered"),
+        Verdict.PARTIAL: pgettext("point of the law", "in part"),
+        Verdict.LATE: pgettext("point of the law", "to be reviewed"),
+        Verdict.MISSING: pgettext("point of the law", "missing"),
+    }
+
+
+def _build_coverage_table(checklist: Checklist, coverage: Coverage) -> Table:
+    rows: list[list[str | float]] = [
+        [checklists.localize(chapter.title), *(chapter.count(verdict) for verdict in Verdict)]
+        for chapter in coverage.chapters
+    ]
+    total_row: list[str | float] = [_("Whole"), *(coverage.counts[verdict] for verdict in Verdict)]
+    return Table(
+        caption=_("List in force since %(day)s.") % {"day": checklists.format_date(checklist.version.since)},
+        head=[
+            _("Chapter"),
+            pgettext("points", "Covered"),
+            pgettext("points", "In part"),
+            pgettext("points", "To review"),
+            pgettext("points", "Missing"),
+        ],
+        rows=[*rows, total_row],
+    )

@@ -1,0 +1,207 @@
+"""A plan's legal deadlines, computed from its milestones, and its iCalendar feed (RFC 5545)."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from datetime import date, datetime, timedelta
+from urllib.parse import urlsplit
+
+from django.conf import settings
+from django.utils.translation import gettext as _
+from icalendar import Alarm, Calendar, Event
+
+from boucle.before.plans import queries
+from boucle.before.plans.activation.actions import exercises
+from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.law import checklists, engine
+from boucle.before.plans.law.engine import ClockState, DatedMilestone, Status
+from boucle.before.plans.law.regimes import Clock
+from boucle.before.plans.models import Milestone, Plan, Regime, Section
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.enums import State
+
+STATUS_ORDER = (Status.LATE, Status.SOON, Status.AHEAD, Status.IDLE, Status.DONE)
+ALARM_LEAD_TIME = timedelta(days=14)
+PRODID = "-//Boucle//Boucle//FR"
+
+
+@dataclass(frozen=True)
+class Deadline:
+    """A legal clock prepared for display; `missing_milestones` names those that would start it."""
+
+    regime: str
+    code: str
+    title: str
+    note: str
+    article: str
+    is_law: bool
+    is_certain: bool
+    is_stay: bool
+    reading: ClockState
+    needs: str = ""
+    requires_exercise: bool = False
+    planned_on: date | None = None  # date of the next exercise, if the clock requires one
+
+    @property
+    def status(self) -> Status:
+        return self.reading.status
+
+    @property
+    def due_on(self) -> date | None:
+        return self.reading.due_on
+
+    @property
+    def late_days(self) -> int:
+        return -self.reading.days
+
+    @property
+    def is_planned_late(self) -> bool:
+        """True if the next exercise is scheduled after the deadline."""
+        return self.planned_on is not None and self.due_on is not None and self.planned_on > self.due_on
+
+
+def list_legal_deadlines(plan: Plan, *, is_staff: bool = False) -> list[Deadline]:
+    """Return deadlines by urgency, then by date. Only staff see surprise exercises."""
+    chosen = list(plan.regimes.all())
+    if not chosen:
+        return []
+    next_exercise = exercises.find_next_exercise(
+        exercise for exercise in plan.exercises.all() if is_staff or exercise.is_open
+    )
+    clocks = compute_deadlines(chosen, plan.milestones.all())
+    return [
+        replace(deadline, planned_on=next_exercise.on) if next_exercise and deadline.requires_exercise else deadline
+        for deadline in clocks
+    ]
+
+
+def compute_deadlines(chosen: Iterable[Regime], milestones: Iterable[Milestone]) -> list[Deadline]:
+    """Evaluate the clocks of these regimes; an unknown regime or version has none."""
+    facts = [DatedMilestone(milestone.type, milestone.on) for milestone in milestones]
+    today = clock.today()
+    clocks = [
+        _build_deadline(regime, regime_clock, engine.evaluate_clock(regime_clock, facts, today))
+        for regime in chosen
+        for regime_clock in _list_regime_clocks(regime)
+    ]
+    return sorted(clocks, key=_get_sort_key)
+
+
+def _list_regime_clocks(chosen: Regime) -> Iterable[Clock]:
+    checklist = checklists.find_checklist(chosen.code, chosen.version)
+    return checklist.clocks if checklist else ()
+
+
+def _build_deadline(chosen: Regime, legal_clock: Clock, reading: ClockState) -> Deadline:
+    needed = [MilestoneType(name).label for name in legal_clock.counts_from] if reading.status == Status.IDLE else []
+    return Deadline(
+        regime=chosen.code,
+        code=legal_clock.code,
+        title=checklists.localize(legal_clock.title),
+        note=checklists.localize(legal_clock.note) if legal_clock.note else "",
+        article=legal_clock.article,
+        is_law=legal_clock.basis == "law",
+        is_certain=legal_clock.certain,
+        is_stay=legal_clock.kind == "stay",
+        reading=reading,
+        requires_exercise=MilestoneType.EXERCISED in legal_clock.done_by,
+        needs=", ".join(str(name) for name in needed),
+    )
+
+
+def _get_sort_key(deadline: Deadline) -> tuple[int, date]:
+    return STATUS_ORDER.index(deadline.status), deadline.due_on or date.max
+
+
+def render_calendar(plan: Plan, *, is_staff: bool = False) -> bytes:
+    """Render all-day events with two-week alarms, in the active language. Only staff get surprise exercises."""
+    component = Calendar()
+    component.add("prodid", PRODID)
+    component.add("version", "2.0")
+    component.add("method", "PUBLISH")
+    component.add("x-wr-calname", plan.name)
+    component.add("x-wr-caldesc", _("Deadlines, reviews and exercises of the plan"))
+    component.add("x-published-ttl", timedelta(hours=12))
+    for event in [
+        *_list_deadline_events(plan),
+        *_list_review_events(plan),
+        *_list_exercise_events(plan, is_staff=is_staff),
+    ]:
+        component.add_component(event)
+    return bytes(component.to_ical())
+
+
+def _list_deadline_events(plan: Plan) -> Iterator[Event]:
+    """Yield an event per legal deadline that has a due date."""
+    for deadline in list_legal_deadlines(plan):
+        if deadline.due_on is not None and deadline.status != Status.IDLE:
+            yield _build_event(
+                uid=f"clock-{plan.pk}-{deadline.regime}-{deadline.code}",
+                on=deadline.due_on,
+                title=_("%(list)s: %(title)s") % {"list": deadline.regime.upper(), "title": deadline.title},
+                text="\n".join(part for part in (plan.name, deadline.note, deadline.article) if part),
+                url=queries.build_law_url(plan),
+                stamp=_get_dtstamp(plan, deadline.reading.from_on),
+            )
+
+
+def _list_review_events(plan: Plan) -> Iterator[Event]:
+    """Yield an event per published section that has a review date."""
+    for section in _list_published_sections(plan):
+        contribution = section.contribution
+        if contribution.review_on is not None:
+            yield _build_event(
+                uid=f"section-{contribution.uid}",
+                on=contribution.review_on,
+                title=_("Review: %(title)s") % {"title": contribution.title},
+                text="\n".join(part for part in (plan.name, section.holder) if part),
+                url=queries.build_section_url(plan, contribution.reference),
+                stamp=contribution.verified_at or plan.created_at,
+            )
+
+
+def _list_exercise_events(plan: Plan, *, is_staff: bool) -> Iterator[Event]:
+    """Yield upcoming exercises; titles start with "EXERCISE" so that nobody takes one for a real event."""
+    for exercise in exercises.list_upcoming_exercises(plan, is_staff=is_staff):
+        yield _build_event(
+            uid=f"exercise-{plan.pk}-{exercise.pk}",
+            on=exercise.on,
+            title=_("EXERCISE: %(title)s") % {"title": exercise.title},
+            text="\n".join(
+                part for part in (plan.name, exercise.scenario.name if exercise.scenario and is_staff else "") if part
+            ),
+            url=queries.build_law_url(plan),
+            stamp=exercise.written_at,
+        )
+
+
+def _list_published_sections(plan: Plan) -> Iterable[Section]:
+    sections = plan.sections.filter(contribution__state=State.PUBLISHED).select_related("contribution")
+    return sections.order_by("contribution__review_on", "contribution")
+
+
+def _get_dtstamp(plan: Plan, started_on: date | None) -> datetime:
+    """Return when the milestone that starts a deadline was recorded."""
+    timestamps = [milestone.written_at for milestone in plan.milestones.all() if milestone.on == started_on]
+    return max(timestamps, default=plan.created_at)
+
+
+def _build_event(*, uid: str, on: date, title: str, text: str, url: str, stamp: datetime) -> Event:
+    component = Event()
+    component.add("uid", f"{uid}@{urlsplit(settings.ORIGIN).hostname or 'localhost'}")
+    component.add("dtstamp", stamp)
+    component.add("dtstart", on)
+    component.add("dtend", on + timedelta(days=1))
+    component.add("summary", title)
+    component.add("description", text)
+    component.add("url", settings.ORIGIN.rstrip("/") + url)
+    component.add("transp", "TRANSPARENT")
+    component.add_component(_build_alarm(title))
+    return component
+
+
+def _build_alarm(title: str) -> Alarm:
+    component = Alarm()
+    component.add("action", "DISPLAY")
+    component.add("description", title)
+    component.add("trigger", -ALARM_LEAD_TIME)
+    return component

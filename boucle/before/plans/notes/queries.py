@@ -1,0 +1,119 @@
+"""Query notes and prepare them for display, with diffs of their proposed changes."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.db.models import QuerySet
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+
+from boucle.before.plans import queries
+from boucle.before.plans.enums import NoteFate, NoteType
+from boucle.before.plans.models import Note, Plan, Section
+from boucle.commons.moderation import engine as moderation_engine
+from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.registry import Panel
+
+STYLES = {
+    NoteFate.WAITING: "proposed",
+    NoteFate.ANSWERED: "published",
+    NoteFate.TAKEN: "published",
+    NoteFate.DECLINED: "archived",
+}
+
+
+@dataclass(frozen=True)
+class NoteDisplay:
+    """A note prepared for templates. `pieces` is its diff against the revision that its author read."""
+
+    note: Note
+    style: str
+    pieces: Sequence[moderation_engine.DiffChunk]
+    is_outdated: bool  # the section has changed since
+
+    @property
+    def title(self) -> str:
+        return self.note.contribution.title
+
+
+def list_public_notes(section: Section) -> list[Note]:
+    """Return published notes, newest first, each with a `style` attribute."""
+    notes = queries.list_notes().filter(section=section, contribution__state=State.PUBLISHED)
+    public_notes = list(notes.order_by("-contribution__published_at", "-contribution"))
+    for note in public_notes:
+        note.style = STYLES[NoteFate(note.fate)]  # type: ignore[attr-defined]  # read by the template
+    return public_notes
+
+
+def list_notes_accepted_into(section: Section) -> list[Note]:
+    """Return published notes on other sections that were accepted into this one, newest first."""
+    notes = (
+        queries.list_notes().filter(taken_into=section, contribution__state=State.PUBLISHED).exclude(section=section)
+    )
+    return list(notes.order_by("-answered_at", "-contribution"))
+
+
+def build_note_display(note: Note) -> NoteDisplay:
+    return NoteDisplay(
+        note=note,
+        style=STYLES[NoteFate(note.fate)],
+        pieces=_diff_note(note),
+        is_outdated=note.revision != note.section.contribution.number,
+    )
+
+
+def _diff_note(note: Note) -> list[moderation_engine.DiffChunk]:
+    """Diff the proposed text against the revision that the author read."""
+    if note.variety != NoteType.CHANGE:
+        return []
+    return moderation_engine.diff_texts(_get_base_text(note), note.proposed)
+
+
+def _get_base_text(note: Note) -> str:
+    """Return the text of the revision that the author read, or the current text if it is not stored."""
+    revisions = note.section.contribution.revisions
+    content = revisions.filter(number=note.revision).values_list("content", flat=True).first() or {}
+    return str(content.get("text", note.section.contribution.text))
+
+
+def list_unanswered_notes(plan: Plan) -> QuerySet[Note]:
+    """Return published notes awaiting an answer, oldest first."""
+    notes = queries.list_notes().filter(section__plan=plan, contribution__state=State.PUBLISHED, fate=NoteFate.WAITING)
+    return notes.order_by("contribution__published_at", "contribution")
+
+
+def build_note_panel(contribution: Contribution) -> Panel | None:
+    """Build the moderation panel: the section, the passage and a word diff."""
+    note = queries.find_note_of_contribution(contribution)
+    if note is None:
+        return None
+    return Panel(
+        "plans/note_panel.html", {"shown": build_note_display(note), "section": note.section, "plan": note.section.plan}
+    )
+
+
+def format_note_field(name: str, value: Any) -> str | None:
+    if name == "section" and value:
+        section = queries.find_section(str(value))
+        return f"{section.contribution.title} ({value})" if section is not None else str(value)
+    return None
+
+
+def render_note_markdown(contribution: Contribution) -> str:
+    """Render a note's text, diff and outcome as Markdown."""
+    note = queries.find_note_of_contribution(contribution)
+    blocks = [contribution.text] if note is None else [contribution.text, *_list_note_blocks(note)]
+    return "\n\n".join(block for block in blocks if block.strip())
+
+
+def _list_note_blocks(note: Note) -> Iterator[str]:
+    """Yield Markdown blocks; the diff is included only if the section is public."""
+    pieces = _diff_note(note) if note.section.plan.is_open and note.section.contribution.is_public else []
+    if pieces:
+        yield f"#### {_('What it would change')}"
+        yield moderation_engine.render_markdown(pieces)
+    yield f"#### {_('What became of it')}"
+    yield f"**{capfirst(note.get_fate_display())}.** {documents_engine.escape_markdown(note.answer)}"

@@ -1,0 +1,152 @@
+"""Views in which section editors answer or accept notes."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.before.plans import rules, views
+from boucle.before.plans.enums import NoteFate, NoteType
+from boucle.before.plans.models import Note, Section
+from boucle.before.plans.notes import actions, queries
+from boucle.before.plans.notes.forms import AnswerForm
+from boucle.before.plans.sections import tree
+from boucle.before.plans.sections.forms import AcceptNoteForm, get_section_initial
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+
+
+@require_safe
+@views.require_sign_in
+def pending_note_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a plan's unanswered notes, oldest first."""
+    plan, _user = views.get_managed_plan(request, slug)
+    shown_notes = [queries.build_note_display(note) for note in queries.list_unanswered_notes(plan)]
+    return views.render_plan_page(request, "plans/work/notes.html", {"plan": plan, "notes": shown_notes})
+
+
+def _get_answerable_note(request: HttpRequest, reference: str) -> tuple[Note, User]:
+    """Return (published note, user); raises Http404, or a permission error unless the user edits the section."""
+    note = views.get_public_note_or_404(reference)
+    rules.check_write(note.section, request.user)
+    layout.set_nearest_page_context(request, note.section.plan.territory)
+    return note, current_user.get_member(request)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def answer_note(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Answer or decline a note, and notify its author."""
+    note, user = _get_answerable_note(request, reference)
+    form = AnswerForm(form_actions.get_post_data(request), initial={"fate": NoteFate.ANSWERED, "answer": note.answer})
+    if form_actions.run_form_action(form, lambda: _save_answer(note, user, form)):
+        messages.success(request, _("Your answer stands beside the note."))
+        return redirect("plans:note", reference)
+    form_page = views.FormPage(
+        title=_("Answer a note"),
+        lede=_("Everybody reads your answer; its author is told by mail if they left an address."),
+        button=_("Answer"),
+        back=reverse("plans:note", args=[reference]),
+    )
+    return views.render_form(request, form, form_page, _build_note_context(note), "answer")
+
+
+def _save_answer(note: Note, user: User, form: AnswerForm) -> Note:
+    data = form.cleaned_data
+    return actions.answer_note(note=note, user=user, fate=NoteFate(data["fate"]), words=data["answer"])
+
+
+def _build_note_context(note: Note) -> dict[str, Any]:
+    return {"plan": note.section.plan, "section": note.section, "note": note, "shown": queries.build_note_display(note)}
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def accept_note(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Accept a note by revising the section, starting from the proposed text.
+
+    `?into=` targets another section of the plan, starting from that section's own text.
+    """
+    note, user = _get_answerable_note(request, reference)
+    if note.fate == NoteFate.TAKEN:
+        return redirect("plans:note", reference)
+    targets = _list_writable_sections(note, user)
+    into = _get_target_section(request, note, targets)
+    last = lifecycle_queries.get_version(into.contribution)
+    form = AcceptNoteForm(
+        form_actions.get_post_data(request), initial={**_get_revision_initial(note, into), "seen": last}
+    )
+    if form_actions.run_form_action(form, lambda: _save_accepted_note(note, user, form, into)):
+        messages.success(request, _get_accepted_message(note, user))
+        return views.redirect_to_section(into)
+    if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
+        form.set_seen_version(last)
+    form_page = views.FormPage(
+        title=_("Take a note up"),
+        lede=_("The section’s next version. Read it whole: it is what everybody will read."),
+        button=_("Take it up"),
+        back=reverse("plans:note", args=[reference]),
+    )
+    context = {**_build_note_context(note), **_build_diff_context(into, form), "targets": targets, "into": into}
+    return views.render_form(request, form, form_page, context, "take")
+
+
+def _list_writable_sections(note: Note, user: User) -> list[tree.SectionNode]:
+    """Return the sections the user can edit among the published ones and the note's own, in plan order."""
+    nodes = tree.build_tree(note.section.plan, is_staff=True).nodes
+    can_manage = rules.can_manage(note.section.plan, user)
+    candidates = [node for node in nodes if node.section.contribution.is_public or node.section.pk == note.section.pk]
+    return [node for node in candidates if can_manage or rules.is_section_owner(node.section, user)]
+
+
+def _get_target_section(request: HttpRequest, note: Note, targets: list[tree.SectionNode]) -> Section:
+    """Return the section named by `?into=`, or the note's own. Raises Http404 if it is not in `targets`."""
+    reference = request.GET.get("into", "")
+    if not reference or reference == note.section.contribution.reference:
+        return note.section
+    section = next((node.section for node in targets if node.section.contribution.reference == reference), None)
+    if section is None:
+        raise Http404
+    section.plan = note.section.plan
+    return section
+
+
+def _get_revision_initial(note: Note, into: Section) -> dict[str, Any]:
+    """Prefill the revision and its reason; the proposed text is used only for the note's own section."""
+    contribution = into.contribution
+    fields = get_section_initial(contribution, into)
+    if note.variety == NoteType.CHANGE and into == note.section:
+        fields["text"] = note.proposed
+    return {**fields, "why": _("After a note: “%(title)s”") % {"title": note.contribution.title}}
+
+
+def _build_diff_context(into: Section, form: AcceptNoteForm) -> dict[str, Any]:
+    """Diff the form's text against the section's current text."""
+    text = str(form["text"].value() or "")
+    return {"pieces": tree.compare_texts(into.contribution.text, text)}
+
+
+def _save_accepted_note(note: Note, user: User, form: AcceptNoteForm, into: Section) -> Note:
+    data = form.cleaned_data
+    return actions.accept_note(
+        note=note,
+        user=user,
+        content=form.words(),
+        why=data["why"],
+        words=data["answer"],
+        seen=data["seen"] or 0,
+        into=into,
+    )
+
+
+def _get_accepted_message(note: Note, user: User) -> str:
+    if rules.can_manage(note.section.plan, user):
+        return _("Taken up: the section says it now, and the note says so.")
+    return _("Taken up: your version of the section waits for the coordination.")

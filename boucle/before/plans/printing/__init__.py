@@ -1,0 +1,1 @@
+"""Printable and offline versions of a plan."""

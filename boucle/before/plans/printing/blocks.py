@@ -1,0 +1,222 @@
+"""Document blocks, rendered by Typst as a PDF or by a template as the offline page.
+
+User input reaches Typst only as data (Markdown as a tree, lines as strings) and is never evaluated.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, fields, is_dataclass
+from datetime import date, datetime
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.utils import formats, timezone, translation
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from boucle.before.plans import queries
+from boucle.before.plans.models import Plan
+from boucle.foundation.core import clock
+from boucle.foundation.core.text import apply_french_spacing
+from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.documents import exports as documents_exports
+
+TYPST_TEMPLATE = Path(__file__).parents[1] / "templates" / "plans" / "paper" / "paper.typ"
+
+
+@dataclass(frozen=True)
+class Markdown:
+    source: str
+
+
+class BaseBlock:
+    """Exposes the lowercased class name as `kind`, on which Typst and templates dispatch."""
+
+    @property
+    def kind(self) -> str:
+        return type(self).__name__.lower()
+
+
+@dataclass(frozen=True)
+class Prose(BaseBlock):
+    text: Markdown
+    is_staff: bool = False  # rendered in its own box
+
+
+@dataclass(frozen=True)
+class Table(BaseBlock):
+    """The first column is the row header; `numbers` flags right-aligned columns."""
+
+    caption: str
+    head: Sequence[str]
+    rows: Sequence[Sequence[str]]
+    numbers: Sequence[bool] = ()
+    is_ticked: bool = False  # a checkbox before each row
+
+    @property
+    def labelled_rows(self) -> list[list[tuple[str, str]]]:
+        """Rows of (column label, cell) pairs, for narrow screens."""
+        return [list(zip(self.head, row, strict=True)) for row in self.rows]
+
+
+@dataclass(frozen=True)
+class Card(BaseBlock):
+    title: str
+    role: str
+    trigger: str
+    steps: Sequence[Markdown]
+
+
+@dataclass(frozen=True)
+class Message(BaseBlock):
+    title: str
+    how: str
+    text: str
+
+
+@dataclass(frozen=True)
+class Person:
+    rank: str
+    function: str
+    beside: str  # organisation, discipline
+    name: str
+    phones: Sequence[str]
+    mail: str = ""
+    deputies: Sequence["Person"] = ()
+
+
+@dataclass(frozen=True)
+class Directory(BaseBlock):
+    """`chain` lists the people to call first, in order."""
+
+    chain: Sequence[Person]
+    others: Sequence[Person]
+
+
+@dataclass(frozen=True)
+class Lines(BaseBlock):
+    """Blank lines for handwriting."""
+
+    count: int
+
+
+Block = Prose | Table | Card | Message | Directory | Lines
+
+
+@dataclass(frozen=True)
+class Part:
+    """A section of the plan, or a chapter of a document."""
+
+    title: str
+    number: str = ""
+    depth: int = 1
+    marks: str = ""  # hazard, phase, role
+    facts: str = ""  # responsible service, review date, revision
+    blocks: Sequence[Block] = ()
+    is_draft: bool = False
+    begins_page: bool = False
+
+
+@dataclass(frozen=True)
+class Paper:
+    """A whole document. `layout` is "plan" (with cover and contents), "pages", "card" or "form"; `url` is the live
+    page."""
+
+    layout: str
+    title: str
+    plan: str
+    place: str
+    is_staff: bool
+    url: str
+    state: str  # "Plan as of <date>"
+    parts: Sequence[Part]
+    lede: str = ""
+
+    @property
+    def audience(self) -> str:
+        return _get_staff_notice() if self.is_staff else _("Public version")
+
+    @property
+    def address(self) -> str:
+        return f"{settings.ORIGIN}{self.url}"
+
+
+def _get_staff_notice() -> str:
+    return _("For the crisis staff: do not publish")
+
+
+def render_pdf(document: Paper) -> bytes:
+    return documents_exports.render_pdf(TYPST_TEMPLATE, build_typst_data(document))
+
+
+def build_typst_data(document: Paper) -> dict[str, Any]:
+    extras = {"audience": document.audience, "address": document.address}
+    return {
+        "paper": {**_serialize_block(document), **extras, "qr": documents_engine.render_qr_svg(document.address)},
+        "words": _get_static_labels(),
+    }
+
+
+def _serialize_block(value: Any) -> Any:
+    """Convert to plain data: dataclasses get a `kind`, Markdown becomes a tree, strings get French spacing."""
+    if isinstance(value, Markdown):
+        return _add_french_spaces(documents_engine.parse_tree(value.source))
+    if is_dataclass(value) and not isinstance(value, type):
+        data = {field.name: _serialize_block(getattr(value, field.name)) for field in fields(value)}
+        return {"kind": type(value).__name__.lower(), **data}
+    if isinstance(value, str):
+        return apply_french_spacing(str(value))
+    return [_serialize_block(each) for each in value] if isinstance(value, list | tuple) else value
+
+
+def _add_french_spaces(nodes: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Apply French typographic spacing to a Markdown tree."""
+    return [
+        {
+            **node,
+            "text": apply_french_spacing(node.get("text", "")),
+            "children": _add_french_spaces(node.get("children", [])),
+        }
+        for node in nodes
+    ]
+
+
+def _get_static_labels() -> dict[str, str]:
+    return {
+        "language": (translation.get_language() or "fr")[:2],
+        "printed": _("Set on %(moment)s") % {"moment": _format_datetime(clock.now())},
+        "contents": _("Contents"),
+        "scan": _("The live page, always up to date:"),
+        "draft": _("Draft"),
+        "staff_text": _("For the crisis staff only"),
+        "unanswered": _("If nobody answers:"),
+        "first": _("To call first, in this order"),
+        "others": _("Not called first"),
+        "begins": pgettext("action card", "Begins:"),
+        "nothing": _("Nothing is written here yet."),
+        "signature": _("Done by, at:"),
+    }
+
+
+def _format_datetime(at: datetime) -> str:
+    """Format as `28 novembre 2026, 14:05`."""
+    return f"{format_date(at)}, {formats.date_format(timezone.localtime(at), 'H:i')}"
+
+
+def format_date(at: date) -> str:
+    return formats.date_format(timezone.localtime(at) if isinstance(at, datetime) else at, "DATE_FORMAT")
+
+
+def _format_as_of(at: datetime | None) -> str:
+    return _("Plan as of %(day)s") % {"day": format_date(at)} if at else _("Plan in preparation")
+
+
+def get_document_metadata(plan: Plan, *, is_staff: bool, at: datetime | None, url: str = "") -> dict[str, Any]:
+    """Return the Paper fields common to all documents of a plan."""
+    return {
+        "plan": plan.name,
+        "place": plan.territory.name,
+        "is_staff": is_staff,
+        "url": url or queries.build_plan_url(plan),
+        "state": _format_as_of(at),
+    }

@@ -1,0 +1,201 @@
+"""Load a plan's numbered sections with their entries, measures and staff text, for printing."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from functools import cached_property
+
+from django.db.models import Q, QuerySet
+
+from boucle.before.plans.entries import queries as entries_queries
+from boucle.before.plans.entries import types
+from boucle.before.plans.entries.queries import EntryList
+from boucle.before.plans.enums import Content
+from boucle.before.plans.models import Card, Entry, Measure, Person, Plan, Section, StaffText
+from boucle.before.plans.sections import engine as sections_engine
+from boucle.foundation.core.text import fold
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contact
+
+REMOVED_STATES = (State.REJECTED, State.WITHDRAWN, State.ARCHIVED)
+
+
+@dataclass(frozen=True)
+class NumberedSection:
+    """A section with its number and content; `staff_text` is empty for the public."""
+
+    section: Section
+    number: str
+    depth: int
+    entry_list: EntryList | None
+    measures: Sequence[Measure]
+    staff_text: str
+
+    @property
+    def is_draft(self) -> bool:
+        return self.section.contribution.state != State.PUBLISHED
+
+    @property
+    def contacts(self) -> list[Contact]:
+        return [row.contact for row in self.entry_list.rows if row.contact] if self.entry_list else []
+
+
+@dataclass(frozen=True)
+class PlanContent:
+    """A plan's content as seen by the public or by staff."""
+
+    plan: Plan
+    is_staff: bool
+    sections: Sequence[NumberedSection]
+
+    @property
+    def revised_at(self) -> datetime | None:
+        """When a section was last published or verified."""
+        dates = [placed.section.contribution.verified_at for placed in self.sections]
+        return max((date for date in dates if date), default=None)
+
+    @property
+    def contacts(self) -> list[Contact]:
+        return [contact for placed in self.sections for contact in placed.contacts]
+
+    @cached_property
+    def roles(self) -> list[str]:
+        """The distinct roles named in measures and cards, sorted."""
+        names = [measure.role for placed in self.sections for measure in placed.measures]
+        names += [card.role for card in self.cards]
+        return _deduplicate_roles(names)
+
+    @cached_property
+    def cards(self) -> list[Card]:
+        return [entry for entry in self.lines() if isinstance(entry, Card)]
+
+    @property
+    def has_directory(self) -> bool:
+        return any(isinstance(entry, Person) for entry in self.lines())
+
+    @property
+    def directory_contacts(self) -> list[Contact]:
+        lists = (placed for placed in self.sections if placed.section.content == Content.DIRECTORY)
+        return [contact for placed in lists for contact in placed.contacts]
+
+    def lines(self) -> Iterable[Entry]:
+        return (row.entry for placed in self.sections if placed.entry_list for row in placed.entry_list.rows)
+
+
+def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
+    """Load in three queries plus one per entry type. The public gets published sections and public entries only."""
+    sections = _list_sections(plan)
+    visible = [section for section in sections if is_staff or (plan.is_open and section.contribution.is_public)]
+    lists = _load_entry_lists(plan, visible, is_staff=is_staff)
+    measures = _group_measures_by_section(visible)
+    texts = _get_latest_staff_texts(visible) if is_staff else {}
+    by_id = {section.pk: section for section in visible}
+    places = sections_engine.number_sections(
+        sections_engine.TreeRow(section.pk, section.parent_id, section.position) for section in sections
+    )
+    placed_sections = [
+        NumberedSection(
+            by_id[place.id],
+            place.number,
+            1 + sum(above in by_id for above in place.ancestors),
+            lists.get(place.id),
+            measures[place.id],
+            texts.get(place.id, ""),
+        )
+        for place in places
+        if place.id in by_id
+    ]
+    return PlanContent(plan, is_staff, placed_sections)
+
+
+def _list_sections(plan: Plan) -> list[Section]:
+    """Include drafts, so that section numbers are the same for staff and the public."""
+    sections = Section.objects.filter(plan=plan).exclude(contribution__state__in=REMOVED_STATES)
+    return list(sections.select_related("contribution").order_by("position", "contribution"))
+
+
+def _load_entry_lists(plan: Plan, sections: Sequence[Section], *, is_staff: bool) -> dict[int, EntryList]:
+    entry_lists: dict[int, EntryList] = {}
+    for type_ in types.TYPES:
+        section_ids = [section.pk for section in sections if section.content == type_.content]
+        if not section_ids:
+            continue
+        entries_by_section: defaultdict[int, list[Entry]] = defaultdict(list)
+        for entry in entries_queries.select_related_columns(
+            _get_readable_entries(plan, type_, is_staff=is_staff), type_, is_staff=is_staff
+        ):
+            entries_by_section[entry.section_id].append(entry)
+        entry_lists |= {
+            pk: entries_queries.build_entry_list(type_, entries_by_section[pk], is_staff=is_staff) for pk in section_ids
+        }
+    return entry_lists
+
+
+def _get_readable_entries(plan: Plan, type_: types.EntryType, *, is_staff: bool) -> QuerySet[Entry]:
+    if is_staff:
+        return entries_queries.list_all_entries(type_.model, plan)
+    return (
+        entries_queries.list_public_entries(type_.model, plan).none()
+        if type_.is_never_public
+        else entries_queries.list_public_entries(type_.model, plan)
+    )
+
+
+def _group_measures_by_section(sections: Sequence[Section]) -> defaultdict[int, list[Measure]]:
+    measures: defaultdict[int, list[Measure]] = defaultdict(list)
+    rows = Measure.objects.filter(section__in=[section.pk for section in sections], is_retired=False)
+    for measure in rows.order_by("position", "id"):
+        measures[measure.section_id].append(measure)
+    return measures
+
+
+def _get_latest_staff_texts(sections: Sequence[Section]) -> dict[int, str]:
+    staff_texts = StaffText.objects.filter(section__in=[section.pk for section in sections]).order_by(
+        "section", "number"
+    )
+    return {staff_text.section_id: staff_text.text for staff_text in staff_texts}
+
+
+def find_section(whole_plan: PlanContent, section: Section) -> NumberedSection | None:
+    """Return None if the reader cannot see the section."""
+    return next((placed for placed in whole_plan.sections if placed.section.pk == section.pk), None)
+
+
+def list_roles(plan: Plan, section: Section | None = None, *, is_staff: bool) -> list[str]:
+    """Return the roles that have a pack, in a section or the whole plan, in two queries."""
+    scope = Q(section=section) if section is not None else Q(section__plan=plan)
+    shown = (
+        ~Q(section__contribution__state__in=REMOVED_STATES)
+        if is_staff
+        else Q(section__contribution__state=State.PUBLISHED)
+    )
+    if not is_staff and not plan.is_open:
+        return []
+    measures = Measure.objects.filter(scope & shown, is_retired=False)
+    cards = Card.objects.filter(scope & shown if is_staff else scope & shown & Q(is_open=True))
+    return _deduplicate_roles([*measures.values_list("role", flat=True), *cards.values_list("role", flat=True)])
+
+
+def _deduplicate_roles(names: Iterable[str]) -> list[str]:
+    """Deduplicate ignoring case and accents, and sort."""
+    by_key: dict[str, str] = {}
+    for role in names:
+        if role.strip():
+            by_key.setdefault(fold(role.strip()), role.strip())
+    return [by_key[key] for key in sorted(by_key)]
+
+
+def strip_personal_data(whole_plan: PlanContent) -> PlanContent:
+    """Return the content without its directory and contacts."""
+    return replace(whole_plan, sections=[_strip_section_contacts(placed) for placed in whole_plan.sections])
+
+
+def _strip_section_contacts(placed: NumberedSection) -> NumberedSection:
+    if placed.entry_list is None:
+        return placed
+    if placed.entry_list.type.is_never_public:
+        return replace(placed, entry_list=None)
+    entries = (row.entry for row in placed.entry_list.rows)
+    shown = entries_queries.build_entry_list(placed.entry_list.type, entries, is_staff=False)
+    return replace(placed, entry_list=shown)

@@ -1,0 +1,189 @@
+"""Build printable documents: whole plan, role pack, action card, section, directory and blank debrief."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
+
+from boucle.before.plans import queries
+from boucle.before.plans.activation.board import ActivationStats
+from boucle.before.plans.enums import Content
+from boucle.before.plans.law import coverage
+from boucle.before.plans.models import Activation, Card
+from boucle.before.plans.printing import blocks
+from boucle.before.plans.printing import parts as printing_parts
+from boucle.before.plans.printing.blocks import Lines, Markdown, Paper, Part, Table
+from boucle.before.plans.printing.content import NumberedSection, PlanContent
+from boucle.before.plans.printing.packs import PackTask, RolePack
+
+EMPTY_ROWS = 5
+
+
+def build_plan_document(whole_plan: PlanContent) -> Paper:
+    """Build the whole plan: cover, contents, sections and legal coverage."""
+    introduction = Part(_("What it is for"), blocks=(blocks.Prose(Markdown(whole_plan.plan.introduction)),))
+    parts = (
+        *([introduction] if whole_plan.plan.introduction else []),
+        *(printing_parts.build_section_part(placed) for placed in whole_plan.sections),
+        *printing_parts.list_coverage_parts(coverage.list_coverage(whole_plan.plan)),
+    )
+    return Paper("plan", title=whole_plan.plan.name, parts=parts, **_get_plan_metadata(whole_plan))
+
+
+def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]:
+    return blocks.get_document_metadata(
+        whole_plan.plan, is_staff=whole_plan.is_staff, at=whole_plan.revised_at, url=url
+    )
+
+
+def build_section_document(whole_plan: PlanContent, placed: NumberedSection) -> Paper:
+    """Build one section as a quick-reference sheet."""
+    part = printing_parts.build_section_part(placed)
+    url = queries.build_section_url(whole_plan.plan, placed.section.contribution.reference)
+    return Paper(
+        "pages",
+        title=f"{part.number} {part.title}",
+        parts=(_remove_title(part),),
+        **_get_plan_metadata(whole_plan, url),
+    )
+
+
+def _remove_title(part: Part) -> Part:
+    return Part("", marks=part.marks, facts=part.facts, blocks=part.blocks, is_draft=part.is_draft)
+
+
+def build_card_document(whole_plan: PlanContent, placed: NumberedSection, card: Card) -> Paper:
+    part = Part("", number=placed.number, blocks=(printing_parts.build_card_block(card),))
+    url = queries.build_section_url(whole_plan.plan, placed.section.contribution.reference)
+    return Paper("card", title=card.title, parts=(part,), **_get_plan_metadata(whole_plan, url))
+
+
+def build_pack_document(whole_plan: PlanContent, pack: RolePack) -> Paper:
+    """Build a role's pack, compact enough to pin on a wall, with its tasks first."""
+    lede = _("All that this role does.")
+    return Paper(
+        "pages",
+        title=pack.role,
+        parts=tuple(_list_pack_parts(whole_plan, pack)),
+        lede=lede,
+        **_get_plan_metadata(whole_plan),
+    )
+
+
+def _list_pack_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
+    yield Part(_("What to do, in order"), blocks=(_build_task_table(pack),))
+    if pack.cards:
+        yield Part(_("Action cards"), blocks=tuple(printing_parts.build_card_block(card) for card in pack.cards))
+    if pack.messages:
+        yield Part(_("Messages ready to paste"), blocks=tuple(printing_parts.list_message_blocks(pack.messages)))
+    yield from _list_contact_parts(whole_plan, pack)
+    if pack.lists:
+        yield Part(_("What it works with"), blocks=tuple(printing_parts.list_all_entry_blocks(pack.lists)))
+    if pack.sections:
+        yield Part(_("Where it stands in the plan"), blocks=(_build_sources_table(pack),))
+
+
+def _list_contact_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
+    """Yield the people to call and the call chain; the public version only gets a notice."""
+    if pack.people:
+        yield Part(_("Whom to call"), blocks=(printing_parts.build_people_block(pack.people),))
+    if pack.chain:
+        yield Part(
+            _("If nobody answers: the order of alert"), blocks=(printing_parts.build_call_chain_block(pack.chain),)
+        )
+    if not whole_plan.is_staff:
+        notice = _("Telephone numbers are not public: they stand in the same pack for the crisis staff.")
+        yield Part(_("Whom to call"), blocks=(blocks.Prose(Markdown(notice)),))
+
+
+def _build_task_table(pack: RolePack) -> blocks.Prose | blocks.Table:
+    if not pack.tasks:
+        return blocks.Prose(Markdown(_("No measure is written for this role: its action cards say what it does.")))
+    head = (_("When"), _("Measure"), _("Section"))
+    return blocks.Table("", head, tuple(_build_task_row(pack_task) for pack_task in pack.tasks), is_ticked=True)
+
+
+def _build_task_row(pack_task: PackTask) -> tuple[str, str, str]:
+    return (
+        printing_parts.format_timing(pack_task.measure),
+        printing_parts.format_measure(pack_task.measure),
+        pack_task.placed.number,
+    )
+
+
+def _build_sources_table(pack: RolePack) -> blocks.Table:
+    rows = tuple((placed.number, placed.section.contribution.title, placed.section.holder) for placed in pack.sections)
+    return blocks.Table("", (_("Number"), _("Section"), _("Held by")), rows)
+
+
+def build_directory_document(whole_plan: PlanContent) -> Paper:
+    """Build the call chain with deputies. For crisis staff only."""
+    lists = [
+        placed for placed in whole_plan.sections if placed.section.content == Content.DIRECTORY and placed.entry_list
+    ]
+    parts = tuple(
+        Part(
+            placed.section.contribution.title,
+            number=placed.number,
+            blocks=tuple(printing_parts.list_entry_blocks(placed.entry_list)),
+        )
+        for placed in lists
+        if placed.entry_list
+    )
+    lede = _("Try the numbers twice a year: those that were not dialled for six months do not answer.")
+    return Paper("pages", title=_("Directory"), parts=parts, lede=lede, **_get_plan_metadata(whole_plan))
+
+
+def build_blank_debrief(activation: Activation, figures: ActivationStats) -> Paper:
+    """Build the meeting agenda, then the four questions with space to write."""
+    metadata = blocks.get_document_metadata(
+        activation.scenario.plan, is_staff=True, at=None, url=reverse("plans:debrief", args=[activation.pk])
+    )
+    metadata["state"] = blocks.format_date(activation.started_at)
+    title = _("Debrief of “%(name)s”") % {"name": activation.situation.name}
+    lede = _("Half a day: three hours and a half, fewer than twenty people, those who were there.")
+    return Paper("form", title=title, parts=tuple(_list_debrief_parts(figures)), lede=lede, **metadata)
+
+
+def _list_debrief_parts(figures: ActivationStats) -> Iterator[Part]:
+    yield Part(_("Who does what, and for how long"), blocks=(_build_agenda_table(),))
+    yield Part(_("1. What was expected to happen?"), blocks=(*_build_role_tables(figures), Lines(6)), begins_page=True)
+    yield Part(_("2. What happened?"), blocks=(Lines(11),))
+    yield Part(_("3. Why was it different?"), blocks=(Lines(11),), begins_page=True)
+    head = (_("What"), _("Who"), _("By when"))
+    yield Part(_("4. What next?"), blocks=(Table("", head, (("\n\n", "", ""),) * EMPTY_ROWS),))
+
+
+def _build_agenda_table() -> Table:
+    """Build the same agenda as the HTML page."""
+    rows = (
+        ("15 min", _("Welcome: nobody is judged here, the plan is"), _("facilitator, who had no part in it")),
+        ("30 min", _("1. What was expected: the plan, the scenario, each role"), _("whoever keeps the plan")),
+        (
+            "45 min",
+            _("2. What happened: one line of time on the wall, each adds their hours"),
+            _("everybody; one person writes"),
+        ),
+        ("15 min", _("Break: the line of time stays visible"), ""),
+        (
+            "60 min",
+            _("3. Why: in pairs, then together; ask why until a cause is found that can be changed"),
+            _("facilitator"),
+        ),
+        ("30 min", _("4. What next: what is kept, what changes; for each, who and by when"), _("whoever decides")),
+        ("15 min", _("Read again aloud; say who writes it down, and when it comes back"), _("the person who writes")),
+    )
+    source = _("The four questions are those of an after action review (World Health Organization, 2019).")
+    return Table(source, (pgettext("duration", "Time"), _("What"), _("Who")), rows)
+
+
+def _build_role_tables(figures: ActivationStats) -> Iterator[Table]:
+    rows = tuple(
+        (role or _("people by name"), f"{tally.done} / {tally.total}", str(tally.late), "")
+        for role, tally in figures.by_role
+    )
+    if rows:
+        head = (_("Role"), pgettext("tasks", "Done"), pgettext("tasks", "Late"), _("Remarks"))
+        yield Table(_("Tasks by role"), head, rows, (False, True, True, False))

@@ -1,0 +1,167 @@
+"""Gather a role's pack: its tasks, cards, messages, contacts and resources from across the plan."""
+
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+from boucle.before.plans.entries import queries as entries_queries
+from boucle.before.plans.enums import Content, Discipline
+from boucle.before.plans.models import Card, Measure, Person
+from boucle.before.plans.printing.content import NumberedSection, PlanContent
+from boucle.foundation.core.text import fold
+from boucle.foundation.lifecycle.models import Contact
+
+LONG_WORD_PATTERN = re.compile(r"\w{5,}")
+# Content types that a discipline uses, wherever they are in the plan.
+CONTENTS_BY_DISCIPLINE: dict[str, tuple[Content, ...]] = {
+    Discipline.D2: (Content.REFUGES,),
+    Discipline.D4: (Content.MEANS, Content.RESERVE),
+}
+STANDALONE_CONTENTS = (Content.CARDS, Content.MESSAGES, Content.DIRECTORY)  # each has its own chapter
+
+
+@dataclass(frozen=True)
+class PackTask:
+    """A measure with the section that it comes from."""
+
+    measure: Measure
+    placed: NumberedSection
+
+
+@dataclass(frozen=True)
+class RolePack:
+    """Everything that one role needs, with its tasks in deadline order."""
+
+    role: str
+    tasks: Sequence[PackTask]
+    cards: Sequence[Card]
+    messages: Sequence[entries_queries.EntryRow]
+    people: Sequence[entries_queries.EntryRow]  # those named in its instructions, then the role's holders
+    chain: Sequence[entries_queries.CallChainLink]  # the plan's call chain, in case nobody answers
+    lists: Sequence[NumberedSection]  # means, refuges and volunteers that it uses
+    sections: Sequence[NumberedSection]
+
+    @property
+    def contacts(self) -> list[Contact]:
+        """The distinct contacts that appear in the pack."""
+        rows = [*self.people, *(row for link in self.chain for row in (link.row, *link.deputies))]
+        contacts = [row.contact for row in rows if row.contact]
+        contacts += [contact for placed in self.lists for contact in placed.contacts]
+        return list({contact.pk: contact for contact in contacts}.values())
+
+
+def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
+    """Build the pack for a role name or a discipline code (`d4`); None if the plan has no such role."""
+    wanted = fold(role.strip())
+    name = next((each for each in whole_plan.roles if fold(each) == wanted), "")
+    discipline = wanted if wanted in Discipline.values else ""
+    if not name and not discipline:
+        return None
+    tasks = [
+        PackTask(measure, placed)
+        for placed in whole_plan.sections
+        for measure in placed.measures
+        if _is_for_role(measure, wanted)
+    ]
+    cards = [card for card in whole_plan.cards if _is_for_role(card, wanted)]
+    section_ids = {task.placed.section.pk for task in tasks} | {card.section_id for card in cards}
+    sections = [
+        placed_section
+        for placed_section in whole_plan.sections
+        if placed_section.section.pk in section_ids or placed_section.section.discipline == wanted
+    ]
+    disciplines = {task.measure.discipline for task in tasks} | {card.discipline for card in cards}
+    disciplines = (disciplines | {discipline}) - {""} or _infer_disciplines(name)
+    return RolePack(
+        role=name or str(Discipline(discipline).label),
+        tasks=sorted(tasks, key=lambda task: (task.measure.minutes is None, task.measure.minutes or 0)),
+        cards=cards,
+        messages=_list_messages(whole_plan, sections, disciplines),
+        people=_list_people_to_call(whole_plan, wanted, disciplines, _build_instruction_text(tasks, cards)),
+        chain=[link for placed in whole_plan.sections if placed.entry_list for link in placed.entry_list.chain],
+        lists=_list_resource_sections(whole_plan, sections, disciplines),
+        sections=sections,
+    )
+
+
+def _is_for_role(row: Measure | Card, wanted: str) -> bool:
+    return fold(row.role) == wanted or row.discipline == wanted
+
+
+def _infer_disciplines(role: str) -> set[str]:
+    """Infer disciplines from a role's name, such as “Logistics”, when the plan sets none."""
+    return {
+        discipline.value for discipline in Discipline if role and fold(role) in fold(str(discipline.label)).split(" ")
+    }
+
+
+def _list_messages(
+    whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str]
+) -> list[entries_queries.EntryRow]:
+    """Return the messages of the role's sections, or all of them for the information discipline (D5)."""
+    placed_sections = whole_plan.sections if Discipline.D5 in disciplines else sections
+    return _list_rows(placed_sections, "message")
+
+
+def _build_instruction_text(tasks: Iterable[PackTask], cards: Iterable[Card]) -> str:
+    """Return the folded text of all the role's tasks and cards."""
+    parts = [f"{task.measure.title} {task.measure.detail}" for task in tasks]
+    parts += [" ".join([card.title, card.trigger, *map(str, card.steps)]) for card in cards]
+    return fold(" ".join(parts))
+
+
+def _list_people_to_call(
+    whole_plan: PlanContent, wanted: str, disciplines: set[str], text: str
+) -> list[entries_queries.EntryRow]:
+    """Return the people named in the role's instructions, then its holders, their deputies and its disciplines.
+
+    The command discipline is left out, since it appears in the call chain.
+    """
+    rows = [(row, row.entry) for row in _list_rows(whole_plan.sections, "person")]
+    people = [(row, entry) for row, entry in rows if isinstance(entry, Person)]
+    holder_ids = {entry.pk for _row, entry in people if wanted in (fold(entry.function), fold(entry.organisation))}
+    own = disciplines - {Discipline.COMMAND.value}
+    named = [row for row, entry in people if entry.pk not in holder_ids and _is_person_named(entry, text)]
+    others = [
+        row
+        for row, entry in people
+        if entry.pk in holder_ids or entry.stands_in_for_id in holder_ids or entry.discipline in own
+    ]
+    return list({row.entry.pk: row for row in (*named, *others)}.values())
+
+
+def _is_person_named(entry: Person, text: str) -> bool:
+    """True if the text mentions the person's organisation or job title, in full or by its first word.
+
+    For example, “call the firefighters” matches “Firefighters of the Rhône”.
+    """
+    return any(
+        name and (name in text or _is_first_word_in(name, text))
+        for name in map(fold, (entry.organisation, entry.function))
+    )
+
+
+def _is_first_word_in(name: str, text: str) -> bool:
+    first = LONG_WORD_PATTERN.match(name)
+    return bool(first and re.search(rf"\b{re.escape(first[0])}\b", text))
+
+
+def _list_resource_sections(
+    whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str]
+) -> list[NumberedSection]:
+    """Return the role's sections that have entries, and those its disciplines use anywhere in the plan."""
+    own = {content for discipline in disciplines for content in CONTENTS_BY_DISCIPLINE.get(discipline, ())}
+    section_ids = {placed.section.pk for placed in sections}
+    return [
+        placed
+        for placed in whole_plan.sections
+        if placed.entry_list
+        and placed.entry_list.rows
+        and placed.section.content not in STANDALONE_CONTENTS
+        and (placed.section.pk in section_ids or placed.section.content in own)
+    ]
+
+
+def _list_rows(sections: Sequence[NumberedSection], model: str) -> list[entries_queries.EntryRow]:
+    rows = (row for placed in sections if placed.entry_list for row in placed.entry_list.rows)
+    return [row for row in rows if row.entry._meta.model_name == model]

@@ -1,0 +1,193 @@
+"""Convert sections into document parts: tags, text, measures and entries."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from django.utils.text import capfirst
+from django.utils.translation import get_language, pgettext
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.entries import queries as entries_queries
+from boucle.before.plans.entries.queries import CallChainLink, EntryList, EntryRow
+from boucle.before.plans.law.coverage import ChecklistCoverage
+from boucle.before.plans.models import Card, Entry, Measure, Message
+from boucle.before.plans.models import Person as Line
+from boucle.before.plans.printing import blocks
+from boucle.before.plans.printing.blocks import Block, Markdown, Part
+from boucle.before.plans.printing.content import NumberedSection
+from boucle.before.plans.templatetags.plans_active import after_start
+
+
+def build_section_part(placed: NumberedSection) -> Part:
+    contribution = placed.section.contribution
+    return Part(
+        title=contribution.title,
+        number=placed.number,
+        depth=placed.depth,
+        marks=" · ".join(_list_tags(placed)),
+        facts=" · ".join(_list_metadata(placed)),
+        blocks=tuple(_list_blocks(placed)),
+        is_draft=placed.is_draft,
+    )
+
+
+def _list_tags(placed: NumberedSection) -> Iterator[str]:
+    section = placed.section
+    shown = (section.get_hazard_display(), section.get_phase_display(), section.get_discipline_display())
+    yield from (capfirst(each) for each in shown if each)
+
+
+def _list_metadata(placed: NumberedSection) -> Iterator[str]:
+    contribution = placed.section.contribution
+    if placed.section.holder:
+        yield _("Kept by: %(name)s") % {"name": placed.section.holder}
+    if contribution.review_on and not placed.is_draft:
+        yield _("To review before %(day)s") % {"day": blocks.format_date(contribution.review_on)}
+    yield _("Revision %(number)s") % {"number": contribution.number}
+
+
+def _list_blocks(placed: NumberedSection) -> Iterator[Block]:
+    if text := placed.section.contribution.text:
+        yield blocks.Prose(Markdown(text))
+    if evidence := placed.section.evidence:
+        yield blocks.Prose(Markdown(_("It rests on: %(evidence)s") % {"evidence": evidence}))
+    if placed.measures:
+        yield _build_measures_table(placed.measures)
+    if placed.entry_list:
+        yield from list_entry_blocks(placed.entry_list)
+    if placed.staff_text:
+        yield blocks.Prose(Markdown(placed.staff_text), is_staff=True)
+
+
+def _build_measures_table(measures: Iterable[Measure], caption: str = "") -> blocks.Table:
+    head = (_("Measure"), _("Role"), _("When"))
+    body = tuple((format_measure(measure), measure.role, format_timing(measure)) for measure in measures)
+    return blocks.Table(caption or _("To do when the plan is activated"), head, body, is_ticked=True)
+
+
+def format_measure(measure: Measure) -> str:
+    return f"{measure.title}\n{measure.detail}" if measure.detail else measure.title
+
+
+def format_timing(measure: Measure) -> str:
+    """Return the measure's free-text timing, or else its delay after the start."""
+    if measure.moment:
+        return measure.moment
+    return "" if measure.minutes is None else after_start(measure.minutes)
+
+
+def list_entry_blocks(entry_list: EntryList) -> Iterator[Block]:
+    """Yield the blocks suited to the section's entry type."""
+    if not entry_list.rows:
+        return
+    if entry_list.type.model is Card:
+        yield from (build_card_block(row.entry) for row in entry_list.rows if isinstance(row.entry, Card))
+    elif entry_list.type.model is Message:
+        yield from list_message_blocks(entry_list.rows)
+    elif entry_list.type.model is Line:
+        yield _build_directory_block(entry_list)
+    elif entry_list.groups:
+        yield from (_build_entries_table(entry_list, group.rows, str(group.label)) for group in entry_list.groups)
+    else:
+        yield _build_entries_table(entry_list, entry_list.rows, str(entry_list.type.content.label))
+
+
+def _build_entries_table(entry_list: EntryList, rows: Sequence[EntryRow], caption: str) -> blocks.Table:
+    """Build a table of the non-empty columns, with a contact column if any row has one."""
+    labels = [str(label) for label, _number in entry_list.headers]
+    used_columns = [index for index in range(len(labels)) if any(row.cells[index].value for row in rows)]
+    has_contact = any(row.contact for row in rows)
+    head = (
+        pgettext("entry", "Name"),
+        *(labels[index] for index in used_columns),
+        *((_("Who to reach"),) if has_contact else ()),
+    )
+    body = tuple(
+        (
+            str(row.entry),
+            *(row.cells[index].value for index in used_columns),
+            *((_format_contact(row),) if has_contact else ()),
+        )
+        for row in rows
+    )
+    numbers = (False, *(entry_list.headers[index][1] for index in used_columns), *((False,) if has_contact else ()))
+    return blocks.Table(capfirst(caption), head, body, numbers)
+
+
+def _format_contact(row: EntryRow) -> str:
+    contact = row.contact
+    return "\n".join(filter(None, (contact.name, contact.phone, contact.email))) if contact else ""
+
+
+def build_card_block(card: Card) -> blocks.Card:
+    role = " · ".join(filter(None, (card.role, card.get_discipline_display())))
+    return blocks.Card(card.title, role, card.trigger, tuple(Markdown(str(step)) for step in card.steps))
+
+
+def list_message_blocks(rows: Iterable[EntryRow]) -> Iterator[blocks.Message]:
+    for row in rows:
+        if isinstance(row.entry, Message):
+            yield blocks.Message(row.entry.title, capfirst(" · ".join(_list_message_tags(row.entry))), row.entry.text)
+
+
+def _list_message_tags(message: Message) -> Iterator[str]:
+    """Yield the channel, the hazard, and the language if it is not the reader's."""
+    tags = (entries_queries.format_value(message, "channel"), entries_queries.format_value(message, "hazard"))
+    yield from (each for each in tags if each)
+    if message.language[:2] != (get_language() or "fr")[:2]:
+        yield message.language
+
+
+def list_all_entry_blocks(sections: Iterable[NumberedSection]) -> Iterator[Block]:
+    for placed in sections:
+        if placed.entry_list:
+            yield from list_entry_blocks(placed.entry_list)
+
+
+def _build_directory_block(entry_list: EntryList) -> blocks.Directory:
+    return blocks.Directory(
+        build_call_chain_block(entry_list.chain).chain, tuple(_build_person(row) for row in entry_list.others)
+    )
+
+
+def build_call_chain_block(links: Iterable[CallChainLink]) -> blocks.Directory:
+    return blocks.Directory(
+        tuple(_build_person(link.row, [_build_person(row) for row in link.deputies]) for link in links), ()
+    )
+
+
+def build_people_block(rows: Iterable[EntryRow]) -> blocks.Directory:
+    """Build a flat directory, without a call chain."""
+    return blocks.Directory((), tuple(_build_person(row) for row in rows))
+
+
+def _build_person(row: EntryRow, deputies: Sequence[blocks.Person] = ()) -> blocks.Person:
+    entry: Entry = row.entry
+    assert isinstance(entry, Line)
+    contact = row.contact
+    phones = filter(None, (entry.public_phone, contact.phone if contact else ""))
+    return blocks.Person(
+        rank=str(entry.rank or ""),
+        function=entry.function,
+        beside=" · ".join(filter(None, (entry.organisation, entries_queries.format_value(entry, "discipline")))),
+        name=contact.name if contact else "",
+        phones=tuple(phones),
+        mail=contact.email if contact else "",
+        deputies=tuple(deputies),
+    )
+
+
+def list_coverage_parts(covered_lists: Iterable[ChecklistCoverage]) -> Iterator[Part]:
+    """Yield the part on legal coverage, or nothing if the plan has no checklist."""
+    shown = [covered_list for covered_list in covered_lists if covered_list.figure is not None]
+    body = tuple(block for covered_list in shown for block in _list_coverage_blocks(covered_list))
+    if body:
+        yield Part(_("What the law asks"), blocks=body, begins_page=True)
+
+
+def _list_coverage_blocks(covered_list: ChecklistCoverage) -> Iterator[Block]:
+    figure = covered_list.figure
+    assert figure is not None
+    yield blocks.Prose(Markdown(f"**{covered_list.name}.** {figure.headline}."))
+    table = figure.table
+    head, rows = tuple(str(cell) for cell in table.head), [tuple(str(cell) for cell in row) for row in table.rows]
+    yield blocks.Table(table.caption, head, tuple(rows), (False, *(True for _cell in head[1:])))

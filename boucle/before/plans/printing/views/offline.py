@@ -1,0 +1,81 @@
+"""Offline copy of a plan: its install page, the copy itself and the service worker that caches it."""
+
+from datetime import timedelta
+from functools import lru_cache
+from pathlib import Path
+
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils.cache import patch_cache_control
+from django.views.decorators.http import require_safe
+
+from boucle.before.plans import queries, rules, views
+from boucle.before.plans.entries.views import detail
+from boucle.before.plans.printing import content, documents
+from boucle.before.plans.printing.views import documents as printing_documents
+from boucle.foundation.core import clock, page_cache
+
+CONTACTS_TTL = timedelta(days=7)  # short, because the device may be lost
+SERVICE_WORKER_PATH = Path(__file__).parents[2] / "static" / "plans" / "offline_worker.js"
+
+
+@require_safe
+def service_worker(request: HttpRequest) -> HttpResponseBase:
+    """Serve the offline service worker. Its URL under /plans/ limits its scope to those pages."""
+    response = HttpResponse(_load_service_worker(), content_type="text/javascript; charset=utf-8")
+    patch_cache_control(response, no_cache=True)
+    return response
+
+
+@lru_cache(maxsize=1)
+def _load_service_worker() -> bytes:
+    return SERVICE_WORKER_PATH.read_bytes()
+
+
+@require_safe
+@views.require_sign_in
+def offline_settings(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Explain the offline copy, with buttons to save, refresh or delete it."""
+    plan = printing_documents.get_plan_or_404(slug)
+    rules.check_staff(plan, request.user)
+    detail.set_plan_context(request, plan)
+    base = reverse("plans:offline", args=[slug]).removesuffix("offline/")
+    context = {"plan": plan, "plan_url": queries.build_plan_url(plan), "base": base, "days": CONTACTS_TTL.days}
+    return page_cache.mark_private(render(request, "plans/paper/offline.html", context))
+
+
+@require_safe
+@views.require_sign_in
+def offline_copy(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Serve the whole plan as one page, with the directory. Access to each contact is logged."""
+    plan = printing_documents.get_plan_or_404(slug)
+    whole_plan, reader = printing_documents.load_staff_plan(request, plan)
+    printing_documents.log_exported_contacts(plan=plan, contacts=whole_plan.contacts, reader=reader)
+    response = _render_offline_copy(request, whole_plan, has_people=True)
+    response["X-Contacts-Until"] = (clock.now() + CONTACTS_TTL).isoformat()
+    return response
+
+
+@require_safe
+@views.require_sign_in
+def offline_copy_without_contacts(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Serve the offline copy without personal data, which stays on the device after the contacts expire."""
+    plan = printing_documents.get_plan_or_404(slug)
+    whole_plan, _reader = printing_documents.load_staff_plan(request, plan)
+    return _render_offline_copy(request, content.strip_personal_data(whole_plan), has_people=False)
+
+
+def _render_offline_copy(request: HttpRequest, whole_plan: content.PlanContent, *, has_people: bool) -> HttpResponse:
+    now = clock.now()
+    context = {
+        "plan": whole_plan.plan,
+        "paper": documents.build_plan_document(whole_plan),
+        "has_people": has_people,
+        "now": now,
+        "until": now + CONTACTS_TTL,
+        "days": CONTACTS_TTL.days,
+    }
+    response = render(request, "plans/paper/copy.html", context)
+    response["X-Copied-At"] = now.isoformat()
+    return page_cache.mark_private(response)

@@ -1,0 +1,304 @@
+"""Views to write, move, publish and archive sections, and to edit their staff text and measures."""
+
+from itertools import zip_longest
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.before.plans import rules, views
+from boucle.before.plans.models import Measure, Plan, Section
+from boucle.before.plans.sections import actions, summary, tree
+from boucle.before.plans.sections.forms import (
+    EditMeasureForm,
+    MeasureForm,
+    MoveSectionForm,
+    NewSectionForm,
+    SectionForm,
+    StaffTextForm,
+    get_section_initial,
+)
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def create_section(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Create a draft section, visible to staff only."""
+    plan, user = views.get_managed_plan(request, slug)
+    plan_tree = tree.build_tree(plan, is_staff=True)
+    form = NewSectionForm(
+        form_actions.get_post_data(request), tree=plan_tree, initial={"parent": request.GET.get("below", "")}
+    )
+    created: list[Section] = []
+    if form_actions.run_form_action(form, lambda: created.append(_save_new_section(plan, user, form))):
+        messages.success(request, _("The section is there, as a draft: only the staff reads it."))
+        return views.redirect_to_section(created[0])
+    form_page = views.FormPage(
+        title=_("Add a section"),
+        lede=_("It begins as a draft that only the staff reads. You publish it when it is right."),
+        button=_("Add the section"),
+        back=reverse("plans:plan", args=[plan.slug]),
+    )
+    return views.render_form(request, form, form_page, {"plan": plan}, "section")
+
+
+def _save_new_section(plan: Plan, user: User, form: NewSectionForm) -> Section:
+    data = form.cleaned_data
+    return actions.add_section(
+        plan=plan,
+        user=user,
+        parent=form.parent_section(),
+        keeper=data["keeper"],
+        form_key=data["form_key"],
+        **form.words(),
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def edit_section(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Revise a section. A plan manager's revision is published at once; a section owner's awaits approval."""
+    section, user = views.get_writable_section(request, reference)
+    waiting = lifecycle_queries.get_pending_revision(section.contribution)
+    initial = waiting.content if waiting else get_section_initial(section.contribution, section)
+    last = lifecycle_queries.get_version(section.contribution)
+    form = SectionForm(form_actions.get_post_data(request), initial={**initial, "seen": last, "why": ""})
+    if form_actions.run_form_action(form, lambda: _save_revision(section, user, form)):
+        messages.success(request, _get_saved_message(section, user))
+        return views.redirect_to_section(section)
+    context: dict[str, Any] = {"plan": section.plan, "section": section}
+    if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
+        form.set_seen_version(last)
+        context["present"] = section.contribution.text
+        context["pieces"] = tree.compare_texts(section.contribution.text, form.cleaned_data.get("text", ""))
+    return views.render_form(request, form, _build_edit_page(section, user), context, "section")
+
+
+def _save_revision(section: Section, user: User, form: SectionForm) -> Section:
+    data = form.cleaned_data
+    return actions.revise_section(
+        section=section, user=user, content=form.words(), note=data["why"], seen=data["seen"] or 0
+    )
+
+
+def _build_edit_page(section: Section, user: User) -> views.FormPage:
+    if not section.contribution.is_public:
+        lede = _("It is a draft: only the staff reads it.")
+    elif rules.can_manage(section.plan, user):
+        lede = _("What you save is public at once; the version before is kept, and everybody can compare.")
+    else:
+        lede = _("What you save waits for the coordination; until then everybody reads the text as it was.")
+    return views.FormPage(
+        title=_("Write: %(title)s") % {"title": section.contribution.title},
+        lede=lede,
+        button=_("Save"),
+        back=reverse("plans:section", args=[section.contribution.reference]),
+    )
+
+
+def _get_saved_message(section: Section, user: User) -> str:
+    if not section.contribution.is_public:
+        return _("The draft is saved.")
+    if rules.can_manage(section.plan, user):
+        return _("The new version is public.")
+    return _("Your version waits: the coordination reads it.")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def move_section(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Move a section in the tree or change its owner."""
+    section, user = views.get_managed_section(request, reference)
+    plan_tree = tree.build_tree(section.plan, is_staff=True)
+    initial = {
+        "parent": section.parent_id or "",
+        "position": section.position,
+        "keeper": section.keeper.email if section.keeper else "",
+    }
+    form = MoveSectionForm(form_actions.get_post_data(request), tree=plan_tree, moved=section, initial=initial)
+    if form_actions.run_form_action(form, lambda: _save_arrangement(section, user, form)):
+        views.flash_saved(request)
+        return views.redirect_to_section(section)
+    form_page = views.FormPage(
+        title=_("Arrange: %(title)s") % {"title": section.contribution.title},
+        lede=_("Its number follows from its place; what stands below it moves with it."),
+        button=_("Save"),
+        back=reverse("plans:section", args=[section.contribution.reference]),
+    )
+    return views.render_form(request, form, form_page, {"plan": section.plan, "section": section})
+
+
+def _save_arrangement(section: Section, user: User, form: MoveSectionForm) -> Section:
+    data = form.cleaned_data
+    return actions.move_section(
+        section=section,
+        user=user,
+        parent=form.parent_section(),
+        position=data["position"],
+        keeper=data["keeper"],
+        is_entrusted=True,
+    )
+
+
+@require_POST
+@views.require_sign_in
+def publish_section(request: HttpRequest, reference: str) -> HttpResponse:
+    """Publish a section's draft."""
+    section, user = views.get_managed_section(request, reference)
+    seen = views.parse_seen(request)
+    form_actions.run_with_message(
+        request,
+        _("Everybody reads it now."),
+        lambda: actions.publish_section(section=section, user=user, seen=seen),
+    )
+    return views.redirect_to_section(section)
+
+
+@require_POST
+@views.require_sign_in
+def verify_section(request: HttpRequest, reference: str) -> HttpResponse:
+    """Confirm that a section is still accurate."""
+    section, user = views.get_writable_section(request, reference)
+    seen = views.parse_seen(request)
+    form_actions.run_with_message(
+        request,
+        _("Noted: it is true today."),
+        lambda: actions.verify_section(section=section, user=user, seen=seen),
+    )
+    return views.redirect_to_section(section)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def archive_section(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Archive a section, after confirmation."""
+    section, user = views.get_managed_section(request, reference)
+    if request.method == "POST":
+        note = request.POST.get("why", "")[:1000]
+        form_actions.run_with_message(
+            request,
+            _("It has left the plan."),
+            lambda: actions.archive_section(section=section, user=user, note=note),
+        )
+        return redirect("plans:plan", section.plan.slug)
+    return views.render_plan_page(request, "plans/work/archive.html", {"plan": section.plan, "section": section})
+
+
+@require_POST
+@views.require_sign_in
+def restore_section(request: HttpRequest, reference: str) -> HttpResponse:
+    """Restore an archived section."""
+    section, user = views.get_managed_section(request, reference)
+    form_actions.run_with_message(
+        request, _("It is back in the plan."), lambda: actions.restore_section(section=section, user=user)
+    )
+    return views.redirect_to_section(section)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def edit_staff_text(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Edit a section's staff-only text, and show its earlier versions."""
+    section, user = views.get_writable_section(request, reference)
+    last = summary.find_staff_text(section)
+    number = last.number if last else 0
+    form = StaffTextForm(
+        form_actions.get_post_data(request), initial={"text": last.text if last else "", "seen": number}
+    )
+    if form_actions.run_form_action(form, lambda: _save_staff_text(section, user, form)):
+        views.flash_saved(request)
+        return views.redirect_to_section(section)
+    if form.is_bound:
+        form.set_seen_version(number)
+    form_page = views.FormPage(
+        title=_("Staff text: %(title)s") % {"title": section.contribution.title},
+        lede=_("It stands beside the public text, for the crisis staff only. Each version is kept."),
+        button=_("Save"),
+        back=reverse("plans:section", args=[section.contribution.reference]),
+    )
+    context = {"plan": section.plan, "section": section, "versions": _list_staff_text_versions(section)}
+    return views.render_form(request, form, form_page, context, "staff_text")
+
+
+def _save_staff_text(section: Section, user: User, form: StaffTextForm) -> object:
+    data = form.cleaned_data
+    return actions.save_staff_text(section=section, user=user, text=data["text"], seen=data["seen"] or 0)
+
+
+def _list_staff_text_versions(section: Section) -> list[dict[str, Any]]:
+    """Return the versions, newest first, each with its diff."""
+    staff_texts = list(section.staff_texts.select_related("written_by"))
+    pairs = zip_longest(staff_texts, staff_texts[1:])
+    return [
+        {"version": each, "pieces": tree.compare_texts(before.text if before else "", each.text)}
+        for each, before in pairs
+    ]
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def edit_measures(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """List a section's measures and add one."""
+    section, user = views.get_writable_section(request, reference)
+    form = MeasureForm(form_actions.get_post_data(request))
+    if form_actions.run_form_action(form, lambda: actions.add_measure(section=section, user=user, **form.cleaned_data)):
+        views.flash_saved(request)
+        return redirect("plans:measures", reference)
+    form_page = views.FormPage(
+        title=_("Measures: %(title)s") % {"title": section.contribution.title},
+        lede=_("Each becomes a task of its role when a scenario that holds it is activated."),
+        button=_("Add this measure"),
+        back=reverse("plans:section", args=[section.contribution.reference]),
+    )
+    context = {"plan": section.plan, "section": section, "measures": list(section.measures.all())}
+    return views.render_form(request, form, form_page, context, "measures")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def edit_measure(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Edit a measure."""
+    section, user = views.get_writable_section(request, reference)
+    measure = _get_measure_or_404(section, number)
+    names = ("title", "role", "discipline", "moment", "minutes", "detail", "position")
+    form = EditMeasureForm(
+        form_actions.get_post_data(request), initial={name: getattr(measure, name) for name in names}
+    )
+    if form_actions.run_form_action(
+        form, lambda: actions.update_measure(measure=measure, user=user, **form.get_measure_fields())
+    ):
+        views.flash_saved(request)
+        return redirect("plans:measures", reference)
+    form_page = views.FormPage(
+        title=_("Change a measure"),
+        lede=_("Tasks that run already keep the words that they were made with."),
+        button=_("Save"),
+        back=reverse("plans:measures", args=[reference]),
+    )
+    return views.render_form(request, form, form_page, {"plan": section.plan, "section": section})
+
+
+def _get_measure_or_404(section: Section, number: int) -> Measure:
+    measure = Measure.objects.filter(section=section, pk=number).first() if number < 2**63 else None
+    if measure is None:
+        raise Http404
+    measure.section = section
+    return measure
+
+
+@require_POST
+@views.require_sign_in
+def toggle_measure_retired(request: HttpRequest, reference: str, number: int) -> HttpResponse:
+    """Retire a measure, or reinstate it."""
+    section, user = views.get_writable_section(request, reference)
+    measure = _get_measure_or_404(section, number)
+    actions.retire_measure(measure=measure, user=user, is_retired=request.POST.get("do") != "return")
+    views.flash_saved(request)
+    return redirect("plans:measures", reference)

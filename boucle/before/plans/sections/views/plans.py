@@ -1,0 +1,131 @@
+"""Views to create, edit, open and close a plan, and to list its pending work."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.before.plans import actions, queries, views
+from boucle.before.plans.forms import PlanForm
+from boucle.before.plans.models import Plan
+from boucle.before.plans.sections import summary, tree
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+
+def _get_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
+    """Return the territory; raises Http404, or PermissionDenied unless the user coordinates it."""
+    place = territories_queries.find_by_slug(slug)
+    if place is None:
+        raise Http404
+    accounts_rules.check_coordinate(request.user, place.pk)
+    layout.set_nearest_page_context(request, place)
+    return place
+
+
+@require_safe
+@views.require_sign_in
+def managed_plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's plans with their pending work."""
+    place = _get_coordinated_territory(request, slug)
+    pending = [summary.get_pending_work(plan) for plan in queries.list_territory_plans(place).filter(territory=place)]
+    shared = queries.list_territory_plans(place).exclude(territory=place).filter(opened_at__isnull=False)
+    return views.render_plan_page(
+        request, "plans/work/kept.html", {"place": place, "rows": pending, "shared": list(shared)}
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def create_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Create an empty plan, visible to its staff only."""
+    place = _get_coordinated_territory(request, slug)
+    form = PlanForm(form_actions.get_post_data(request))
+    created: list[Plan] = []
+    if form_actions.run_form_action(form, lambda: created.append(_save_new_plan(request, place, form))):
+        messages.success(request, _("The plan is there. Only its staff sees it, until you open it to the public."))
+        return redirect("plans:plan", created[0].slug)
+    form_page = views.FormPage(
+        title=_("Begin a plan"),
+        lede=_("It begins empty. Then you add its sections, and open it to the public when it can be read."),
+        button=_("Begin the plan"),
+        back=reverse("plans:kept", args=[place.slug]),
+    )
+    return views.render_form(request, form, form_page, {"place": place})
+
+
+def _save_new_plan(request: HttpRequest, place: Territory, form: PlanForm) -> Plan:
+    fields = form.get_plan_fields()
+    return actions.create_plan(
+        territory=place, user=current_user.get_member(request), form_key=form.cleaned_data["form_key"], **fields
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def edit_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Edit a plan's name, introduction and the territories that share it. Its slug does not change."""
+    plan, user = views.get_managed_plan(request, slug)
+    form = PlanForm(form_actions.get_post_data(request), initial=_get_plan_initial(plan))
+    if form_actions.run_form_action(form, lambda: actions.update_plan(plan=plan, user=user, **form.get_plan_fields())):
+        views.flash_saved(request)
+        return redirect("plans:plan", plan.slug)
+    form_page = views.FormPage(
+        title=_("Change the plan"),
+        lede=_("Its sections are changed one by one, on their own pages."),
+        button=_("Save"),
+        back=reverse("plans:plan", args=[plan.slug]),
+    )
+    return views.render_form(request, form, form_page, {"plan": plan}, "change")
+
+
+def _get_plan_initial(plan: Plan) -> dict[str, Any]:
+    shared = "\n".join(place.code for place in plan.shared_with.all())
+    return {"name": plan.name, "introduction": plan.introduction, "shared_with": shared}
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@views.require_sign_in
+def open_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Make a plan's published sections public, after confirmation."""
+    plan, user = views.get_managed_plan(request, slug)
+    if request.method != "POST":
+        published = (
+            queries.list_sections()
+            .filter(plan=plan, contribution__state=State.PUBLISHED)
+            .order_by("contribution__title")
+        )
+        return views.render_plan_page(request, "plans/work/open.html", {"plan": plan, "again": published})
+    actions.open_to_public(plan=plan, user=user)
+    messages.success(request, _("The plan is open: everybody reads each section that you publish."))
+    return redirect("plans:plan", plan.slug)
+
+
+@require_POST
+@views.require_sign_in
+def close_plan(request: HttpRequest, slug: str) -> HttpResponse:
+    """Make a plan visible to its staff only."""
+    plan, user = views.get_managed_plan(request, slug)
+    actions.close_to_public(plan=plan, user=user)
+    messages.success(request, _("The plan is closed again: only its staff reads it. Nothing is lost."))
+    return redirect("plans:plan", plan.slug)
+
+
+@require_safe
+@views.require_sign_in
+def removed_section_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List archived, withdrawn and rejected sections, which can be restored."""
+    plan, _user = views.get_managed_plan(request, slug)
+    removed = (
+        queries.list_sections().filter(plan=plan, contribution__state__in=tree.REMOVED_STATES).order_by("-contribution")
+    )
+    return views.render_plan_page(request, "plans/work/out.html", {"plan": plan, "gone": list(removed)})

@@ -1,0 +1,156 @@
+"""Public views of a territory's plans, a plan, a section and its versions."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponseBase
+from django.urls import NoReverseMatch, reverse
+from django.views.decorators.http import require_safe
+
+from boucle.before.plans import registry, rules, views
+from boucle.before.plans.entries import access
+from boucle.before.plans.enums import Mark
+from boucle.before.plans.models import Plan, Section
+from boucle.before.plans.notes import queries as notes_queries
+from boucle.before.plans.sections import summary, tree
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.core import page_cache
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle import registry as lifecycle_registry
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.situations.views import layout
+
+
+@require_safe
+def plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's own and shared plans. Crisis staff also see those in preparation."""
+    place = layout.get_open_territory_or_404(slug)
+    layout.set_nearest_page_context(request, place)
+    plans = [plan for plan in summary.list_plans_with_counts(place) if rules.can_read(plan, request.user)]
+    context = {"place": place, "plans": plans, "may_begin": accounts_rules.can_coordinate(request.user, place.pk)}
+    return page_cache.mark_public_if_anonymous(
+        request, views.render_plan_page(request, "plans/list.html", context), place
+    )
+
+
+@require_safe
+def plan_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Show a plan: its purpose, sections and recent changes."""
+    plan = views.get_readable_plan(request, slug)
+    response = views.render_plan_page(request, "plans/plan.html", _build_plan_context(request, plan))
+    return page_cache.mark_public_if_anonymous(request, response, plan.territory)
+
+
+def _build_plan_context(request: HttpRequest, plan: Plan) -> dict[str, Any]:
+    """Return the context shared by all pages of a plan."""
+    is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
+    plan_tree = tree.build_tree(plan, is_staff=is_staff)
+    changed = summary.list_changed_sections(plan, plan_tree)
+    return {
+        "plan": plan,
+        "tree": plan_tree,
+        "is_staff": is_staff,
+        "may_keep": request.user.is_authenticated and rules.can_manage(plan, request.user),
+        "changed": changed,
+        "lede": summary.format_plan_summary(plan_tree, changed),
+    }
+
+
+@require_safe
+def section_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Show a section. Returns 410 if it was removed from the plan."""
+    section = views.get_readable_section(request, reference)
+    context = _build_plan_context(request, section.plan)
+    if not rules.can_see(section, request.user):
+        return page_cache.mark_private(
+            views.render_plan_page(request, "plans/gone.html", {**context, "section": section}, status=410)
+        )
+    node = context["tree"].node(section) or tree.SectionNode(
+        section, "", 1, tree.get_review_status(section.contribution)
+    )
+    previous, following = context["tree"].get_neighbours(section)
+    context |= {"section": section, "node": node, "previous": previous, "following": following}
+    context |= _build_section_context(request, section, is_staff=context["is_staff"])
+    response = views.render_plan_page(request, "plans/section.html", context)
+    return page_cache.mark_public_if_anonymous(request, response, section.plan.territory)
+
+
+def _build_section_context(request: HttpRequest, section: Section, *, is_staff: bool) -> dict[str, Any]:
+    """Return the section page's context; drafts and staff text are added for staff only."""
+    versions = tree.list_versions(section)
+    context: dict[str, Any] = {
+        "row": section.contribution,
+        "versions": versions,
+        "change": tree.find_last_change(versions),
+        "measures": summary.list_measures(section),
+        "notes": notes_queries.list_public_notes(section),
+        "taken": notes_queries.list_notes_accepted_into(section),
+        "learnt": (learnt := lifecycle_registry.list_past_lessons(lifecycle_registry.LessonQuery([section.pk]))),
+        "linked": summary.list_linked_contributions(section, besides={past_lesson.address for past_lesson in learnt}),
+        "is_public": section.plan.is_open and section.contribution.is_public,
+        "entries": access.get_visible_entries(section=section, reader=request.user),
+        "panels": registry.list_panels(section),
+    }
+    return context | _build_staff_context(request, section) if is_staff else context
+
+
+def _build_staff_context(request: HttpRequest, section: Section) -> dict[str, Any]:
+    """Return the staff text, the pending revision and the user's permissions."""
+    can_write = rules.can_write(section, request.user)
+    waiting = lifecycle_queries.get_pending_revision(section.contribution)
+    current = lifecycle_queries.get_content(section.contribution)
+    return {
+        "staff_text": summary.find_staff_text(section),
+        "may_write": can_write,
+        "waiting": waiting if can_write else None,
+        "waiting_pieces": tree.compare_texts(current["text"], waiting.content["text"]) if waiting and can_write else [],
+        "question": lifecycle_queries.get_open_question(section.contribution) if can_write else "",
+        "seen": lifecycle_queries.get_version(section.contribution),
+        "is_draft": section.contribution.state in (State.PROPOSED, State.RETURNED),
+        "is_out": section.contribution.state in tree.REMOVED_STATES,
+        "is_late": tree.get_review_status(section.contribution) in (Mark.LATE, Mark.SOON),
+        "ask_url": _get_consultation_url(section),
+    }
+
+
+def _get_consultation_url(section: Section) -> str:
+    """Return the URL to start a consultation about the section, or "" if that route is not installed."""
+    try:
+        return (
+            f"{reverse('consultations:new', args=[section.plan.territory.slug])}?about={section.contribution.reference}"
+        )
+    except NoReverseMatch:
+        return ""
+
+
+@require_safe
+def version_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """List a section's published versions and diff two of them: `?from=4&to=6`, by default the last two."""
+    section = views.get_readable_section(request, reference)
+    if not rules.can_see(section, request.user):
+        return page_cache.mark_private(
+            views.render_plan_page(
+                request,
+                "plans/gone.html",
+                {**_build_plan_context(request, section.plan), "section": section},
+                status=410,
+            )
+        )
+    section_versions = tree.list_versions(section)
+    by_number = {str(section_version.number): section_version for section_version in section_versions}
+    newest, before = (
+        section_versions[0] if section_versions else None,
+        section_versions[1] if len(section_versions) > 1 else None,
+    )
+    after = by_number.get(request.GET.get("to", ""), newest)
+    earlier = by_number.get(request.GET.get("from", ""), before)
+    change = tree.compare_versions(earlier, after) if earlier and after and earlier is not after else None
+    context = {
+        **_build_plan_context(request, section.plan),
+        "section": section,
+        "versions": section_versions,
+        "change": change,
+    }
+    context |= {"after": after, "earlier": earlier, "node": context["tree"].node(section)}
+    return page_cache.mark_public_if_anonymous(
+        request, views.render_plan_page(request, "plans/versions.html", context), section.plan.territory
+    )

@@ -1,0 +1,25 @@
+"""Routes for PDF downloads and the offline copy."""
+
+from django.urls import URLPattern, path
+
+from boucle.before.plans.printing.views import documents, offline
+
+PLAN, SECTION = "plans/<slug:slug>/", "s/<str:reference>/"
+
+patterns: list[URLPattern] = [
+    path("plans/offline.js", offline.service_worker, name="offline_worker"),
+    path(f"{PLAN}paper/", documents.document_list, name="papers"),
+    path(f"{PLAN}plan.pdf", documents.download_public_plan, name="plan_pdf"),
+    path(f"{PLAN}role.pdf", documents.download_public_pack, name="role_pdf"),
+    path(f"{SECTION}sheet.pdf", documents.download_public_section, name="sheet_pdf"),
+    path(f"{SECTION}cards/<int:number>.pdf", documents.download_public_card, name="card_pdf"),
+    path(f"{PLAN}staff/plan.pdf", documents.download_staff_plan, name="staff_plan_pdf"),
+    path(f"{PLAN}staff/role.pdf", documents.download_staff_pack, name="staff_role_pdf"),
+    path(f"{PLAN}staff/directory.pdf", documents.download_directory, name="directory_pdf"),
+    path(f"{SECTION}staff/sheet.pdf", documents.download_staff_section, name="staff_sheet_pdf"),
+    path(f"{SECTION}staff/cards/<int:number>.pdf", documents.download_staff_card, name="staff_card_pdf"),
+    path("activations/<int:number>/debrief/empty.pdf", documents.download_blank_debrief, name="debrief_pdf"),
+    path(f"{PLAN}offline/", offline.offline_settings, name="offline"),
+    path(f"{PLAN}offline/copy/", offline.offline_copy, name="offline_copy"),
+    path(f"{PLAN}offline/lasting/", offline.offline_copy_without_contacts, name="offline_lasting"),
+]

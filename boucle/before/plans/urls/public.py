@@ -1,0 +1,22 @@
+"""Public routes to read plans and sections, and to submit notes."""
+
+from django.urls import URLPattern, path
+
+from boucle.before.plans.notes.views import public
+from boucle.before.plans.notes.views.public import PAGES
+from boucle.before.plans.sections.views import public as sections_public
+
+patterns: list[URLPattern] = [
+    path("t/<slug:slug>/plans/", sections_public.plan_list, name="list"),
+    path("plans/<slug:slug>/", sections_public.plan_detail, name="plan"),
+    path("s/<str:reference>/", sections_public.section_detail, name="section"),
+    path("s/<str:reference>/versions/", sections_public.version_list, name="versions"),
+    path("s/<str:reference>/annotate/", public.annotate_section, name="annotate"),
+    path("s/<str:reference>/propose/", public.propose_text, name="propose"),
+    path("n/<str:reference>/", public.note_detail, name="note"),
+    path("note/<str:secret>/", PAGES.follow, name="follow"),
+    path("note/<str:secret>/revise/", PAGES.revise, name="revise_note"),
+    path("note/<str:secret>/withdraw/", PAGES.withdraw, name="withdraw_note"),
+    path("note/<str:secret>/restore/", PAGES.restore, name="restore_note"),
+    path("note/<str:secret>/erase/", PAGES.erase, name="erase_note"),
+]

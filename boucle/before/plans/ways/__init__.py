@@ -1,1 +1,0 @@
-"""Four ways of planning, and where people place them on two axes."""

@@ -1,0 +1,123 @@
+"""A map's background: commune borders and names, and projection between degrees and drawing units."""
+
+import math
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+import numpy as np
+
+from boucle.commons.search.lists import clusters
+from boucle.foundation.core import tiles
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.basemap import tile_source
+from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
+
+MAX_TOWN_LABELS = 9
+MAX_BORDERS = 80
+MIN_SPAN_DEGREES = 0.004  # so that a single point still shows its street
+MAX_PATHS_LENGTH = 11_000  # characters, for all borders
+MARGIN = 0.06
+VIEWBOX_SIZE = 1000
+FRANCE_BOX = tiles.Box(41.0, -5.2, 51.2, 9.6)
+
+Point = tuple[float, float]
+
+
+@dataclass(frozen=True)
+class TownLabel:
+    name: str
+    x: float
+    y: float
+
+
+def compute_padded_box(points: Sequence[Point]) -> tiles.Box:
+    lats, lons = [lat for lat, _ in points], [lon for _, lon in points]
+    tall = max((max(lats) - min(lats)) * (1 + 4 * MARGIN), MIN_SPAN_DEGREES) / 2
+    wide = max((max(lons) - min(lons)) * (1 + 4 * MARGIN), MIN_SPAN_DEGREES) / 2
+    lat, lon = (max(lats) + min(lats)) / 2, (max(lons) + min(lons)) / 2
+    return tiles.Box(lat - tall, lon - wide, lat + tall, lon + wide)
+
+
+def project_points(view: outlines.Viewport, points: Sequence[Point]) -> list[Point]:
+    """Project `(lat, lon)` pairs to drawing units."""
+    if not points:
+        return []
+    placed = view.project(np.array([[lon, lat] for lat, lon in points]))
+    return [(round(float(x), 1), round(float(y), 1)) for x, y in placed]
+
+
+def list_largest_communes(territory: Territory) -> list[Territory]:
+    """Return the territory's most populous communes; itself if it is one."""
+    if territory.level == Level.COMMUNE:
+        return [territory]
+    found = territories_queries.list_communes(territory).order_by("-population", "code")
+    return list(found[:MAX_BORDERS])
+
+
+@dataclass(frozen=True)
+class Background:
+    borders: list[str]
+    towns: list[TownLabel]
+
+
+@territories_queries.cache_by_revision
+def build_background(territory: Territory, box: tiles.Box, width: int, height: int) -> Background:
+    communes = list_largest_communes(territory)
+    return Background(
+        build_border_paths(communes, box, width, height),
+        place_town_labels(communes, outlines.fit_viewport(box, width, height)),
+    )
+
+
+def build_border_paths(communes: Sequence[Territory], box: tiles.Box, width: int, height: int) -> list[str]:
+    return [
+        path for _, path in territories_queries.build_outline_paths(communes, box, width, height, most=MAX_PATHS_LENGTH)
+    ]
+
+
+def place_town_labels(communes: Sequence[Territory], view: outlines.Viewport) -> list[TownLabel]:
+    """Label the largest communes in view, without overlap."""
+    placed: list[TownLabel] = []
+    for commune in communes:
+        if commune.lat is None or commune.lon is None or len(placed) == MAX_TOWN_LABELS:
+            continue
+        x, y = project_points(view, [(commune.lat, commune.lon)])[0]
+        half = 4 * len(commune.name)
+        is_free = all(abs(y - other.y) > 20 or abs(x - other.x) > half + 4 * len(other.name) for other in placed)
+        if half < x < view.width - half and 16 < y < view.height - 8 and is_free:
+            placed.append(TownLabel(commune.name, x, y))
+    return placed
+
+
+def serialize_background(territory: Territory) -> dict[str, object]:
+    """Return the interactive map's square SVG of borders, its bounds, the initial box and the towns."""
+    communes = list_largest_communes(territory)
+    box = territories_queries.get_outlines_box(communes) or clusters.find_territory_box(territory) or FRANCE_BOX
+    paths = territories_queries.build_outline_paths(communes, box, VIEWBOX_SIZE, VIEWBOX_SIZE)
+    view = outlines.fit_viewport(box, VIEWBOX_SIZE, VIEWBOX_SIZE)
+    north_west, south_east = _unproject(view, 0, 0), _unproject(view, VIEWBOX_SIZE, VIEWBOX_SIZE)
+    return {
+        "box": [box.west, box.south, box.east, box.north],
+        "bounds": [north_west, south_east],
+        "svg": f"0 0 {VIEWBOX_SIZE} {VIEWBOX_SIZE}" if paths else "",
+        "paths": [{"name": commune.name, "d": path} for commune, path in paths],
+        "towns": [
+            {
+                "name": commune.name,
+                "lat": commune.lat,
+                "lon": commune.lon,
+                "onTile": tile_source.has_tile_label(commune.lat, commune.lon),
+            }
+            for commune in communes
+            if commune.lat is not None and commune.lon is not None
+        ],
+    }
+
+
+def _unproject(view: outlines.Viewport, x: float, y: float) -> list[float]:
+    """Return the latitude and longitude of a point of the drawing."""
+    lon = math.degrees(view.middle[0] + (x - view.width / 2) / view.scale)
+    lat = math.degrees(math.atan(math.sinh(view.middle[1] - (y - view.height / 2) / view.scale)))
+    return [lat, lon]

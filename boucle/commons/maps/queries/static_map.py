@@ -1,0 +1,206 @@
+"""Server-rendered maps: borders, clusters and the numbered pins of a list."""
+
+import math
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from boucle.commons.maps.queries import background, streets
+from boucle.commons.maps.queries.background import Point, TownLabel
+from boucle.commons.maps.queries.streets import StreetTile
+from boucle.commons.search.lists import clusters as lists_clusters
+from boucle.commons.search.lists import filters, pagination, projection
+from boucle.foundation.core import tiles
+from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.models import Territory
+
+WIDTH, HEIGHT = 440, 560
+SMALL_WIDTH, SMALL_HEIGHT = 300, 170
+DETAIL_RADIUS_METRES = 1200  # around a contribution's pin
+STREET_RADIUS_METRES = 140  # the same with street tiles
+MIN_PIN_SPACING = 25  # drawing units
+CLUSTER_MARGIN = 30  # drawing units, so that the largest disc is not clipped
+
+
+class MapLabels(NamedTuple):
+    """Builders of accessible labels: a pin's from its number and title, a cluster's from its count."""
+
+    pin: Callable[[int, str], str]
+    group: Callable[[int], str]
+
+
+@dataclass(frozen=True)
+class Pin:
+    number: int
+    x: float
+    y: float
+    label: str
+    target: str
+
+    @property
+    def y_text(self) -> float:
+        """The centre of the pin's head; its tip is the point."""
+        return round(self.y - 17, 1)
+
+
+@dataclass(frozen=True)
+class ClusterMarker:
+    count: int
+    words: str  # `38`, `1000+`
+    label: str
+    x: float
+    y: float
+    radius: int
+    url: str
+
+    @property
+    def text_y(self) -> float:
+        return round(self.y + 5, 1)
+
+
+@dataclass(frozen=True)
+class StaticMap:
+    width: int
+    height: int
+    borders: list[str]
+    pins: list[Pin] = field(default_factory=list)
+    groups: list[ClusterMarker] = field(default_factory=list)
+    towns: list[TownLabel] = field(default_factory=list)
+    here: Point | None = None
+    box: str = ""  # degrees: west, south, east, north
+    streets: list[StreetTile] = field(default_factory=list)
+
+
+def build_list_map(
+    page: pagination.ListPage, labels: MapLabels, start: int = 1, *, by_commune: bool = False
+) -> StaticMap | None:
+    """Pin a page's rows and cluster the others; None if there is no area to show.
+
+    With `by_commune`, rows without a point are placed at their commune's centre.
+    """
+    search_filter = page.filter
+    points = [_get_row_point(row, by_commune=by_commune) for row in page.rows]
+    box = _choose_box(search_filter, points)
+    if box is None:
+        return None
+    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
+    pins = _place_pins(page.rows, points, view, start, labels)
+    groups = _place_clusters(search_filter, page.rows, box, view, labels)
+    here = _first(background.project_points(view, [search_filter.point])) if search_filter.point else None
+    drawn = background.build_background(search_filter.territory, box, WIDTH, HEIGHT)
+    return StaticMap(WIDTH, HEIGHT, drawn.borders, pins, groups, drawn.towns, here)
+
+
+def _get_row_point(row: projection.ListRow, *, by_commune: bool) -> tuple[float | None, float | None]:
+    if row.lat is not None or not by_commune:
+        return row.lat, row.lon
+    return row.contribution.territory.lat, row.contribution.territory.lon
+
+
+def _choose_box(search_filter: filters.Filter, points: Sequence[tuple[float | None, float | None]]) -> tiles.Box | None:
+    """Return the filter's box or circle, else the box around the results or the territory."""
+    if search_filter.box is not None:
+        return search_filter.box
+    if search_filter.point is not None and search_filter.distance:
+        return tiles.box_around(*search_filter.point, search_filter.distance * 1000)
+    placed = [(lat, lon) for lat, lon in points if lat is not None and lon is not None]
+    territory_box = lists_clusters.find_territory_box(search_filter.narrowest)
+    if search_filter.point is not None and placed:
+        return background.compute_padded_box([*placed, search_filter.point])
+    return territory_box or (background.compute_padded_box(placed) if placed else None)
+
+
+def _first(points: Sequence[Point]) -> Point | None:
+    return points[0] if points else None
+
+
+def _is_in_view(view: outlines.Viewport, x: float, y: float) -> bool:
+    return 0 <= x <= view.width and 0 <= y <= view.height
+
+
+def _place_pins(
+    rows: Iterable[projection.ListRow],
+    points: Iterable[tuple[float | None, float | None]],
+    view: outlines.Viewport,
+    start: int,
+    labels: MapLabels,
+) -> list[Pin]:
+    """Pin each row that is in view, shifting overlapping pins aside."""
+    pins: list[Pin] = []
+    located = [
+        (number, row, (lat, lon))
+        for number, (row, (lat, lon)) in enumerate(zip(rows, points, strict=True), start)
+        if lat is not None and lon is not None
+    ]
+    placed = background.project_points(view, [point for _, _, point in located])
+    for (number, row, _), (x, y) in zip(located, placed, strict=True):
+        if not _is_in_view(view, x, y):
+            continue
+        x, y = min(max(x, 14), view.width - 14), min(max(y, 30), view.height - 4)
+        while any(abs(x - other.x) < MIN_PIN_SPACING and abs(y - other.y) < MIN_PIN_SPACING for other in pins):
+            x, y = (x + MIN_PIN_SPACING, y) if x + MIN_PIN_SPACING < view.width - 14 else (14, y - MIN_PIN_SPACING)
+        pins.append(Pin(number, round(x, 1), round(y, 1), labels.pin(number, row.title), f"#f{number}"))
+    return pins
+
+
+def _place_clusters(
+    search_filter: filters.Filter,
+    rows: Sequence[projection.ListRow],
+    box: tiles.Box,
+    view: outlines.Viewport,
+    labels: MapLabels,
+) -> list[ClusterMarker]:
+    """Cluster the rows that are not on the page, in cells about a thumb wide."""
+    zoom = _compute_zoom(box)
+    groups: list[ClusterMarker] = []
+    clusters = lists_clusters.list_clusters(search_filter, zoom, box, has_rows=False)
+    centres = background.project_points(view, [(cluster.lat, cluster.lon) for cluster in clusters])
+    for cluster, (x, y) in zip(clusters, centres, strict=True):
+        shown = sum(_box_contains(cluster.box, row.lat, row.lon) for row in rows)
+        count = cluster.count - shown
+        if count > 0 and _is_in_view(view, x, y):
+            count_text = f"{count}+" if cluster.is_more else str(count)
+            url = search_filter.to_query(zone=_format_box(cluster.box))
+            x, y = (
+                min(max(x, CLUSTER_MARGIN), view.width - CLUSTER_MARGIN),
+                min(max(y, CLUSTER_MARGIN), view.height - CLUSTER_MARGIN),
+            )
+            radius = 13 + min(13, round(3 * math.log2(count + 1)))
+            groups.append(ClusterMarker(count, count_text, labels.group(count), x, y, radius, url))
+    return groups
+
+
+def _compute_zoom(box: tiles.Box) -> int:
+    """Return the zoom at which cells are a quarter of the map's width, so that clusters do not overlap."""
+    return max(0, -1 + round(math.log2(WIDTH * 360 / max(box.east - box.west, 1e-6) / 256)))
+
+
+def _box_contains(box: tiles.Box, lat: float | None, lon: float | None) -> bool:
+    return lat is not None and lon is not None and box.south <= lat < box.north and box.west <= lon < box.east
+
+
+def _format_box(box: tiles.Box) -> str:
+    return ",".join(f"{side:.5f}" for side in (box.west, box.south, box.east, box.north))
+
+
+def build_detail_map(territory: Territory, lat: float | None, lon: float | None, title: str) -> StaticMap | None:
+    """Return a contribution's small map: its pin, or only its commune."""
+    has_point = lat is not None and lon is not None
+    if lat is not None and lon is not None:
+        street_tiles = streets.place_tiles(
+            outlines.fit_viewport(tiles.box_around(lat, lon, STREET_RADIUS_METRES), SMALL_WIDTH, SMALL_HEIGHT)
+        )
+        box: tiles.Box | None = tiles.box_around(
+            lat, lon, STREET_RADIUS_METRES if street_tiles else DETAIL_RADIUS_METRES
+        )
+    else:
+        street_tiles, box = [], lists_clusters.find_territory_box(territory)
+    if box is None:
+        return None
+    view = outlines.fit_viewport(box, SMALL_WIDTH, SMALL_HEIGHT)
+    pins = [Pin(0, SMALL_WIDTH / 2, SMALL_HEIGHT / 2, title, "")] if has_point else []
+    drawn = background.build_border_paths([territory], box, SMALL_WIDTH, SMALL_HEIGHT)
+    if not drawn and not pins:
+        return None
+    towns = [] if street_tiles else background.place_town_labels([territory], view)
+    return StaticMap(SMALL_WIDTH, SMALL_HEIGHT, drawn, pins, towns=towns, streets=street_tiles)

@@ -1,0 +1,179 @@
+"""Database aggregates of a territory's submissions, backlog and stuck items. Nothing is per person."""
+
+from dataclasses import dataclass
+from datetime import date, datetime, time, timedelta
+from functools import cached_property
+from typing import Any
+
+from django.db.models import BigIntegerField, Count, ExpressionWrapper, F, OuterRef, Q, QuerySet
+from django.db.models.lookups import Exact
+from django.utils import timezone
+
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.actions.route import DEFAULT_DECISION_HOURS
+from boucle.foundation.lifecycle.enums import State, Verb
+from boucle.foundation.lifecycle.models import Contribution, Transition
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory, Within
+
+WEEK = timedelta(days=7)
+SMALL_SCOPE_SIZE = 5000  # contributions
+WAITING = Q(due_at__isnull=False)  # cleared by a decision
+UNASSIGNED = Q(asked_territory__isnull=True)
+
+
+@dataclass(frozen=True)
+class Scope:
+    """A territory and its descendants, in one situation or in all public ones."""
+
+    territory: Territory
+    situation: Situation | None = None
+
+    @property
+    def decision_hours(self) -> int:
+        return self.situation.decision_hours if self.situation else DEFAULT_DECISION_HOURS
+
+    @cached_property
+    def is_small(self) -> bool:
+        """Whether filtering by territory first is faster than by pending or recent rows."""
+        return (
+            Contribution.objects.filter(territory__in=select_descendant_ids(self.territory))
+            .order_by()[: SMALL_SCOPE_SIZE + 1]
+            .count()
+            <= SMALL_SCOPE_SIZE
+        )
+
+
+def select_descendant_ids(territory: Territory) -> QuerySet[Within, Any]:
+    return Within.objects.filter(outside=territory).values("inside")
+
+
+def match_fiches(path: str = "") -> Q:
+    """Leave out residents' reports, needs and offers: they are private, and nobody moderates them."""
+    private = [code for code, kind in registry.KINDS.items() if not kind.is_moderated and not kind.url_name]
+    return ~Q(**{f"{path}kind__in": private})
+
+
+def match_scope(scope: Scope, path: str = "") -> Q:
+    return match_fiches(path) & match_place(scope, path)
+
+
+def match_place(scope: Scope, path: str = "") -> Q:
+    """The filter of a scope on rows whose path to the contribution is `path` (`"contribution__"`); something else must
+    leave few of them, see `territories.lies_in`."""
+    in_territory = Q(**{f"{path}territory__in": select_descendant_ids(scope.territory)})
+    if scope.situation is not None or not scope.is_small:
+        in_territory = Q(territories_queries.match_within([scope.territory.pk], f"{path}territory"))
+    if scope.situation is None:
+        return in_territory & Q(**{f"{path}nature__in": PUBLIC_NATURES})
+    if not path:
+        return in_territory & Q(situation=scope.situation)
+    # `+ 0` disables the situation index, so that the planner uses the timestamp index.
+    plain = ExpressionWrapper(F(f"{path}situation") + 0, output_field=BigIntegerField())
+    return in_territory & Q(Exact(plain, scope.situation.pk))
+
+
+def select_contributions(scope: Scope) -> QuerySet[Contribution]:
+    """Use with a situation or another selective filter."""
+    return Contribution.objects.filter(match_scope(scope)).order_by()
+
+
+def select_in_territories(scope: Scope, places: Any) -> QuerySet[Contribution]:
+    """`places` is a queryset of territory ids or an OuterRef."""
+    rows = Contribution.objects.order_by()
+    in_territory = rows.filter(territory=places) if isinstance(places, OuterRef) else rows.filter(territory__in=places)
+    if scope.situation is not None:
+        return in_territory.filter(situation=scope.situation)
+    return in_territory.filter(nature__in=PUBLIC_NATURES)
+
+
+@dataclass(frozen=True)
+class Counts:
+    proposed: int  # in the last seven days
+    published: int  # of these
+    rejected: int  # of these
+    waiting: int
+    late: int  # overdue or unassigned
+    to_decide: int  # currently proposed; the daily backlog is derived from it
+
+    @property
+    def undecided(self) -> int:
+        return max(0, self.proposed - self.published - self.rejected)
+
+
+def compute_counts(scope: Scope) -> Counts:
+    """Three indexed queries: recent submissions, pending items, proposed items."""
+    now = clock.now()
+    transitions = Transition.objects.filter(match_scope(scope, "contribution__"), at__gte=now - WEEK, verb=Verb.PROPOSE)
+    recent = transitions.order_by().aggregate(
+        proposed=Count("id"),
+        published=Count("id", filter=Q(contribution__published_at__isnull=False)),
+        rejected=Count("id", filter=Q(contribution__state=State.REJECTED)),
+    )
+    now_waiting = count_waiting(scope)
+    return Counts(
+        **recent,
+        waiting=now_waiting.waiting,
+        late=now_waiting.late,
+        to_decide=select_contributions(scope).filter(state=State.PROPOSED).count(),
+    )
+
+
+@dataclass(frozen=True)
+class WaitingCounts:
+    waiting: int
+    late: int  # overdue or unassigned
+
+
+def count_waiting(scope: Scope) -> WaitingCounts:
+    """One query."""
+    late = Q(due_at__lt=clock.now()) | Q(climbs__gt=0) | UNASSIGNED
+    rows = select_contributions(scope).filter(WAITING)
+    return WaitingCounts(**rows.aggregate(waiting=Count("id"), late=Count("id", filter=late)))
+
+
+def list_last_days(count: int) -> list[date]:
+    """Today included, oldest first."""
+    today = clock.today()
+    return [today - timedelta(days=back) for back in range(count - 1, -1, -1)]
+
+
+def start_of_day(day: date) -> datetime:
+    """In the platform's time zone, DST included."""
+    return timezone.make_aware(datetime.combine(day, time.min))
+
+
+def match_day(field: str, day: date) -> Q:
+    return Q(**{f"{field}__gte": start_of_day(day), f"{field}__lt": start_of_day(day + timedelta(days=1))})
+
+
+def _build_since_subquery() -> Any:
+    """Subquery for the time of a contribution's last transition."""
+    return Transition.objects.filter(contribution=OuterRef("pk")).order_by("-number").values("at")[:1]
+
+
+def get_oldest_wait(scope: Scope) -> datetime | None:
+    """Return when the longest-pending item began waiting; one query."""
+    rows = select_contributions(scope).filter(WAITING, erased_at__isnull=True).annotate(since=_build_since_subquery())
+    return rows.order_by("since").values_list("since", flat=True).first()
+
+
+def _match_stuck(scope: Scope) -> Q:
+    """Overdue, unassigned, or returned without an answer; needs the `since` annotation."""
+    now = clock.now()
+    late = WAITING & (Q(due_at__lt=now) | Q(climbs__gt=0) | UNASSIGNED)
+    silent = Q(state=State.RETURNED, since__lt=now - timedelta(hours=scope.decision_hours))
+    return (late | silent) & Q(erased_at__isnull=True)
+
+
+def select_stuck(scope: Scope) -> QuerySet[Contribution]:
+    """Oldest first, annotated with `since`."""
+    # UNION of two indexed queries: an OR would scan every row.
+    waiting, returned = Contribution.objects.filter(WAITING), Contribution.objects.filter(state=State.RETURNED)
+    candidate_ids = waiting.order_by().values("pk").union(returned.order_by().values("pk"), all=True)
+    rows = select_contributions(scope).filter(pk__in=candidate_ids).annotate(since=_build_since_subquery())
+    joined = rows.filter(_match_stuck(scope)).select_related("territory", "theme", "held_by", "situation")
+    return joined.order_by(F("since").asc(), "id")

@@ -1,0 +1,191 @@
+"""Dashboard charts, each with its caption and data table."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+
+from django.utils.formats import date_format, number_format
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext, pgettext
+
+from boucle.commons.moderation.queries.dashboard import Dashboard, DelayStats
+from boucle.commons.moderation.queries.dashboard_flow import DailyFlow
+from boucle.commons.moderation.queries.dashboard_places import CommuneStats
+from boucle.commons.moderation.views import dashboard_labels
+from boucle.foundation.figures.engine.bars import BarChart, Series
+from boucle.foundation.figures.engine.dots import DotChart, Lane
+from boucle.foundation.figures.engine.figure import Figure, Table
+from boucle.foundation.figures.engine.ranges import Range, RangeChart
+
+SECONDS_PER_HOUR = 3600
+MAX_LANES = 9
+QUIET_DAYS = 3  # a commune inactive for this long is flagged
+
+
+def build_charts(board: Dashboard) -> dict[str, Any]:
+    """Return the charts as template context; None where there is no data."""
+    return {
+        "flow_figure": _build_flow_chart(board.flow),
+        "delays_figure": _build_delays_chart(board) if board.by_theme else None,
+        "places_figure": _build_communes_chart(board) if board.communes else None,
+    }
+
+
+def _build_flow_chart(span: Sequence[DailyFlow]) -> Figure:
+    proposed, published = sum(day.proposed for day in span), sum(day.published for day in span)
+    top = max(span, key=lambda day: (day.proposed, day.day))
+    marked = span.index(top) if top.proposed else None
+    return Figure(
+        key="flux",
+        headline=_format_flow_title(proposed, published),
+        reading=_("Fiches proposed and published each day, %(from)s to %(to)s.")
+        % _format_date_range([day.day for day in span]),
+        title=_("Fiches proposed and published by day"),
+        description=_("%(proposed)d proposed and %(published)d published; the most on %(day)s: %(top)d proposed.")
+        % {"proposed": proposed, "published": published, "day": _format_day(top.day), "top": top.proposed},
+        picture=BarChart(
+            [str(day.day.day) for day in span],
+            [
+                Series(_("proposed"), [day.proposed for day in span], "o-soft"),
+                Series(_("published"), [day.published for day in span], "f-loop"),
+            ],
+            marked=marked,
+        ),
+        table=Table(
+            _("Remaining: fiches without a decision at midnight."),
+            [_("Day"), pgettext("column", "Proposed"), pgettext("column", "Published"), _("Remaining")],
+            [[_format_day(day.day), day.proposed, day.published, day.backlog] for day in span],
+        ),
+    )
+
+
+def _format_flow_title(proposed: int, published: int) -> str:
+    if not proposed:
+        return _("Nothing came in")
+    if published >= proposed:
+        return _("As much goes out as comes in")
+    late = proposed - published
+    return ngettext("One fiche more came in than went out", "%(count)d fiches more came in than went out", late) % {
+        "count": late
+    }
+
+
+def _build_delays_chart(board: Dashboard) -> Figure:
+    limit = board.scope.decision_hours
+    slowest = max(board.by_theme, key=lambda delay: delay.ninth or delay.median or 0)
+    return Figure(
+        key="delai",
+        headline=_format_delays_title(slowest, limit),
+        reading=_("Time between the deposit and the first decision, by theme, over seven days."),
+        title=_("Median and ninth decile of the time to decide, by theme"),
+        description=_("The slowest theme: %(theme)s, median %(time)s.")
+        % {"theme": slowest.theme, "time": dashboard_labels.format_duration(slowest.median)},
+        picture=RangeChart(
+            [_build_delay_range(delay) for delay in board.by_theme],
+            typical=_("half are decided"),
+            extreme=_("nine out of ten are"),
+            unit="h",
+            limit=float(limit),
+            limit_label=_("%(hours)d h: goes up") % {"hours": limit},
+        ),
+        table=Table(
+            _("Ninth decile by nearest rank, said from ten decisions on."),
+            [_("Theme"), _("Median"), _("9 out of 10"), _("Decisions")],
+            [
+                [
+                    str(delay.theme),
+                    dashboard_labels.format_duration(delay.median),
+                    dashboard_labels.format_duration(delay.ninth) or "–",
+                    delay.decided,
+                ]
+                for delay in board.by_theme
+            ],
+        ),
+    )
+
+
+def _format_delays_title(slowest: DelayStats, limit: int) -> str:
+    if slowest.ninth is not None and slowest.ninth > limit * SECONDS_PER_HOUR:
+        return _("%(theme)s: one fiche out of ten waits more than %(time)s") % {
+            "theme": slowest.theme,
+            "time": dashboard_labels.format_duration(slowest.ninth),
+        }
+    return _("The slowest theme is %(theme)s: half within %(time)s") % {
+        "theme": slowest.theme,
+        "time": dashboard_labels.format_duration(slowest.median),
+    }
+
+
+def _build_delay_range(delay: DelayStats) -> Range:
+    """With too few decisions, both marks are at the median."""
+    extreme = delay.ninth if delay.ninth is not None else delay.median
+    typical = (delay.median or 0) / SECONDS_PER_HOUR
+    return Range(
+        str(delay.theme),
+        typical,
+        max(typical, (extreme or 0) / SECONDS_PER_HOUR),
+        dashboard_labels.format_short_duration(extreme),
+    )
+
+
+def _build_communes_chart(board: Dashboard) -> Figure:
+    span = [day.day for day in board.flow[-len(board.communes[0].by_day) :]]
+    shown = _pick_communes(board.communes)
+    quiet = [commune for commune in shown if _format_silence_note(commune)]
+    most = max((max(commune.by_day) for commune in shown), default=0)
+    return Figure(
+        key="muettes",
+        headline=dashboard_labels.format_silent_title(board.silent, board.silent_total),
+        reading=_(
+            "Fiches received by commune and by day. A commune that keeps silent during a crisis is a signal, not a "
+            "good result."
+        ),
+        title=_("Fiches received by commune and by day"),
+        description=_("Circles grow with the number of fiches. Silent: %(names)s.")
+        % {"names": ", ".join(commune.name for commune in quiet) or _("none")},
+        picture=DotChart(
+            [str(day.day) for day in span],
+            [Lane(commune.name, commune.by_day, _format_silence_note(commune)) for commune in shown],
+            min_label=_("1 fiche"),
+            max_label=ngettext("%(count)d fiche", "%(count)d fiches", most) % {"count": most},
+            warning_label=_("silent"),
+        ),
+        table=Table(
+            _("%(from)s to %(to)s.") % _format_date_range(span),
+            [_("Commune"), *(str(day.day) for day in span), _("In all")],
+            [[commune.name, *commune.by_day, commune.total] for commune in shown],
+        ),
+    )
+
+
+def _pick_communes(communes: Sequence[CommuneStats]) -> list[CommuneStats]:
+    """Return the most active communes, then the most populated silent ones, up to MAX_LANES."""
+    silent = [commune for commune in communes if commune.is_silent][:3]
+    active = sorted(
+        (commune for commune in communes if not commune.is_silent),
+        key=lambda commune: (-sum(commune.by_day), -commune.total),
+    )
+    return active[: MAX_LANES - len(silent)] + silent
+
+
+def _format_silence_note(commune: CommuneStats) -> str:
+    if commune.is_silent:
+        return _("never anything received")
+    if not any(commune.by_day):
+        return _("nothing for a week")
+    if any(commune.by_day[-QUIET_DAYS:]) or commune.last is None:
+        return ""
+    return _("nothing since %(day)s") % {"day": commune.last.day}
+
+
+def _format_date_range(span: Sequence[date]) -> dict[str, str]:
+    return {"from": _format_day(span[0]), "to": _format_day(span[-1])}
+
+
+def _format_day(day: date) -> str:
+    """`19 janvier`."""
+    return date_format(day, "j F")
+
+
+def format_count(value: int | None) -> str:
+    return "–" if value is None else number_format(value, force_grouping=True)

@@ -1,0 +1,155 @@
+"""Headlines and notes generated from the dashboard's figures."""
+
+from typing import Any
+
+from django.urls import NoReverseMatch, reverse
+from django.utils.formats import number_format
+from django.utils.http import urlencode
+from django.utils.text import get_text_list
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext, pgettext
+
+from boucle.commons.moderation.queries.dashboard import MIN_P90_SAMPLE, Dashboard, DelayStats
+from boucle.commons.moderation.queries.dashboard_places import CommuneStats
+from boucle.foundation.territories.models import Territory
+
+MINUTE, HOUR, DAY = 60, 3600, 86_400
+MAX_SECONDS_AS_HOURS = 96 * HOUR
+MAX_NAMED_COMMUNES = 3  # silent communes named in a title
+
+
+def build_labels(board: Dashboard) -> dict[str, Any]:
+    return {
+        "lede": f"{_format_speed(board.delay)} {_format_backlog(board)}",
+        "median": _split_duration(board.delay.median),
+        "median_note": _format_median_note(board),
+        "ninth": _split_duration(board.delay.ninth),
+        "ninth_note": _format_p90_note(board),
+        "searches_title": _format_searches_title(board),
+        "visits_said": _format_visits(board),
+    }
+
+
+def _split_duration(seconds: int | None) -> tuple[str, str] | None:
+    """Return a duration as (number, unit), such as `("7", "heures")`."""
+    if seconds is None:
+        return None
+    if seconds < HOUR:
+        count = max(1, round(seconds / MINUTE))
+        return str(count), ngettext("minute", "minutes", count)
+    if seconds < MAX_SECONDS_AS_HOURS:
+        count = round(seconds / HOUR)
+        return str(count), ngettext("hour", "hours", count)
+    count = round(seconds / DAY)
+    return str(count), ngettext("day", "days", count)
+
+
+def format_duration(seconds: int | None) -> str:
+    """`7 heures`."""
+    found = _split_duration(seconds)
+    return "\u00a0".join(found) if found else ""
+
+
+def format_short_duration(seconds: int | None) -> str:
+    """`7 h`, for chart labels."""
+    if seconds is None:
+        return ""
+    if seconds < HOUR:
+        return f"{max(1, round(seconds / MINUTE))}\u00a0min"
+    return f"{round(seconds / HOUR)}\u00a0{pgettext('hours', 'h')}"
+
+
+def _format_speed(delay: DelayStats) -> str:
+    if delay.median is None:
+        return _("Nothing was decided in the last seven days.")
+    if delay.decided == 1:
+        return _("One fiche was decided in the last seven days, in %(time)s.") % {"time": format_duration(delay.median)}
+    return _("Half of the fiches are decided within %(time)s.") % {"time": format_duration(delay.median)}
+
+
+def _format_backlog(board: Dashboard) -> str:
+    """Summarise what needs attention, most urgent first."""
+    silent, stuck, searched = board.silent_total, board.stuck_total, len(board.searches)
+    parts = []
+    if stuck:
+        parts.append(ngettext("one fiche is stuck", "%(count)d fiches are stuck", stuck) % {"count": stuck})
+    if silent:
+        parts.append(ngettext("one commune is silent", "%(count)d communes are silent", silent) % {"count": silent})
+    if searched:
+        parts.append(
+            ngettext("one search finds nothing", "%(count)d searches find nothing", searched) % {"count": searched}
+        )
+    if not parts:
+        return _("No fiche is overdue for moderation, and no commune is silent.")
+    summary = get_text_list(parts, _("and"))
+    return summary[0].upper() + summary[1:] + "."
+
+
+def _format_median_note(board: Dashboard) -> str:
+    if board.delay.median is None:
+        return _("no decision in seven days")
+    if board.delay.decided == 1:
+        return _("on one decision only")
+    if board.before.median is None:
+        return _("on %(count)d decisions") % {"count": board.delay.decided}
+    return _("it was %(time)s the week before") % {"time": format_duration(board.before.median)}
+
+
+def _format_p90_note(board: Dashboard) -> str:
+    if board.delay.ninth is None:
+        return _("too few decisions to say: ten are needed, there are %(count)d") % {"count": board.delay.decided}
+    return _("the limit that you set: %(hours)d h") % {"hours": board.scope.decision_hours}
+
+
+def format_silent_title(communes: list[CommuneStats], total: int) -> str:
+    """`Givors et Pierre-Bénite se taisent`."""
+    if not communes:
+        return _("Every commune has spoken")
+    names = [commune.name for commune in communes[:MAX_NAMED_COMMUNES]]
+    more = total - len(names)
+    if more:
+        names.append(ngettext("one other commune", "%(count)d other communes", more) % {"count": more})
+    listed = get_text_list(names, _("and"))
+    return ngettext("%(names)s is silent", "%(names)s are silent", total) % {"names": listed}
+
+
+def _format_searches_title(board: Dashboard) -> str:
+    if not board.searches:
+        return _("Every frequent search finds something")
+    first = board.searches[0]
+    return ngettext(
+        "“%(words)s” was searched once, without finding anything",
+        "“%(words)s” was searched %(count)d times, without finding anything",
+        first.times,
+    ) % {"words": first.words, "count": first.times}
+
+
+def _format_visits(board: Dashboard) -> str:
+    pages = sum(day.pages for day in board.visits)
+    if not pages:
+        return _("No page has been read in a fortnight, or nothing counts them yet.")
+    today = board.visits[-1].pages
+    return ngettext(
+        "One page read in a fortnight, %(today)s of them today.",
+        "%(pages)s pages read in a fortnight, %(today)s of them today.",
+        pages,
+    ) % {"pages": number_format(pages, force_grouping=True), "today": number_format(today, force_grouping=True)}
+
+
+def build_appeal(searched: str, territory: Territory) -> dict[str, str]:
+    """Return an appeal's title, text and prefilled form URL for a zero-result search."""
+    title = _("Wanted: %(words)s") % {"words": searched}
+    text = _(
+        "In %(place)s, people look for “%(words)s” and find nothing. Do you have it, or do you know who does? "
+        "Say so in five minutes, without an account."
+    ) % {"place": territory.name, "words": searched}
+    query = urlencode({"q": title})
+    try:
+        url = reverse("initiatives:propose", args=[territory.slug])
+    except NoReverseMatch:
+        return {"title": title, "text": text, "address": "", "plain_address": ""}
+    return {"title": title, "text": text, "address": f"{url}?{query}", "plain_address": url}
+
+
+def has_enough_decisions(delay: DelayStats) -> bool:
+    return delay.decided >= MIN_P90_SAMPLE

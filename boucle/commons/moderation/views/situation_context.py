@@ -1,0 +1,41 @@
+"""Lookups, permission check and page context shared by situation and dashboard views."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest
+from django.shortcuts import get_object_or_404
+
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.situations import queries
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.models import Territory
+
+
+def require_coordinator(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+    """Return (territory, user) and set the page context; raise PermissionDenied for non-coordinators."""
+    territory = get_object_or_404(Territory, slug=slug)
+    accounts_rules.check_coordinate(request.user, territory.pk)
+    layout.set_page_context(request, territory, None)
+    return territory, current_user.get_member(request)
+
+
+def get_own_situation_or_404(territory: Territory, slug: str) -> Situation:
+    """A situation is managed only in the territory that activated it."""
+    return get_object_or_404(queries.list_own_situations(territory), slug=slug)
+
+
+def get_visible_situation_or_404(territory: Territory, slug: str) -> Situation:
+    """Look in this territory and the enclosing ones."""
+    situation = queries.find_by_slug(territory, slug)
+    if situation is None:
+        raise Http404
+    return situation
+
+
+def set_situation_context(request: HttpRequest, situation: Situation | None) -> dict[str, Any]:
+    """Put the situation in the page layout, so that an exercise shows its ribbon; return its template context."""
+    layout.set_page_context(request, layout.get_request_territory(request), situation)
+    return {"situation": situation}

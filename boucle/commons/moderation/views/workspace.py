@@ -1,0 +1,133 @@
+"""The moderation page (queue, item and decision form), rendered by every item view."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.commons.moderation import rules
+from boucle.commons.moderation.enums import Tab
+from boucle.commons.moderation.forms.decision import DecisionForm
+from boucle.commons.moderation.queries import item as moderation_item
+from boucle.commons.moderation.queries import queue as moderation_queue
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+
+EXERCISE_NATURES = (Nature.EXERCISE, Nature.TEST)
+
+
+@dataclass(frozen=True)
+class DecisionFailure:
+    """Why a decision failed and, for a stale form, what happened meanwhile."""
+
+    sentence: str
+    meanwhile: moderation_item.HistoryEntry | None = None
+
+
+def get_tab(request: HttpRequest) -> Tab:
+    asked = request.POST.get("vue") or request.GET.get("vue") or ""
+    return Tab(asked) if asked in Tab.values else Tab.MINE
+
+
+def get_item_or_404(request: HttpRequest, reference: str) -> Contribution:
+    """Also checks that the fiche is in the user's scope; merged fiches stay readable."""
+    rules.check_moderate(current_user.get_member(request))
+    contribution = lifecycle_queries.find_by_reference(reference)
+    if contribution is None or contribution.erased_at is not None:
+        raise Http404(_("No fiche has this reference."))
+    rules.check_see(contribution, current_user.get_member(request))
+    return contribution
+
+
+def build_item_url(row: Contribution | str, tab: Tab) -> str:
+    reference = row if isinstance(row, str) else row.reference
+    return reverse("moderation:item", args=[reference]) + build_tab_query(tab)
+
+
+def build_tab_query(tab: Tab) -> str:
+    return "" if tab == Tab.MINE else f"?vue={tab.value}"
+
+
+def render_workspace(
+    request: HttpRequest,
+    contribution: Contribution | None,
+    *,
+    form: DecisionForm | None = None,
+    failure: DecisionFailure | None = None,
+    contacts: list[Contact] | None = None,
+    status: int = 200,
+) -> HttpResponse:
+    """Render the page for `contribution`, or for the first item of the queue if None."""
+    user, tab = current_user.get_member(request), get_tab(request)
+    queue = moderation_queue.build_queue(user, tab)
+    after = request.GET.get("apres", "")
+    references = queue.page(shown=contribution.reference if contribution else "", after=after)
+    is_start = contribution is None
+    if contribution is None and references:
+        contribution = lifecycle_queries.find_by_reference(references[0])
+    item = moderation_item.build_item(contribution, user) if contribution is not None else None
+    set_page_context(request, user)
+    entries = moderation_queue.list_queue_entries(references, user)
+    context = {
+        "queue": queue,
+        "tabs": [(each, queue.counts[each.value], reverse("moderation:queue") + build_tab_query(each)) for each in Tab],
+        "part": tab,
+        "suffix": build_tab_query(tab),
+        "lines": entries,
+        "line": _get_queue_entry(contribution, entries, user),
+        "next_page": references[-1] if references and references[-1] != queue.order[-1] else "",
+        "is_first_page": not references or references[0] == queue.order[0],
+        "is_start": is_start,
+        "item": item,
+        "form": form or DecisionForm(),
+        "trouble": failure,
+        "contacts": contacts,
+        "is_side_by_side": "cote" in request.GET,
+        "is_whole": "entiere" in request.GET,
+        "exercise": contribution is not None and contribution.nature in EXERCISE_NATURES,
+        **(_build_item_context(item, queue) if item else {}),
+    }
+    return render(request, "moderation/desk.html", context, status=status)
+
+
+def _get_queue_entry(
+    contribution: Contribution | None, entries: list[moderation_queue.QueueEntry], user: User
+) -> moderation_queue.QueueEntry | None:
+    """Return the item's queue entry, loading it if it is not on the current page."""
+    if contribution is None:
+        return None
+    return (
+        next((entry for entry in entries if entry.row.pk == contribution.pk), None)
+        or moderation_queue.list_queue_entries([contribution.reference], user)[0]
+    )
+
+
+def _build_item_context(item: moderation_item.Item, queue: moderation_queue.Queue) -> dict[str, Any]:
+    """Return the item's position in the queue and its secondary actions."""
+    index = queue.place(item.row.reference)
+    previous, following = queue.get_neighbours(item.row.reference)
+    return {
+        "position": index + 1 if index is not None else None,
+        "previous": previous,
+        "following": following,
+        "can_hold": bool(item.may & moderation_item.DECIDING_VERBS),
+        "can_edit": moderation_item.can_edit(item),
+        "is_author_reached": messages_actions.can_notify_author(item.row),
+    }
+
+
+def set_page_context(request: HttpRequest, user: User) -> None:
+    """Show in the header the open territory around the user's first scope: a commune may have no home page."""
+    scope = accounts_queries.list_scopes(user).first()
+    if scope is not None and getattr(request, "territory", None) is None:
+        layout.set_page_context(request, territories_queries.find_nearest_open(scope.territory), None)

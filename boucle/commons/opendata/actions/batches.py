@@ -1,0 +1,98 @@
+"""Start imports and dry runs, and process their rows in batches; each row is atomic."""
+
+from collections.abc import Mapping
+
+from django.db import IntegrityError, connection, transaction
+from django.utils.translation import gettext as _
+
+from boucle.commons.opendata import rules
+from boucle.commons.opendata.actions.rows import RowImporter, RowResult
+from boucle.commons.opendata.enums import Outcome, Stage
+from boucle.commons.opendata.models import ImportRow, ImportRun
+from boucle.foundation.core import clock, wakeup
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+
+BATCH_SIZE = 50  # rows per transaction; other writers get in between
+MAX_MESSAGE_LENGTH = 500
+RESULT_FIELDS = ("outcome", "sentence", "title", "contribution", "key", "has_personal_data")
+MAX_PLACES = 200  # as many as one person would correct
+
+
+@transaction.atomic
+def start_dry_run(*, run: ImportRun) -> None:
+    """Queue a run that checks every row and writes no contribution."""
+    _start_stage(run, Stage.DRY_RUNNING)
+
+
+@transaction.atomic
+def start_import(*, run: ImportRun) -> None:
+    """Queue the import. Raises ImportRefusedError if the situation has closed meanwhile."""
+    rules.check_situation(run.situation)
+    _start_stage(run, Stage.WAITING)
+
+
+def _start_stage(run: ImportRun, stage: Stage) -> None:
+    run.rows.update(outcome="", sentence="", title="", has_personal_data=False)
+    run.stage = stage
+    run.save(update_fields=["stage"])
+    wakeup.wake_workers()
+
+
+@transaction.atomic
+def process_batch(*, run_id: int, limit: int = BATCH_SIZE) -> int:
+    """Process the next rows and return their count; 0 if none is left or another worker has the run."""
+    run = _lock_run(run_id)
+    if run is None or run.stage not in (Stage.DRY_RUNNING, Stage.WAITING):
+        return 0
+    rows = list(run.rows.filter(outcome="").order_by("number")[:limit])
+    importer = RowImporter(run, rows)
+    for row in rows:
+        _set_row_result(row, _try_import_row(importer, row))
+    ImportRow.objects.bulk_create(  # three times faster than `bulk_update` and its CASE per cell
+        rows, update_conflicts=True, unique_fields=["id"], update_fields=RESULT_FIELDS
+    )
+    _save_unknown_places(run, importer.communes.unknown)
+    if len(rows) < limit:
+        _finish_run(run)
+    return len(rows)
+
+
+def _lock_run(run_id: int) -> ImportRun | None:
+    runs = ImportRun.objects.select_related("territory", "situation", "user").filter(pk=run_id)
+    if connection.features.has_select_for_update_skip_locked:
+        runs = runs.select_for_update(skip_locked=True, of=("self",))
+    return runs.first()
+
+
+def _try_import_row(importer: RowImporter, row: ImportRow) -> RowResult:
+    """An error rolls back this row only."""
+    try:
+        with transaction.atomic():
+            return importer.import_row(row)
+    except (lifecycle_rules.NotAllowedError, lifecycle_rules.ForbiddenError) as error:
+        return RowResult(Outcome.SKIPPED, str(error))
+    except IntegrityError:
+        return RowResult(Outcome.SKIPPED, _("Another import takes this row at this very moment: run it again."))
+
+
+def _set_row_result(row: ImportRow, result: RowResult) -> None:
+    row.outcome, row.sentence = result.outcome, result.message[:MAX_MESSAGE_LENGTH]
+    row.title, row.contribution = result.title[:120], result.contribution
+
+
+def _save_unknown_places(run: ImportRun, unknown: Mapping[str, str]) -> None:
+    """Record unresolved places, so that one correction covers every row naming them."""
+    new_places = {place: answer for place, answer in unknown.items() if place not in run.places}
+    if new_places and len(run.places) < MAX_PLACES:
+        run.places = {**run.places, **new_places}
+        run.save(update_fields=["places"])
+
+
+def _finish_run(run: ImportRun) -> None:
+    """After a real import, clear the cells: the importer still has the file."""
+    is_dry_run = run.stage == Stage.DRY_RUNNING
+    run.stage = Stage.DRY_RUN_DONE if is_dry_run else Stage.DONE
+    run.finished_at = clock.now()
+    run.save(update_fields=["stage", "finished_at"])
+    if not is_dry_run:
+        run.rows.update(cells={})

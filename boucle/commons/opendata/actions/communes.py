@@ -1,0 +1,63 @@
+"""Resolve the commune names and postal codes of an import, cached per batch."""
+
+from collections.abc import Mapping
+
+from boucle.foundation.files.cells import scalars
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+
+class CommuneResolver:
+    """`resolve("86000", "Poitiers")` returns the code of the territory's only matching commune, or "".
+
+    `answers` holds the user's corrections, `unknown` the unresolved places, and `overruled` the (postal code, name)
+    pairs where the code belongs to another commune.
+    """
+
+    def __init__(self, territory: Territory, answers: Mapping[str, str]) -> None:
+        self.territory = territory
+        self.answers = answers
+        self.kept: dict[tuple[str, str], str] = {}
+        self.unknown: dict[str, str] = {}
+        self.overruled: set[tuple[str, str]] = set()
+
+    def code(self, postal_code: str, name: str) -> str:
+        query = f"{postal_code} {name}".strip()
+        if not query:
+            return ""
+        if (postal_code, name) not in self.kept:
+            answer = self.answers.get(query, "")
+            self.kept[postal_code, name] = (
+                self.lookup_code(answer) if answer else self.match_code_and_name(postal_code, name)
+            )
+        code = self.kept[postal_code, name]
+        if not code:
+            self.unknown[query] = self.answers.get(query, "")
+        return code
+
+    def match_code_and_name(self, postal_code: str, name: str) -> str:
+        """Try with the postal code, restoring a leading zero that a spreadsheet dropped, then the name alone."""
+        codes = scalars.list_postal_codes(postal_code)
+        if not name or name.isdecimal():
+            return next(filter(None, map(self.lookup_code, scalars.list_postal_codes(name) or codes)), "")
+        for query in [*(f"{code} {name}" for code in codes), name]:
+            commune = self.find_candidate(query)
+            if commune is not None:
+                departments = {code[:2] for code in commune.postal_codes}
+                if codes and departments and not {code[:2] for code in codes} & departments:
+                    self.overruled.add((postal_code, name))
+                return commune.territory.code
+        return ""
+
+    def lookup_code(self, said: str) -> str:
+        if said.casefold() == self.territory.name.casefold():
+            return self.territory.code
+        commune = self.find_candidate(said)
+        return commune.territory.code if commune else ""
+
+    def find_candidate(self, said: str) -> territories_queries.Candidate | None:
+        """Return the only matching commune inside the territory, or None."""
+        candidates = territories_queries.search_places(said, inside=self.territory).candidates
+        inside = [candidate for candidate in candidates if candidate.is_inside]
+        exact = [candidate for candidate in inside if candidate.is_exact] or inside
+        return exact[0] if len(exact) == 1 else None

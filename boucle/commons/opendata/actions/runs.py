@@ -1,0 +1,186 @@
+"""Create an import run from a file, guess and save its mapping, stop or delete it."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from datetime import timedelta
+from itertools import islice
+from pathlib import PurePath
+from typing import BinaryIO
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.commons.opendata import queries, rules
+from boucle.commons.opendata.actions import matching
+from boucle.commons.opendata.engine import drafts, mapping, privacy
+from boucle.commons.opendata.enums import Stage
+from boucle.commons.opendata.models import ImportRow, ImportRun
+from boucle.foundation import files
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+
+BATCH_SIZE = 500
+MAX_ROWS = 200_000
+STALE_RUN_AGE = timedelta(days=7)  # an abandoned run's cells may hold personal data
+OPEN_LICENCE = "etalab-2.0"
+LICENCES = {"odbl": "ODbL-1.0", "cc0": "CC0-1.0", "cc by": "CC-BY-4.0", "cc-by": "CC-BY-4.0"}
+MAX_CELL_LENGTH = 10_000
+MAX_NOTES = 20
+
+
+@dataclass(frozen=True)
+class ImportChoices:
+    """The user's choices for a file; anything omitted is guessed."""
+
+    columns: dict[str, str] = field(default_factory=dict)
+    themes: dict[str, str] = field(default_factory=dict)
+    places: dict[str, str] = field(default_factory=dict)
+    default_theme: str = ""
+    source: str = ""
+    licence: str = ""
+    publishes: bool = False
+    publishes_personal_data: bool = False
+
+
+@transaction.atomic
+def create_run(
+    *,
+    file: BinaryIO,
+    name: str,
+    territory: Territory,
+    situation: Situation | None,
+    kind: str,
+    user: User | None = None,
+    choices: ImportChoices | None = None,
+    sheet: str = "",
+) -> ImportRun:
+    """Parse a spreadsheet, CSV or map data file into a run and its rows; creates no contribution.
+
+    Raises ImportRefusedError if the file is unreadable.
+    """
+    rules.check_situation(situation)
+    table = _parse_table(file, name, sheet)
+    run = ImportRun.objects.create(
+        territory=territory,
+        situation=situation,
+        kind=kind,
+        user=user,
+        file_name=text.clean_line(PurePath(name).name)[:200],
+        encoding=table.encoding,
+        delimiter=table.delimiter,
+        columns=table.columns,
+        source=text.clean_line(PurePath(name).stem)[:200],
+        licence=_guess_licence(table.licence),
+        created_at=clock.now(),
+    )
+    run.total = _save_rows(run, table.rows)
+    run.notes = [[note.message, dict(note.values)] for note in table.notes[:MAX_NOTES]]
+    save_choices(run=run, choices=choices or ImportChoices())
+    return run
+
+
+def _parse_table(file: BinaryIO, name: str, sheet: str) -> files.Table:
+    try:
+        return files.read_table(file, name=name, sheet=sheet, known=mapping.KnownHeaders())
+    except files.UnreadableFileError as error:
+        raise rules.ImportRefusedError(_(error.message) % error.values) from error
+
+
+def _guess_licence(raw: str) -> str:
+    folded = text.fold(raw)
+    return next((licence for word, licence in LICENCES.items() if word in folded), OPEN_LICENCE)
+
+
+def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
+    """Insert the rows in batches and return their count."""
+    rest, count = iter(rows), 0
+    while batch := list(islice(rest, BATCH_SIZE)):
+        count += len(batch)
+        if count > MAX_ROWS:
+            raise rules.ImportRefusedError(
+                _("The file has more than %(most)s rows: cut it in several.") % {"most": MAX_ROWS}
+            )
+        ImportRow.objects.bulk_create(
+            ImportRow(run=run, number=row.line, cells=_clean_cells(row.cells), problem=row.problem) for row in batch
+        )
+    if not count:
+        raise rules.ImportRefusedError(_("The file holds the names of columns, and no row under them."))
+    return count
+
+
+def _clean_cells(cells: dict[str, str]) -> dict[str, str]:
+    return {name: text.clean(value)[:MAX_CELL_LENGTH] for name, value in cells.items()}
+
+
+@transaction.atomic
+def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
+    """Save the choices and guess the rest. Raises ImportRefusedError for an unknown column or target."""
+    targets = queries.get_targets(run.kind)
+    _check_columns(run, choices, targets)
+    columns, sample = mapping.guess_columns(run.columns, frozenset(targets)), queries.list_sample_cells(run)
+    run.lists_people = privacy.is_list_of_people(columns, run.columns, sample)
+    run.mapping = choices.columns or (
+        privacy.make_private(columns, run.columns, sample) if run.lists_people else columns
+    )
+    run.default_theme = choices.default_theme
+    run.licence = choices.licence or run.licence
+    run.publishes, run.publishes_personal_data = choices.publishes, choices.publishes_personal_data
+    theme_names = queries.list_theme_names(run.situation)
+    categories, run.namesakes = queries.scan_rows(run)
+    run.source = text.clean_line(choices.source)[:200] or _guess_source(run) or run.source
+    guessed = {raw: mapping.guess_theme(raw, theme_names) for raw in categories}
+    if "theme" not in run.mapping.values():
+        guessed[""] = queries.guess_default_theme(run, theme_names)
+    run.places = {**run.places, **choices.places}
+    run.themes = {**guessed, **choices.themes}
+    run.save()
+    return run
+
+
+def _guess_source(run: ImportRun) -> str:
+    """Return the source of an earlier import of the same list, so that a renamed file makes no duplicates."""
+    rows = run.rows.filter(problem="").values_list("cells", flat=True)[: matching.SAMPLE_ROWS]
+    return matching.find_earlier_source(run, [drafts.build_draft(cells, run.mapping, run.namesakes) for cells in rows])
+
+
+def _check_columns(run: ImportRun, choices: ImportChoices, targets: dict[str, object]) -> None:
+    for column, target in choices.columns.items():
+        if column not in run.columns:
+            raise rules.ImportRefusedError(_("The file has no column “%(column)s”.") % {"column": column})
+        if target and target not in targets:
+            raise rules.ImportRefusedError(
+                _("“%(target)s” is not a field: choose one of %(known)s.")
+                % {"target": target, "known": ", ".join(targets)}
+            )
+    offered = {theme.slug for theme in queries.list_theme_names(run.situation)}
+    for slug in [choices.default_theme, *choices.themes.values()]:
+        if slug and slug not in offered:
+            raise rules.ImportRefusedError(
+                _("The theme “%(theme)s” is not offered here. Those that are: %(known)s.")
+                % {"theme": slug, "known": ", ".join(sorted(offered))}
+            )
+
+
+@transaction.atomic
+def stop_run(*, run: ImportRun) -> None:
+    """Rows already imported stay."""
+    ImportRun.objects.filter(pk=run.pk).update(stage=Stage.STOPPED, finished_at=clock.now())
+    ImportRow.objects.filter(run=run).update(cells={})
+
+
+@transaction.atomic
+def delete_run(*, run: ImportRun) -> None:
+    """The contributions that it created stay."""
+    run.delete()
+
+
+def purge_stale_runs() -> int:
+    """Delete the runs never started within a week; return how many."""
+    stale = ImportRun.objects.filter(
+        stage__in=[Stage.READ, Stage.DRY_RUN_DONE], created_at__lt=clock.now() - STALE_RUN_AGE
+    )
+    count = stale.count()
+    stale.delete()
+    return count

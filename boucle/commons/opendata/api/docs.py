@@ -1,0 +1,63 @@
+"""API documentation views."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_safe
+
+from boucle.commons.opendata.api import openapi_schema
+from boucle.commons.opendata.exports import columns, json_page
+
+
+@require_safe
+def openapi_json(request: HttpRequest) -> HttpResponse:
+    """Serve the OpenAPI 3.1 schema."""
+    response = HttpResponse(json_page.encode_json(openapi_schema.build_schema()), content_type="application/json")
+    response["Access-Control-Allow-Origin"] = "*"
+    return response
+
+
+@require_safe
+def api_docs(request: HttpRequest) -> HttpResponse:
+    """Show the API documentation."""
+    schema = openapi_schema.build_schema()
+    operations = [
+        _build_operation_context(path, verb, content)
+        for path, verbs in schema["paths"].items()
+        for verb, content in verbs.items()
+    ]
+    schemas = {name: content for name, content in schema["components"]["schemas"].items() if "Proposal_" in name}
+    proposals = [(name.removeprefix("Proposal_"), _list_schema_fields(content)) for name, content in schemas.items()]
+    context = {"operations": operations, "proposals": proposals, "columns": columns.list_columns()}
+    return render(request, "opendata/api.html", context)
+
+
+def _build_operation_context(path: str, verb: str, content: dict[str, Any]) -> dict[str, Any]:
+    return {
+        "verb": verb.upper(),
+        "path": path,
+        "name": content["operationId"],
+        "summary": content["summary"],
+        "description": _split_code_spans(content.get("description", "")),
+        "parameters": [each for each in content.get("parameters", []) if each["in"] != "header"],
+        "needs": "Bearer" if content.get("security") else "",
+    }
+
+
+def _split_code_spans(text: str) -> list[dict[str, Any]]:
+    """Split a text on backticks into plain and code parts."""
+    return [{"text": part, "is_code": index % 2 == 1} for index, part in enumerate(text.split("`"))]
+
+
+def _list_schema_fields(schema: dict[str, Any]) -> list[dict[str, Any]]:
+    return [
+        {
+            "name": name,
+            "type": content["type"],
+            "description": content.get("description", ""),
+            "values": content.get("enum") or content.get("items", {}).get("enum", []),
+            "is_required": name in schema["required"],
+        }
+        for name, content in schema["properties"].items()
+    ]

@@ -1,0 +1,140 @@
+"""French and English synonyms for the column headers and categories of real files."""
+
+ID, KEYWORDS, POSTAL_CODE, SOURCE = "id", "keywords", "postal_code", "source"
+DETAILS = "details"  # replaces a missing description, with its column name
+CONTACTS = ("contact_name", "contact_email", "contact_phone", "contact_street")
+SKIPPED = ""
+
+# Target → folded headers; the first one present in the file wins.
+HEADERS: dict[str, str] = {
+    "id": "id|identifiant|uuid|code|ref|reference|numero|n|no|id structure|key|cle|pivot|id fiche",
+    "title": "titre|title|nom de l initiative|nom initiative|nom de l action|nom du lieu|nom du service|intitule|nom"
+    "|name|denomination|libelle|titre de la fiche|bf titre|nom de la structure|nom structure|nom de l association"
+    "|nom association|label|raison sociale|initiative|action|structure|association|organisme|etablissement|objet"
+    "|designation|materiel|equipement|activite|service",
+    "text": "description|descriptif|texte|text|presentation|presentation resume|presentation detail|resume|detail"
+    "|descriptionmore|commitment|details|contenu|objet|abstract|activite|activites|commentaire|commentaires|notes"
+    "|summary|quoi|materiel|besoins",
+    "theme": "theme|themes|thematique|thematiques|taxonomie|categorie|categories|category|categoriesfull|rubrique"
+    "|domaine|type|secteur|taxonomy|services|typologie|famille|domaine d activite",
+    "keywords": "etiquettes|tags|mots cles|motscles|keywords|labels|mot cle",
+    "address": "adresse|address|rue|voie|addr housenumber|addr street|adresse complete|lieu|street|adresse postale"
+    "|complement adresse|numero et voie|street address|streetaddress|endroit|ou|location",
+    "postal_code": "code postal|cp|postal code|postcode|zip|zip code|postalcode|addr postcode|codepostal",
+    "commune": "commune|ville|city|town|nom commune|localite|municipality|addr city|code insee|insee|code commune"
+    "|nom de la commune|municipalite|addresslocality|commune code insee",
+    "point": "coordonnees|point|geo|geo point|geo point 2d|coordonnees gps|gps|coordinates|position|geopoint|latlon"
+    "|localisation gps",
+    "lat": "lat|latitude|y|lat wgs84|y wgs84|latitude wgs84|bf latitude",
+    "lon": "lon|lng|long|longitude|x|lon wgs84|x wgs84|longitude wgs84|bf longitude",
+    "hours": "opening hours|openhours|openhoursmoreinfos|openhours more infos|horaires|horaire|hours"
+    "|horaires ouverture|horaires d ouverture|heures d ouverture|horaires accueil|jours et horaires|ouverture|quand",
+    "starts_on": "debut|date debut|date de debut|start|start date|starts on|du|a partir du|date|date de l evenement",
+    "ends_on": "fin|date fin|date de fin|end|end date|ends on|jusqu au|au",
+    "access": "acces|accessibilite|access|modalites d acces|modalites acces",
+    "organisation": "organisation|organisme|porteur|association|structure|operator|organization|organisateur"
+    "|nom du porteur|porteur de projet|nom de la structure|nom structure|nom de l association|nom association"
+    "|structure parente|porte par",
+    "public_phone": "telephone|tel|phone|telephone public|numero de telephone|telephone fixe|tel fixe|fixe|num tel"
+    "|contact phone",
+    "public_email": "courriel|courriels|email|e mail|mail|adresse mail|adresse e mail|adresse email|mel"
+    "|adresse electronique|courriel public|contact email",
+    "public_url": "site|site web|site internet|url|website|web|lien|page web|page|facebook|adresse du site"
+    "|site ou page facebook|contact website",
+    "contact_name": "contact|nom du contact|personne contact|referent|responsable|interlocuteur",
+    "contact_email": "courriel prive|email prive|email du contact|mail contact|courriel contact|email contact",
+    "contact_phone": "telephone prive|portable|mobile|telephone du contact|telephone contact|tel portable|gsm",
+    "source": "source|provenance|origine des donnees|producteur",
+    "variety": "variety",
+    "side": "side|sens",
+    "audiences": "audiences|public|publics|public cible|public vise|beneficiaires|pour qui|publics accueillis"
+    "|publics specifiquement adresses",
+    "is_full": "is full|complet",
+    "language": "langue|language|lang",
+    # OpenStreetMap tags; unknown columns are ignored until the user maps them.
+    "details": "amenity|shop|building|healthcare|emergency|dispensing|cuisine|wheelchair|capacity|capacite"
+    "|quantite|quantity|nombre",
+}
+MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name"})
+
+PLACE_HEADERS = frozenset(
+    "lieu place site location endroit".split()
+)  # a title, if there is an address and no other title
+ADDRESS_HEADERS = frozenset({"adresse", "address", "adresse complete", "adresse postale", "rue", "numero et voie"})
+
+# Filler words in headers: “Téléphone de la structure” is a telephone.
+LINKING_WORDS = frozenset("bf d de du des l la le les a au aux un une en et the of votre vos notre".split())
+GENERIC_NOUNS = frozenset(
+    "action asso association dispositif equipement etablissement evenement initiative lieu organisation organisme"
+    " projet service structure".split()
+)
+# Header words that denote a person: such columns are never published.
+PERSON_WORDS = frozenset(
+    "adherent animateur animatrice benevole contact contacter coordinateur coordinatrice directeur directrice gerant"
+    " gerante interlocuteur interlocutrice personne president presidente prive privee referent referente representant"
+    " responsable secretaire tresorier tresoriere".split()
+)
+PHONE_WORDS = frozenset("gsm mobile num numero phone portable tel telephone".split())
+EMAIL_WORDS = frozenset("courriel e email mail mel".split())
+NAME_WORDS = frozenset("civilite name nom prenom prenoms".split())
+FIRST_NAME_HEADERS = frozenset({"prenom", "prenoms", "first name", "firstname", "prenom du contact"})
+
+# Boucle's own export: the columns that identify it, then column → target.
+EXPORT_SIGNATURE = frozenset({"reference", "kind", "state", "published_at", "review_on"})
+EXPORT_MAPPING: dict[str, str] = {
+    **{name: name for name in "id title text theme address lat lon source language variety side audiences".split()},
+    **{name: name for name in "starts_on ends_on hours access organisation is_full".split()},
+    "territory": "commune",
+    "phone": "public_phone",
+    "email": "public_email",
+    "website": "public_url",
+}
+
+# Audience value → words that files use for it.
+AUDIENCE_SYNONYMS: dict[str, frozenset[str]] = {
+    value: frozenset(synonyms.split())
+    for value, synonyms in {
+        "families": "famille familles parent parents family families",
+        "elderly": "age ages agee agees aine aines senior seniors retraite retraites elderly older",
+        "disabled": "handicap handicape handicapes handicapees pmr disabled disability",
+        "young": "enfant enfants jeune jeunes ado ados adolescents etudiant etudiants eleves scolaires children youth",
+        "alone": "isole isoles isolee isolees seul seuls seule seules alone",
+        "homeless": "sdf abri domicile homeless",
+        "professionals": "entreprise entreprises commercants producteurs agriculteurs professionnels businesses",
+        "carers": "aidant aidants soignant soignants carers",
+    }.items()
+}
+EVERYBODY_WORDS = frozenset("tout tous toute toutes everybody everyone all any".split())
+
+# Theme slug → words that files use for it.
+THEME_SYNONYMS: dict[str, str] = {
+    "manger": "nourriture alimentation alimentaire restauration food repas cuisine maraicher jardin agriculture",
+    "courses-producteurs": "amap producteur producteurs epicerie marche groceries bio",
+    "repas-chauds": "soupe soupes cantine",
+    "nettoyage-reparation": "nettoyage deblaiement",
+    "aide-alimentaire": "epicerie-sociale colis restos-du-coeur",
+    "soins": "sante hopital hopitaux clinique health hospital defibrillateur secours bien-etre soin soins medical",
+    "protections": "masque masques mask masks respirator respirators gant gants gloves blouse blouses gown gowns"
+    " visiere visieres shield shields goggles sanitizer disinfecting desinfectant gel",
+    "pharmacies": "pharmacie pharmacies pharmacy medicament medicaments",
+    "medecins-infirmiers": "medecin medecins infirmier infirmiers docteur cabinet",
+    "chaleur": "chauffage froid",
+    "recharge": "energie energies electricite energy recharge",
+    "eau": "eau water fontaine",
+    "enfants": "enfance enfant enfants parents parentalite famille jeunesse",
+    "trajets": "mobilite transport transports deplacement velo mobility",
+    "liens": "manifestation rassemblement reunion rencontre fete solidarity solidarite entraide"
+    " citoyennete citoyen lien isolement voisinage lien-social democratie",
+    "logement": "habitat logement hebergement housing eco-construction construction",
+    "meubles-materiel": "materiel equipement 0dechet zerodechet dechet dechets recyclage reemploi ressourcerie"
+    " recycling reparation don",
+    "savoirs": "education formation apprentissage ecole learning",
+    "culture": "culture culturel art arts musique spectacle mediatheque bibliotheque lecture",
+    "entreprises": "economie economy entreprise entreprises commerce finance",
+    "animaux": "animaux animal veterinaire",
+    "droits": "droit droits administratif juridique demarches ccas",
+    "numerique": "numerique logiciel logiciels informatique digital",
+    "activite-physique": "sport sports",
+    "lieux-frais": "nature environnement biodiversite ecologie parc",
+    "danger": "alerte abri abris danger risque",
+}

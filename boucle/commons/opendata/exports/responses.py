@@ -1,0 +1,156 @@
+"""HTTP responses for a list URL with `format=json`, `csv`, `geojson` or `atom`."""
+
+import hashlib
+from collections.abc import Callable, Iterable, Iterator
+from itertools import chain, islice
+from typing import Any
+
+from django.core.exceptions import BadRequest, PermissionDenied
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, StreamingHttpResponse
+from django.utils import translation
+from django.utils.cache import get_conditional_response
+from django.utils.translation import gettext as _
+
+from boucle.commons.opendata.exports import atom, csv_file, geojson, json_page
+from boucle.commons.opendata.queries import records
+from boucle.commons.opendata.queries.records import Record
+from boucle.commons.search.enums import Sort
+from boucle.commons.search.lists import filters
+from boucle.commons.search.lists.filters import BaseFilter
+from boucle.foundation.core import clock, csv_writer, downloads, page_cache
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+
+FORMATS = {
+    "json": "application/json",
+    "csv": csv_writer.CONTENT_TYPE,
+    "geojson": "application/geo+json",
+    "atom": "application/atom+xml; charset=utf-8",
+}
+
+
+def parse_format(request: HttpRequest) -> str:
+    """Return the requested format, "" for HTML. Raises BadRequest if it is unknown."""
+    requested = request.GET.get("format", "").strip().lower()
+    if requested in ("", "html"):
+        return ""
+    if requested not in FORMATS:
+        raise BadRequest(_("“format” is one of: %(formats)s.") % {"formats": ", ".join(["html", *FORMATS])})
+    return requested
+
+
+def list_export_links(
+    search_filter: BaseFilter, offered: Iterable[tuple[str, Any]], *, for_people: bool
+) -> list[tuple[Any, str, str]]:
+    """Return (label, query string, content type) for each offered (format, label).
+
+    `for_people` links to the Excel-friendly CSV instead of the standard one.
+    """
+    for_spreadsheet = "1" if for_people else ""
+    return [
+        (
+            label,
+            search_filter.to_query(format=name, tableur=for_spreadsheet if name == "csv" else "", vue=""),
+            FORMATS[name],
+        )
+        for name, label in offered
+    ]
+
+
+def export_response(request: HttpRequest, search_filter: BaseFilter, format_name: str) -> HttpResponseBase:
+    """Export a filter's rows, in the same order as the page.
+
+    CSV and GeoJSON stream every row, JSON holds one page, Atom the newest 50. Raises PermissionDenied for an exercise.
+    """
+    if search_filter.situation is not None and search_filter.situation.nature not in PUBLIC_NATURES:
+        raise PermissionDenied(_("This is an exercise: its data never leaves."))
+    search_filter = records.restrict_to_shareable(search_filter)
+    etag = _compute_etag(request, search_filter)
+    response: HttpResponseBase | None = get_conditional_response(request, etag=etag)
+    if response is None:
+        response = RESPONSE_BUILDERS[format_name](request, search_filter)
+        response["Content-Type"] = FORMATS[format_name]
+    if isinstance(response, HttpResponse) and response.status_code == 200:
+        page_cache.mark_public(response, search_filter.territory)
+    response["ETag"] = etag
+    response["Cache-Control"] = "public, max-age=0, must-revalidate"
+    response["Access-Control-Allow-Origin"] = "*"  # open data: any page may read it
+    return response
+
+
+def _compute_etag(request: HttpRequest, search_filter: BaseFilter) -> str:
+    """Depends on the URL, language, territory revision and day (the minute, with the open-now filter)."""
+    now = clock.now()
+    period = f"{now:%Y-%m-%dT%H:%M}" if search_filter.is_open_now else f"{now:%Y-%m-%d}"
+    parts = [request.get_full_path(), translation.get_language() or "", str(search_filter.territory.revision), period]
+    return 'W/"' + hashlib.sha256("\n".join(parts).encode()).hexdigest()[:24] + '"'
+
+
+def stream_records(search_filter: BaseFilter) -> Iterator[Record]:
+    return records.iter_records(search_filter)
+
+
+def _prefetch_first(records: Iterator[Record]) -> Iterator[Record]:
+    """Read the first record now, so that an early failure is an HTTP error and not an empty file."""
+    return chain(list(islice(records, 1)), records)
+
+
+def _json_response(request: HttpRequest, search_filter: BaseFilter) -> HttpResponse:
+    return HttpResponse(json_page.encode_json(json_page.serialize_page(request, search_filter)))
+
+
+def _csv_response(request: HttpRequest, search_filter: BaseFilter) -> StreamingHttpResponse:
+    has_hxl, is_for_excel = "hxl" in request.GET, "tableur" in request.GET
+    return _attachment_response(
+        csv_file.stream(_prefetch_first(stream_records(search_filter)), has_hxl=has_hxl, is_for_excel=is_for_excel),
+        search_filter,
+        "csv",
+    )
+
+
+def _geojson_response(request: HttpRequest, search_filter: BaseFilter) -> StreamingHttpResponse:
+    return _attachment_response(
+        geojson.stream(_prefetch_first(stream_records(search_filter))), search_filter, "geojson"
+    )
+
+
+def _atom_response(request: HttpRequest, search_filter: BaseFilter) -> HttpResponse:
+    page = request.GET.copy()
+    page.pop("format", None)
+    return HttpResponse(
+        atom.render_feed(
+            islice(stream_records(_sort_for_feed(search_filter)), atom.MAX_ENTRIES),
+            title=_format_feed_title(search_filter),
+            feed_url=request.build_absolute_uri(),
+            page=request.build_absolute_uri("?" + page.urlencode()),
+            language=translation.get_language() or "fr",
+            updated=clock.now().replace(hour=0, minute=0, second=0),
+        )
+    )
+
+
+def _sort_for_feed(search_filter: BaseFilter) -> BaseFilter:
+    """Sort a global search by freshness; a single-kind list keeps its order."""
+    if isinstance(search_filter, filters.Filter):
+        return search_filter
+    return search_filter.changed(sort=Sort.FRESHNESS, after=None)
+
+
+def _format_feed_title(search_filter: BaseFilter) -> str:
+    named = {"territory": search_filter.territory.name, "words": search_filter.q}
+    if isinstance(search_filter, filters.Filter):
+        return _("%(territory)s: newest fiches") % named
+    return (_("%(territory)s: “%(words)s”") if search_filter.q else _("%(territory)s: all that is new")) % named
+
+
+def _attachment_response(content: Iterator[bytes], search_filter: BaseFilter, suffix: str) -> StreamingHttpResponse:
+    response = StreamingHttpResponse(content)
+    name = f"boucle-{search_filter.territory.slug}-{clock.today()}.{suffix}"
+    return downloads.as_file(response, name)
+
+
+RESPONSE_BUILDERS: dict[str, Callable[[HttpRequest, BaseFilter], HttpResponseBase]] = {
+    "json": _json_response,
+    "csv": _csv_response,
+    "geojson": _geojson_response,
+    "atom": _atom_response,
+}

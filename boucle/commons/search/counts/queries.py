@@ -1,0 +1,136 @@
+"""Figures for a territory's home page: totals, counts by theme, latest fiches and searches."""
+
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import Sum
+
+from boucle.commons.search.enums import MIN_SEARCHERS
+from boucle.commons.search.lists import conditions, pagination, parser, sorting
+from boucle.commons.search.lists.conditions import COUNT_LIMIT, fetch_rows
+from boucle.commons.search.lists.filters import Filter
+from boucle.commons.search.lists.projection import ListRow
+from boucle.commons.search.models import EmptySearch, Visit
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation, Theme
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
+
+OPEN_NOW_FILTER = "ouvert"  # offered by kinds with opening hours
+
+
+@dataclass(frozen=True)
+class ThemeCount:
+    theme: Theme
+    count: int  # up to 1,000
+    is_more: bool
+    open_count: int | None  # among those counted; None if the kind has no hours
+
+
+@dataclass(frozen=True)
+class Totals:
+    count: int  # up to 1,000
+    is_more: bool
+    communes: int  # that have at least one
+
+
+@dataclass(frozen=True)
+class EmptySearchCount:
+    words: str
+    count: int
+
+
+def _build_base_filter(territory: Territory, situation: Situation | None = None, kind: str = "") -> Filter:
+    """Filter for all of a territory's content. A public situation uses the public lane, an exercise its own."""
+    is_isolated = situation is not None and situation.nature not in PUBLIC_NATURES
+    return Filter(territory, kind=kind or parser.get_default_kind(), situation=situation if is_isolated else None)
+
+
+def count_themes(territory: Territory, situation: Situation | None = None, kind: str = "") -> list[ThemeCount]:
+    """Count published rows for each offered theme (the situation's, else all roots); one or two queries."""
+    search_filter = _build_base_filter(territory, situation, kind)
+    themes = [branch.theme for branch in situations_queries.list_offered_themes(situation)]
+    counted = _count_rows_by_theme(search_filter, themes)
+    has_hours = OPEN_NOW_FILTER in registry.get_kind(search_filter.kind).filters
+    opened = _count_rows_by_theme(search_filter.changed(extras=((OPEN_NOW_FILTER, "1"),)), themes) if has_hours else {}
+    return [
+        ThemeCount(
+            theme,
+            min(counted[theme.pk], COUNT_LIMIT),
+            counted[theme.pk] > COUNT_LIMIT,
+            min(opened[theme.pk], COUNT_LIMIT) if has_hours else None,
+        )
+        for theme in themes
+    ]
+
+
+def _count_rows_by_theme(search_filter: Filter, themes: list[Theme]) -> dict[int, int]:
+    """One query; each count stops just above the counting cap."""
+    if not themes:
+        return {}
+    lane, territory, _ = search_filter.index_key
+    where = conditions.match_extras(search_filter)
+    here = (
+        "SELECT s.contribution_id FROM search_shelf s WHERE s.lane = %s AND s.territory_id = %s"
+        f" AND s.theme_id = g.theme ORDER BY s.rank DESC LIMIT {COUNT_LIMIT + 1}"
+    )
+    values = ",".join(["(%s)"] * len(themes))
+    counted = f"SELECT count(*) FROM ({here}) s WHERE {where.sql}"
+    sql = f"WITH g(theme) AS (VALUES {values}) SELECT g.theme, ({counted}) FROM g"
+    return dict(fetch_rows(sql, [*(theme.pk for theme in themes), lane, territory, *where.parameters]))
+
+
+def count_totals(territory: Territory, situation: Situation | None = None, kind: str = "") -> Totals:
+    """Count the published rows and the communes that have any."""
+    search_filter = _build_base_filter(territory, situation, kind)
+    counted = sorting.count_matching(search_filter)
+    return Totals(
+        min(counted, COUNT_LIMIT), counted > COUNT_LIMIT, _count_communes(territory, search_filter.index_key[0])
+    )
+
+
+@territories_queries.cache_by_revision
+def _count_communes(territory: Territory, lane: int) -> int:
+    """Count the communes with published content."""
+    sql = (
+        "SELECT count(*) FROM territories_within w JOIN territories_territory t ON t.id = w.inside_id"
+        " WHERE w.outside_id = %s AND t.level = %s AND EXISTS (SELECT 1 FROM search_shelf s"
+        " WHERE s.lane = %s AND s.territory_id = w.inside_id AND s.theme_id = 0)"
+    )
+    [(communes,)] = fetch_rows(sql, [territory.pk, Level.COMMUNE.value, lane])
+    return int(communes)
+
+
+def list_latest(
+    territory: Territory, situation: Situation | None = None, limit: int = 3, kind: str = ""
+) -> list[ListRow]:
+    """Return the most recently verified rows."""
+    return pagination.list_first_rows(_build_base_filter(territory, situation, kind), limit)
+
+
+def list_common_searches(territory: Territory) -> list[str]:
+    """Return the searches suggested by the current situation."""
+    current = situations_queries.get_current_situation(territory)
+    return list(current.common_searches) if current else []
+
+
+def list_empty_searches(territory: Territory, since: date, limit: int = 20) -> list[EmptySearchCount]:
+    """Return zero-result searches here or below, most frequent first; rare ones are withheld."""
+    empty_searches = EmptySearch.objects.filter(territory__outward__outside=territory, day__gte=since)
+    grouped = empty_searches.order_by().values("words").annotate(times=Sum("count")).filter(times__gte=MIN_SEARCHERS)
+    return [EmptySearchCount(row["words"], row["times"]) for row in grouped.order_by("-times", "words")[:limit]]
+
+
+def list_visits(territory: Territory, since: date) -> list[tuple[date, int]]:
+    """Return daily page views, here and below."""
+    visits = Visit.objects.filter(territory__outward__outside=territory, day__gte=since).order_by().values("day")
+    return [(row["day"], row["pages"]) for row in visits.annotate(pages=Sum("count")).order_by("day")]
+
+
+def get_revision(territory_id: int) -> int | None:
+    """Raw SQL, because it runs before every cached page is served."""
+    rows = fetch_rows("SELECT revision FROM territories_territory WHERE id = %s", [territory_id])
+    return int(rows[0][0]) if rows else None

@@ -1,0 +1,1 @@
+"""Full-text search: query expansion, matching and text similarity."""

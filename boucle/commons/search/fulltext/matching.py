@@ -1,0 +1,203 @@
+"""Full-text matching: rows with every query word, plus partial matches if those are few.
+
+Rows are read newest first in blocks of 1,000; the sort order applies within each block.
+"""
+
+import math
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from boucle.commons.search import engine
+from boucle.commons.search.enums import Sort
+from boucle.commons.search.fulltext import vocabulary
+from boucle.commons.search.fulltext.vocabulary import get_backend
+from boucle.commons.search.lists import conditions
+from boucle.commons.search.lists.conditions import COUNT_LIMIT, FilterProtocol, FoundRow, fetch_rows
+from boucle.commons.search.lists.filters import Cursor, Filter
+from boucle.foundation.territories.enums import Level
+
+MAX_PARTIAL_SCORED = 120  # scoring more would cost more than it helps
+MAX_FULL_SCORED = 40  # two pages
+FIRST_PAGE_LIMIT = 300  # also the cap on a text search's count
+MIN_FULL_MATCHES = 5  # with fewer, partial matches are shown too
+FULL_MATCH_BONUS = 1 << 40  # ranks full matches before partial ones
+MAX_FILTERED_ROWS = 5000  # newest matches tested against the kind's filters
+MAX_SCANNED_DOCUMENTS = 20_000  # newest documents scanned for very common words
+COLUMNS = "s.rank, s.tile"
+MIN_PARTIAL_SCORE_RATIO = 0.35  # relative to the best partial match
+
+
+class Match(NamedTuple):
+    id: int
+    rank: int
+    tile: int
+
+
+class Matches(NamedTuple):
+    rows: list[FoundRow]  # unordered
+    total: int  # up to COUNT_LIMIT + 1
+    is_close: bool  # some rows match only part of the query
+    groups: tuple[engine.StemGroup, ...]
+    rest: int = 0  # more may match below this id; 0: none
+
+
+class MatchBatch(NamedTuple):
+    rows: list[Match]
+    rest: int  # as in Matches
+
+
+def find_matches(search_filter: FilterProtocol, after: Cursor | None = None) -> Matches:
+    """Return up to COUNT_LIMIT + 1 matches, or FIRST_PAGE_LIMIT + 1 for a first page by relevance.
+
+    Both give the same order: past the scored rows, matches follow by age.
+    """
+    is_first = after is None and search_filter.sort == Sort.RELEVANCE
+    below = after.below if after else 0
+    return match_groups(
+        search_filter, get_query_groups(search_filter, after), FIRST_PAGE_LIMIT if is_first else COUNT_LIMIT, below
+    )
+
+
+def get_query_groups(search_filter: FilterProtocol, after: Cursor | None) -> tuple[engine.StemGroup, ...]:
+    """Reuse the first page's stems from the cursor, else expand the query."""
+    return after.groups if after and after.groups else vocabulary.expand_query(search_filter.q)
+
+
+def match_groups(
+    search_filter: FilterProtocol, groups: tuple[engine.StemGroup, ...], limit: int = COUNT_LIMIT, below: int = 0
+) -> Matches:
+    """Return the newest rows matching these stems, up to `limit` + 1, with ids under `below` if it is set."""
+    words = [group for group in groups if group]
+    full, rest = (
+        _fetch_matches(search_filter, words, limit + 1, below)
+        if words and len(words) == len(groups)
+        else MatchBatch([], 0)
+    )
+    is_few = len(full) < MIN_FULL_MATCHES and not rest and not below
+    partial = find_partial_matches(search_filter, words, full) if is_few and len(groups) > 1 else []
+    rows = _add_sort_keys(search_filter, groups, full, partial, max_scored=0 if below else MAX_FULL_SCORED)
+    return Matches(rows, COUNT_LIMIT + 1 if below else len(rows), len(rows) > len(full), groups, rest)
+
+
+def locate_matches(search_filter: Filter) -> tuple[list[Match], bool]:
+    """Return the matches with their tiles, and whether there are more."""
+    matches = find_matches(search_filter.changed(sort=Sort.FRESHNESS))
+    ids = [row.id for row in matches.rows]
+    placeholders = ",".join(["%s"] * len(ids))
+    sql = f"SELECT contribution_id, rank, tile FROM search_document WHERE contribution_id IN ({placeholders})"
+    return [Match(*row) for row in fetch_rows(sql, ids)] if ids else [], matches.rest != 0
+
+
+def list_newest_matches(search_filter: FilterProtocol, groups: Sequence[engine.StemGroup], limit: int) -> list[Match]:
+    """Return the newest rows that contain a stem of each group and pass the filter."""
+    return _fetch_matches(search_filter, groups, limit).rows
+
+
+def _fetch_matches(
+    search_filter: FilterProtocol, groups: Sequence[engine.StemGroup], limit: int, below: int = 0
+) -> MatchBatch:
+    """As `list_newest_matches`, with the id from which to resume."""
+    words = get_backend()
+    where = conditions.Conditions().add(words.CONDITION, words.expression(groups, *list_scope_tokens(search_filter)))
+    where = where.join(conditions.match_age_and_area(search_filter))
+    is_alone = len(where.pieces) == 1 and search_filter.sort == Sort.RELEVANCE and not search_filter.extras
+    if is_alone and words.NEWEST_DOCUMENTS and search_filter.narrowest.level == Level.COUNTRY:
+        newest = _scan_newest_documents(groups, where, limit, below)
+        if len(newest) > limit:
+            return MatchBatch(newest[:limit], newest[limit - 1].id)
+    if below:
+        where.add(words.OLDER, below)
+    columns, tables = ("0, 0", words.ALONE) if is_alone else (COLUMNS, words.FROM)
+    max_rows = MAX_FILTERED_ROWS if search_filter.extras else limit
+    sql = f"SELECT {words.ID}, {columns} FROM {tables} WHERE {where.sql} ORDER BY {words.NEWEST_FIRST} LIMIT {max_rows + 1}"
+    if search_filter.extras:
+        inner = sql.replace(words.ID, "s.contribution_id", 1)
+        sql, where.parameters = conditions.add_extras_column(
+            search_filter, inner, where.parameters, f"s.contribution_id, {COLUMNS}"
+        )
+    rows = fetch_rows(sql, where.parameters)
+    if search_filter.extras:  # the outer query may not keep the inner order
+        rows.sort(key=lambda row: -int(row[0]))
+    examined = rows[:max_rows]
+    accepts = conditions.build_circle_test(search_filter)
+    matching_rows = [Match(*row[:3]) for row in examined if (not search_filter.extras or row[3]) and accepts(row[2])]
+    if len(matching_rows) > limit:
+        return MatchBatch(matching_rows[:limit], matching_rows[limit - 1].id)
+    return MatchBatch(matching_rows, examined[-1][0] if len(rows) > max_rows else 0)
+
+
+def _scan_newest_documents(
+    groups: Sequence[engine.StemGroup], where: conditions.Conditions, limit: int, below: int
+) -> list[Match]:
+    """Look only in the newest documents, if they should contain enough matches.
+
+    PostgreSQL reads every GIN match before sorting, and a common word has hundreds of thousands.
+    """
+    share = math.prod(min(1.0, sum(engine.estimate_document_frequency(word) for word in group)) for group in groups)
+    number = round(2 * limit / share)
+    if number > MAX_SCANNED_DOCUMENTS:
+        return []
+    words = get_backend()
+    sql = f"SELECT s.contribution_id, 0, 0 FROM {words.NEWEST_DOCUMENTS} WHERE {where.sql} ORDER BY 1 DESC LIMIT %s"
+    return [Match(*row) for row in fetch_rows(sql, [below or conditions.MAX_KEY, number, *where.parameters, limit + 1])]
+
+
+def list_scope_tokens(search_filter: FilterProtocol) -> tuple[list[list[str]], list[str]]:
+    """Return the groups of scope tokens that a row must have, and the regional suffixes for its stems.
+
+    A whole region or department needs no territory token: its suffix is enough.
+    """
+    territory, theme = conditions.get_territory_and_theme(search_filter)
+    themes = [[engine.theme_token(theme)]] if theme else []
+    large = (
+        vocabulary.find_enclosing_area(search_filter.narrowest)
+        if all(map(engine.is_public_lane, search_filter.lanes))
+        else None
+    )
+    place = [] if large == territory else [[engine.scope_token(lane, territory) for lane in search_filter.lanes]]
+    return place + themes, [engine.regional_suffix(lane, large) for lane in search_filter.lanes] if large else [""]
+
+
+def find_partial_matches(
+    search_filter: FilterProtocol, groups: Sequence[engine.StemGroup], full: Iterable[Match]
+) -> list[Match]:
+    """Return rows with the two rarest words, then with each word, until there are enough to score."""
+    matches: dict[int, Match] = {}
+    asked_together = [groups[:2]] if len(groups) > 2 else []
+    for subset in [*asked_together, *([group] for group in groups)]:
+        if len(matches) < MAX_PARTIAL_SCORED:
+            matches |= {match.id: match for match in list_newest_matches(search_filter, subset, MAX_PARTIAL_SCORED)}
+    already = {match.id for match in full}
+    return [match for id_, match in matches.items() if id_ not in already]
+
+
+def _add_sort_keys(
+    search_filter: FilterProtocol,
+    groups: Sequence[engine.StemGroup],
+    full: Sequence[Match],
+    partial: Sequence[Match],
+    *,
+    max_scored: int = MAX_FULL_SCORED,
+) -> list[FoundRow]:
+    """Also drops weak partial matches."""
+    newest = full[:max_scored] if search_filter.sort == Sort.RELEVANCE else []
+    scores = score_documents(groups, [match.id for match in [*newest, *partial]])
+    min_score = MIN_PARTIAL_SCORE_RATIO * max((scores[match.id] for match in partial), default=0)
+    matches = [*full, *(match for match in partial if scores[match.id] >= min_score)]
+    if search_filter.sort == Sort.FRESHNESS:
+        return [FoundRow(match.rank, match.id) for match in matches]
+    if search_filter.sort == Sort.DISTANCE and search_filter.point:
+        return [FoundRow(-engine.tile_distance_dm(search_filter.point, match.tile), match.id) for match in matches]
+    full_ids = {match.id for match in full}
+    return [
+        FoundRow(scores.get(match.id, 0) + FULL_MATCH_BONUS * (match.id in full_ids), match.id) for match in matches
+    ]
+
+
+def score_documents(groups: Sequence[engine.StemGroup], ids: Sequence[int]) -> dict[int, int]:
+    """Return BM25 scores by id."""
+    if not ids:
+        return {}
+    placeholders = ",".join(["%s"] * len(ids))
+    sql = f"SELECT contribution_id, title, body, names FROM search_document WHERE contribution_id IN ({placeholders})"
+    return {id_: engine.compute_bm25(groups, title, body, names) for id_, title, body, names in fetch_rows(sql, ids)}

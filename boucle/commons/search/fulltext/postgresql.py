@@ -1,0 +1,43 @@
+"""PostgreSQL full-text backend: a GIN-indexed tsvector of each `Document`'s stems."""
+
+import itertools
+from collections.abc import Sequence
+
+from django.db.models import QuerySet
+
+from boucle.commons.search import engine
+from boucle.commons.search.models import Term
+
+# Tokens hold only letters, digits and underscores, and are quoted: no operator can be injected.
+FROM = "search_document s"
+ALONE = "search_document s"  # for queries with no other condition
+# The newest N documents below an id.
+NEWEST_DOCUMENTS = "(SELECT * FROM search_document WHERE contribution_id < %s ORDER BY contribution_id DESC LIMIT %s) s"
+ID = "s.contribution_id"
+# `+ 0` stops the planner from walking the primary key backwards and testing every document on the way.
+NEWEST_FIRST = "s.contribution_id + 0 DESC"
+OLDER = "s.contribution_id + 0 < %s"
+CONDITION = "s.terms @@ %s::tsquery"
+
+
+def _expression(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
+    """Build a tsquery requiring a token of each scope and a suffixed stem of each group."""
+    alternatives = [[word.stem + suffix for suffix in suffixes for word in group] for group in groups]
+    return " & ".join(_build_any_of(words) for words in [*scopes, *alternatives])
+
+
+def two_of(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
+    """Build a tsquery requiring a token of each scope and at least two of the groups."""
+    pairs = (_expression(pair, (), suffixes) for pair in itertools.combinations(groups, 2))
+    alternatives = " | ".join(f"({pair})" for pair in pairs)
+    return " & ".join([*(_build_any_of(words) for words in scopes), f"({alternatives})"])
+
+
+def _build_any_of(words: Sequence[str]) -> str:
+    quoted = [f"'{word}'" for word in words]
+    return quoted[0] if len(quoted) == 1 else f"({' | '.join(quoted)})"
+
+
+def beginning(terms: QuerySet[Term], prefix: str) -> QuerySet[Term]:
+    """Filter terms by prefix, using Django's pattern index, which works with any collation."""
+    return terms.filter(word__startswith=prefix)

@@ -1,0 +1,199 @@
+"""Find contributions related to a text by its most distinctive stems, from the ordinary search index.
+
+Optionally, a local model2vec model (the `BOUCLE_EMBEDDINGS` folder, with the `boucle[embeddings]` extra) re-ranks a
+wider set of candidates by meaning. Nothing is downloaded and no text leaves the server. Without a readable model, stems
+are used alone.
+"""
+
+import importlib.util
+import logging
+import os
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from functools import lru_cache
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import numpy as np
+from django.conf import settings
+from django.utils.translation import gettext as _
+
+from boucle.commons.search import engine
+from boucle.commons.search.enums import Sort
+from boucle.commons.search.fulltext import matching, vocabulary
+from boucle.commons.search.lists import projection
+from boucle.commons.search.lists.conditions import fetch_rows
+from boucle.commons.search.lists.filters import Filter
+from boucle.commons.search.lists.projection import ListRow
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+
+MAX_KEY_STEMS = 12
+MAX_TEXT_LENGTH = 20_000  # characters
+MIN_SHARED_WEIGHT = 0.2  # share of the text's key stem weight; below it, overlap is chance
+MIN_SHARED_WEIGHT_WITH_MODEL = 0.1  # lower, since the model re-ranks
+DEFAULT_LIMIT = 5
+CANDIDATES_PER_STEM, ENOUGH_CANDIDATES = 30, 45  # reading more would cost more than it helps
+MODEL_FILES = ("model.safetensors", "tokenizer.json", "config.json")
+MAX_ENCODED_LENGTH = 4000  # characters given to the model
+
+logger = logging.getLogger("boucle.search")
+
+
+class DocumentStems(NamedTuple):
+    id: int
+    title: str
+    body: str
+
+
+def list_related(
+    text: str,
+    territory: Territory,
+    kind: str,
+    *,
+    exclude: int | None = None,
+    situation: Situation | None = None,
+    limit: int = DEFAULT_LIMIT,
+) -> list[ListRow]:
+    """Return a kind's published contributions most similar to a text, in a bounded number of queries.
+
+    `exclude` is the id of the text's own contribution. With a model, its ranking is fused with the stems'.
+    """
+    groups, total_weight = _extract_key_stems(text, known_once=exclude is None)
+    search_filter = Filter(territory, kind=kind, sort=Sort.RELEVANCE, situation=situation)
+    ids = [id_ for id_ in _list_candidates(search_filter, groups) if id_ != exclude]
+    documents = _load_documents(ids)
+    if not has_model():
+        return projection.get_projection(kind).rows(
+            rank_documents(groups, MIN_SHARED_WEIGHT * total_weight, documents)[:limit]
+        )
+    wider = rank_documents(groups, MIN_SHARED_WEIGHT_WITH_MODEL * total_weight, documents)
+    return projection.get_projection(kind).rows(engine.fuse_rankings(wider, rank_by_embedding(text, wider))[:limit])
+
+
+def _list_candidates(search_filter: Filter, groups: Sequence[engine.StemGroup]) -> list[int]:
+    """Return the newest rows with the two rarest stems, then with each stem, until there are enough."""
+    candidates: dict[int, None] = {}
+    for subset in [groups[:2], *([group] for group in groups)]:
+        if subset and len(candidates) < ENOUGH_CANDIDATES:
+            candidates |= dict.fromkeys(
+                match.id for match in matching.list_newest_matches(search_filter, subset, CANDIDATES_PER_STEM)
+            )
+    return list(candidates)
+
+
+def _load_documents(ids: Sequence[int]) -> list[DocumentStems]:
+    placeholders = ",".join(["%s"] * len(ids))
+    sql = f"SELECT contribution_id, title, body FROM search_document WHERE contribution_id IN ({placeholders})"
+    return [DocumentStems(*row) for row in fetch_rows(sql, ids)] if ids else []
+
+
+def rank_documents(
+    groups: Sequence[engine.StemGroup], min_weight: float, documents: Iterable[DocumentStems]
+) -> list[int]:
+    """Return the ids of the documents sharing at least `min_weight`, by BM25 score."""
+    weights = {word.stem: word.weight for group in groups for word in group}
+    similar = [
+        document_stems
+        for document_stems in documents
+        if _weigh_shared_stems(weights, f"{document_stems.title} {document_stems.body}") >= min_weight
+    ]
+    scores = {
+        document_stems.id: engine.compute_bm25(groups, document_stems.title, document_stems.body, "")
+        for document_stems in similar
+    }
+    return sorted(scores, key=lambda id_: (-scores[id_], id_))
+
+
+def _weigh_shared_stems(weights: Mapping[str, int], stems: str) -> int:
+    """Each stem counts once, so that long texts gain nothing."""
+    return sum(weights[stem] for stem in weights.keys() & set(stems.split()))
+
+
+def _extract_key_stems(text: str, *, known_once: bool = True) -> tuple[tuple[engine.StemGroup, ...], int]:
+    """Return a text's top TF-IDF stems that are in the index, rarest first, and a reference weight.
+
+    The reference is the total weight of its top stems, indexed or not. Pass `known_once=False` if the text is itself
+    indexed, to ignore stems found in only one document.
+    """
+    frequencies = Counter(engine.stem_text(text[:MAX_TEXT_LENGTH]).split())
+    return select_key_stems(frequencies, vocabulary.estimate_document_count(), known_once=known_once)
+
+
+def select_key_stems(
+    frequencies: Mapping[str, int], total_documents: int, *, known_once: bool
+) -> tuple[tuple[engine.StemGroup, ...], int]:
+    """As `extract_key_stems`, from stem counts; one query."""
+    documents = vocabulary.get_document_frequencies(frequencies)
+    weights = {stem: 1000 * engine.compute_idf(documents.get(stem, 1), total_documents) for stem in frequencies}
+    ranked = sorted(frequencies, key=lambda stem: (-weights[stem] * _weigh_repetition(frequencies[stem]), stem))
+    min_weight = 1 if known_once else 2
+    chosen = [stem for stem in ranked if documents.get(stem, 0) >= min_weight][:MAX_KEY_STEMS]
+    groups = (
+        (engine.WeightedStem(stem, weights[stem]),) for stem in sorted(chosen, key=lambda stem: (documents[stem], stem))
+    )
+    return tuple(groups), sum(weights[stem] for stem in ranked[:MAX_KEY_STEMS])
+
+
+def _weigh_repetition(times: int) -> float:
+    """Capped term frequency factor."""
+    return 1 + 0.5 * min(times - 1, 3)
+
+
+def has_model() -> bool:
+    return get_model() is not None
+
+
+def rank_by_embedding(text: str, ids: Sequence[int]) -> list[int]:
+    """Sort ids by cosine similarity to the text; one query."""
+    model = get_model()
+    assert model is not None, "asked where a model is ready"
+    contributions = Contribution.objects.filter(pk__in=ids).order_by().values_list("pk", "title", "text")
+    texts = {pk: f"{title} {frequencies}"[:MAX_ENCODED_LENGTH] for pk, title, frequencies in contributions}
+    known = [id_ for id_ in ids if id_ in texts]
+    vectors = np.asarray(model.encode([text[:MAX_ENCODED_LENGTH], *(texts[id_] for id_ in known)]), dtype=np.float64)
+    lengths = np.linalg.norm(vectors, axis=1)
+    cosines = vectors[1:] @ vectors[0] / np.maximum(lengths[1:] * lengths[0], 1e-12)
+    return [known[index] for index in np.argsort(-cosines, kind="stable")]
+
+
+def get_model_folder() -> str:
+    """Empty if none is configured."""
+    return str(settings.BOUCLE["EMBEDDINGS"])
+
+
+def get_model() -> Any | None:
+    folder = get_model_folder()
+    return load_model(folder) if folder and not _explain_missing_model(folder) else None
+
+
+@lru_cache(maxsize=1)
+def load_model(given: str) -> Any | None:
+    """Log a warning and return None if the model is unreadable."""
+    os.environ["HF_HUB_OFFLINE"] = "1"  # read at import time; the library must never contact its hub
+    try:
+        from model2vec import StaticModel
+
+        return StaticModel.from_pretrained(given)
+    except Exception as error:  # third-party file, any failure: fall back on stems
+        logger.warning("model unreadable", extra={"error": type(error).__name__})
+        return None
+
+
+def _explain_missing_model(folder: str) -> str:
+    """Return why a folder's model cannot be loaded, or ""."""
+    if importlib.util.find_spec("model2vec") is None:
+        return _("the extra is not installed (pip install boucle[embeddings])")
+    absent = [name for name in MODEL_FILES if not (Path(folder) / name).is_file()]
+    return _("%(folder)s has no %(files)s") % {"folder": folder, "files": ", ".join(absent)} if absent else ""
+
+
+def describe_similarity_backend() -> str:
+    folder = get_model_folder()
+    if not folder:
+        return _("Closeness is by stems. No model is given: BOUCLE_EMBEDDINGS may name the folder of one.")
+    if get_model() is not None:
+        return _("Closeness is by stems and by the model of %(folder)s.") % {"folder": folder}
+    why = _explain_missing_model(folder) or _("the model of %(folder)s cannot be read") % {"folder": folder}
+    return _("Closeness is by stems: %(why)s.") % {"why": why}

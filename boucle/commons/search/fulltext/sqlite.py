@@ -1,0 +1,43 @@
+"""SQLite full-text backend: a postings-only FTS5 table over each `Document`'s stems."""
+
+import itertools
+from collections.abc import Sequence
+
+from django.db.models import QuerySet
+
+from boucle.commons.search import engine
+from boucle.commons.search.models import Term
+
+# Postings have no positions or columns: relevance is computed from the documents, see engine.compute_bm25. Tokens hold
+# only letters, digits and underscores, and are quoted: no operator can be injected.
+FROM = "search_words f CROSS JOIN search_document s ON s.contribution_id = -f.rowid"
+ALONE = "search_words f"  # for queries with no other condition
+CONDITION = "f.search_words MATCH %s"
+MAX_CODE_POINT = "\U0010ffff"
+NEWEST_DOCUMENTS = ""  # not needed: FTS5 returns the newest matches first
+ID = "-f.rowid"
+NEWEST_FIRST = "f.rowid"  # rowids are negated ids: see migration 0003
+OLDER = "f.rowid > -%s"
+
+
+def _expression(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
+    """Build an FTS5 query requiring a token of each scope and a suffixed stem of each group."""
+    alternatives = [[word.stem + suffix for suffix in suffixes for word in group] for group in groups]
+    return " AND ".join(_build_any_of(words) for words in [*scopes, *alternatives])
+
+
+def two_of(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
+    """Build an FTS5 query requiring a token of each scope and at least two of the groups."""
+    pairs = (_expression(pair, (), suffixes) for pair in itertools.combinations(groups, 2))
+    alternatives = " OR ".join(f"({pair})" for pair in pairs)
+    return " AND ".join([*(_build_any_of(words) for words in scopes), f"({alternatives})"])
+
+
+def _build_any_of(words: Sequence[str]) -> str:
+    quoted = [f'"{word}"' for word in words]
+    return quoted[0] if len(quoted) == 1 else f"({' OR '.join(quoted)})"
+
+
+def beginning(terms: QuerySet[Term], prefix: str) -> QuerySet[Term]:
+    """Filter terms by prefix with a range, because LIKE would not use the index."""
+    return terms.filter(word__gte=prefix, word__lt=prefix + MAX_CODE_POINT)

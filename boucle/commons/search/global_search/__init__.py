@@ -1,0 +1,1 @@
+"""Search across every registered kind: fiches, articles, lessons, plan sections…"""

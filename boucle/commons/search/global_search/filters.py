@@ -1,0 +1,161 @@
+"""The global search filter and its URL parser; invalid parameters are ignored with a warning."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, datetime, time, timedelta
+from typing import Any
+
+from django.db.models import QuerySet
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from boucle.commons.search import engine
+from boucle.commons.search.lists import filters, parser
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.enums import Phase
+from boucle.foundation.territories.models import Territory
+
+PHASE_FILTER = "phase"  # offered by kinds whose rows have their own phase
+VIEWS = ("dates",)
+ISO_DATE = re.compile(r"(?P<year>\d{4})-(?P<month>\d\d?)-(?P<day>\d\d?)", re.ASCII)
+FRENCH_DATE = re.compile(r"(?P<day>\d\d?)[-/. ](?P<month>\d\d?)[-/. ](?P<year>\d{4})", re.ASCII)
+MIN_DATE = date(1970, 1, 2)
+
+
+def list_searchable_kinds() -> list[registry.Kind]:
+    """Return the kinds that have a public page, by number."""
+    return sorted((kind for kind in registry.KINDS.values() if kind.url_name), key=lambda kind: kind.number)
+
+
+@dataclass(frozen=True, kw_only=True)
+class GlobalFilter(filters.BaseFilter):
+    """A search over every kind, optionally narrowed to one kind or crisis phase."""
+
+    kind: str = ""  # empty: every kind
+    besides: str = ""  # not part of the URL
+    phase: str = ""
+    first: date | None = None  # range of last verification, inclusive
+    last: date | None = None
+
+    @property
+    def kinds(self) -> list[registry.Kind]:
+        """The kinds whose rows can match."""
+        chosen = [
+            kind for kind in list_searchable_kinds() if self.kind in ("", kind.code) and kind.code != self.besides
+        ]
+        return [kind for kind in chosen if not self.phase or kind.phase in ("", self.phase)]
+
+    @property
+    def lanes(self) -> tuple[int, ...]:
+        """One lane per matching kind, or the always-empty lane if there is none."""
+        situation = self.situation.pk if self.situation else 0
+        return tuple(engine.compute_lane(kind.number, situation) for kind in self.kinds) or (engine.NO_LANE,)
+
+    @property
+    def since(self) -> datetime | None:
+        return None if self.first is None else start_of_day(self.first)
+
+    @property
+    def until(self) -> datetime | None:
+        return None if self.last is None else start_of_day(self.last + timedelta(days=1))
+
+    @property
+    def extras(self) -> tuple[tuple[str, str], ...]:
+        return ((PHASE_FILTER, self.phase),) if self.list_phased_kinds() else ()
+
+    def list_phased_kinds(self) -> list[registry.Kind]:
+        """Return the kinds whose rows have their own phase, if a phase is requested."""
+        return [kind for kind in self.kinds if PHASE_FILTER in kind.filters] if self.phase else []
+
+    def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
+        """Return the kinds without their own phase whole, and the others filtered by phase."""
+        phased_kinds = self.list_phased_kinds()
+        contributions = Contribution.objects.order_by()
+        phased = [kind.filters[PHASE_FILTER](contributions.filter(kind=kind.code), self.phase) for kind in phased_kinds]
+        return [contributions.exclude(kind__in=[kind.code for kind in phased_kinds]), *phased] if phased else ()
+
+    def list_parameters(self) -> dict[str, object]:
+        return {
+            "q": self.q,
+            "ou": self.ou,
+            "distance": str(self.distance or 0) if self.is_distance_chosen else "",
+            "quoi": self.kind,
+            "moment": self.phase,
+            "theme": self.theme.slug if self.theme else "",
+            "situation": self.situation.slug if self.situation else "",
+            "du": self.first,
+            "au": self.last,
+            "tri": self.sort if self.is_sort_chosen else "",
+            "vue": self.view,
+        }
+
+
+def start_of_day(day: date) -> datetime:
+    """In the platform's time zone."""
+    return timezone.make_aware(datetime.combine(day, time()))
+
+
+def list_phases() -> list[tuple[str, Any]]:
+    return [(phase.value, phase.label) for phase in Phase]
+
+
+def parse_global_filter(query: parser.QueryParams, territory: Territory) -> tuple[GlobalFilter, list[str]]:
+    """Return the filter and one warning per ignored parameter."""
+    everywhere_reader = GlobalFilterParser(query, territory, parser.get_default_kind())
+    return everywhere_reader.parse_global(), everywhere_reader.sentences
+
+
+class GlobalFilterParser(parser.FilterParser):
+    def parse_global(self) -> GlobalFilter:
+        fields: dict[str, Any] = {"q": self.get_text("q")[: parser.MAX_QUERY_LENGTH], "ou": self.get_text("ou")}
+        place = self.parse_location()
+        fields |= {name: value for name, value in place.items() if name != "is_around_me"}
+        fields |= {"kind": self.parse_kind(), "phase": self.parse_phase(), "theme": self.parse_theme()}
+        fields |= {"situation": self.situation(), **self.parse_date_range()}
+        fields |= self.parse_distance(fields)
+        fields |= {"view": self.get_text("vue") if self.get_text("vue") in VIEWS else ""}
+        fields |= self.parse_sort(bool(fields["q"]) and not fields["view"], has_point=False)
+        return GlobalFilter(self.territory, **fields, after=self.parse_cursor(fields["sort"]))
+
+    def parse_kind(self) -> str:
+        raw = self.get_text("quoi")
+        if raw and raw not in {kind.code for kind in list_searchable_kinds()}:
+            self.warn(_("Nothing is called “%(kind)s” here: everything is searched.") % {"kind": raw[:40]})
+            return ""
+        return raw
+
+    def parse_phase(self) -> str:
+        raw = self.get_text("moment")
+        if raw and raw not in Phase.values:
+            offered = {"values": ", ".join(Phase.values)}
+            self.warn(_("The moment is one of these: %(values)s. Every moment is shown.") % offered)
+            return ""
+        return raw
+
+    def parse_date_range(self) -> dict[str, date | None]:
+        """Swaps the dates if they are in the wrong order."""
+        first, last = self.parse_date("du"), self.parse_date("au")
+        if first and last and first > last:
+            self.warn(_("The first day comes after the last one: they were exchanged."))
+            first, last = last, first
+        return {"first": first, "last": last}
+
+    def parse_date(self, name: str) -> date | None:
+        raw = self.get_text(name)
+        parsed = _parse_date_string(raw)
+        if raw and parsed is None:
+            values = {"typed": raw[:40]}
+            self.warn(_("“%(typed)s” is not a date: write it like 31/01/2026. Every date is shown.") % values)
+        return parsed
+
+
+def _parse_date_string(raw: str) -> date | None:
+    """Parse YYYY-MM-DD or DD/MM/YYYY; None for anything else."""
+    match = ISO_DATE.fullmatch(raw) or FRENCH_DATE.fullmatch(raw)
+    try:
+        day = date(**{name: int(number) for name, number in match.groupdict().items()}) if match else None
+    except ValueError:
+        return None
+    return day if day and MIN_DATE <= day < date.max else None

@@ -1,0 +1,260 @@
+"""Index and unindex contributions. Each is rewritten whole, so indexing is idempotent.
+
+The database derives the postings from the documents (triggers on SQLite, a generated column on PostgreSQL), so they
+cannot diverge. Document frequencies are counted here.
+"""
+
+import itertools
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from functools import lru_cache
+from typing import TypeVar
+
+from django.db import connection, transaction
+
+from boucle.commons.search import engine
+from boucle.commons.search.fulltext import vocabulary
+from boucle.commons.search.models import Document, Neighbour, Shelf, Term
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation, Theme
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory, Within
+
+BATCH_SIZE = 500
+M = TypeVar("M")
+IndexKey = tuple[int, int, int]  # lane, territory, theme
+
+# Cached: theme and territory names recur for every row indexed.
+name_stems = lru_cache(4096)(engine.stem_text)
+
+
+class IndexLookup:
+    """Caches the themes, territories and situations needed to index many contributions."""
+
+    def __init__(self) -> None:
+        self.themes = {theme.pk: theme for theme in Theme.objects.all()}
+        self.theme_stems = {id_: name_stems(f"{theme.name_fr} {theme.name_en}") for id_, theme in self.themes.items()}
+        self.outward: dict[int, list[int]] = {}
+        self.stems: dict[int, str] = {}
+        self.middles: dict[int, tuple[float, float] | None] = {}
+        self.large: set[int] = set()  # departments and regions, which get suffixed stems
+        self.situations: dict[int, set[int]] = {}  # territories in which each situation has a lane
+        # Themes are combined on demand: caching every commune × theme would exhaust memory.
+        self.lanes: dict[tuple[str, int, int | None, bool], list[tuple[int, int]]] = {}
+
+    def load(self, contributions: Collection[Contribution]) -> None:
+        """Load what these contributions need and is not cached yet."""
+        self.load_nestings({contribution.territory_id for contribution in contributions} - self.outward.keys())
+        self.load_territories(
+            {outside for contribution in contributions for outside in self.outward[contribution.territory_id]}
+            - self.stems.keys()
+        )
+        self.load_situations(
+            {contribution.situation_id for contribution in contributions if contribution.situation_id}
+            - self.situations.keys()
+        )
+
+    def load_nestings(self, ids: Iterable[int]) -> None:
+        for id_ in ids:
+            self.outward[id_] = []
+        nestings = Within.objects.filter(inside__in=list(ids)).order_by("inside", "distance", "outside")
+        for inside, outside in nestings.values_list("inside_id", "outside_id"):
+            self.outward[inside].append(outside)
+
+    def load_territories(self, ids: Iterable[int]) -> None:
+        for territory in Territory.objects.filter(pk__in=list(ids)).order_by():
+            self.stems[territory.pk] = name_stems(territory.name)
+            if territory.level in vocabulary.LARGE_LEVELS:
+                self.large.add(territory.pk)
+            is_point = territory.level == Level.COMMUNE and territory.lat is not None and territory.lon is not None
+            self.middles[territory.pk] = (territory.lat or 0.0, territory.lon or 0.0) if is_point else None
+
+    def load_situations(self, ids: Iterable[int]) -> None:
+        for situation in Situation.objects.filter(pk__in=list(ids)).order_by():
+            inside = Within.objects.filter(outside=situation.territory_id).order_by()
+            self.situations[situation.pk] = set(inside.values_list("inside_id", flat=True))
+
+    def list_keys(self, contribution: Contribution) -> list[IndexKey]:
+        """Return a contribution's index keys; exercise data gets none in a public lane."""
+        is_public = contribution.nature in PUBLIC_NATURES
+        key = (contribution.kind, contribution.territory_id, contribution.situation_id, is_public)
+        if key not in self.lanes:
+            self.lanes[key] = self.compute_lanes(contribution, is_public)
+        themes = self.list_theme_ids(contribution.theme_id)
+        return [(*lane, theme) for lane in self.lanes[key] for theme in themes]
+
+    def compute_lanes(self, contribution: Contribution, is_public: bool) -> list[tuple[int, int]]:
+        number = registry.get_kind(contribution.kind).number
+        outward = self.outward[contribution.territory_id]
+        lanes = [(engine.compute_lane(number), territory) for territory in outward] if is_public else []
+        if contribution.situation_id:
+            lane = engine.compute_lane(number, contribution.situation_id)
+            inside = self.situations[contribution.situation_id]
+            lanes += [(lane, territory) for territory in outward if territory in inside]
+        return lanes
+
+    def list_theme_ids(self, theme_id: int | None) -> list[int]:
+        """Return 0 (all themes), the theme and its ancestors."""
+        themes = [0]
+        while theme_id is not None and theme_id not in themes:
+            themes.append(theme_id)
+            theme_id = self.themes[theme_id].parent_id
+        return themes
+
+    def get_tile(self, contribution: Contribution) -> int:
+        return engine.compute_index_tile(contribution.tile, self.middles.get(contribution.territory_id))
+
+    def get_name_stems(self, contribution: Contribution) -> str:
+        """Return the stems of the names of its themes and enclosing territories."""
+        themes = [self.theme_stems[theme] for theme in self.list_theme_ids(contribution.theme_id)[1:]]
+        return " ".join([*themes, *(self.stems[territory] for territory in self.outward[contribution.territory_id])])
+
+
+@transaction.atomic
+def index_contributions(*, ids: Collection[int]) -> int:
+    """Reindex these contributions, bump the affected territories' revisions and return how many are public."""
+    kinds = _lock_contributions(ids)
+    affected = _remove_from_index(ids)
+    contributions = list(iter_published(ids, kinds))
+    _add_to_index(contributions, IndexLookup())
+    affected |= {contribution.territory_id for contribution in contributions}
+    if affected:
+        territories_actions.bump_revisions(territory_ids=sorted(affected))
+    return len(contributions)
+
+
+def _lock_contributions(ids: Collection[int]) -> set[str]:
+    """Serialise workers that index the same contribution; return the kinds."""
+    contributions = Contribution.objects.select_for_update().filter(pk__in=ids).order_by("pk")
+    return set(contributions.values_list("kind", flat=True))
+
+
+def _remove_from_index(ids: Collection[int]) -> set[int]:
+    """Return the ids of the territories under which they were indexed."""
+    index_rows = Shelf.objects.filter(contribution__in=ids).order_by()
+    places = set(index_rows.values_list("territory_id", flat=True).distinct())
+    if places:
+        index_rows.delete()
+    documents = list(Document.objects.filter(contribution__in=ids))
+    if documents:
+        _update_term_counts(documents, -1)
+        Document.objects.filter(contribution__in=ids).delete()
+    return places
+
+
+def iter_published(ids: Collection[int], kinds: Collection[str]) -> Iterator[Contribution]:
+    """Yield the public contributions among `ids`, by id, with their kind's row joined."""
+    known = sorted(registry.KINDS.keys() & set(kinds))
+    contributions = Contribution.objects.filter(
+        pk__in=ids, kind__in=known, state=State.PUBLISHED, erased_at__isnull=True
+    )
+    return (
+        contributions.exclude(registry.match_hidden(known)).select_related(*known).order_by("pk").iterator(BATCH_SIZE)
+    )
+
+
+def _add_to_index(contributions: Collection[Contribution], lookup: IndexLookup) -> list[Document]:
+    """The contributions must not be indexed already."""
+    lookup.load(contributions)
+    index_rows = [index_row for contribution in contributions for index_row in _build_index_rows(contribution, lookup)]
+    Shelf.objects.bulk_create(index_rows, batch_size=BATCH_SIZE)
+    documents = Document.objects.bulk_create(
+        [build_document(contribution, lookup) for contribution in contributions], batch_size=BATCH_SIZE
+    )
+    _update_term_counts(documents, 1)
+    return documents
+
+
+def compute_rank(contribution: Contribution) -> int:
+    """The last verification time, in Unix milliseconds."""
+    assert contribution.verified_at is not None, "the database refuses a published row without a check"
+    return round(contribution.verified_at.timestamp() * 1000)
+
+
+def _build_index_rows(contribution: Contribution, lookup: IndexLookup) -> Iterator[Shelf]:
+    for lane, territory, theme in lookup.list_keys(contribution):
+        yield Shelf(
+            lane=lane,
+            territory_id=territory,
+            theme_id=theme,
+            rank=compute_rank(contribution),
+            tile=lookup.get_tile(contribution),
+            contribution=contribution,
+        )
+
+
+def build_document(contribution: Contribution, lookup: IndexLookup) -> Document:
+    own = registry.get_kind(contribution.kind).search_text(contribution)
+    places = sorted({(lane, territory) for lane, territory, _ in lookup.list_keys(contribution)})
+    themes = [engine.theme_token(theme) for theme in lookup.list_theme_ids(contribution.theme_id)[1:]]
+    document = Document(
+        contribution=contribution,
+        rank=compute_rank(contribution),
+        tile=lookup.get_tile(contribution),
+        title=engine.stem_text(contribution.title),
+        body=engine.stem_text(f"{engine.strip_markdown(contribution.text)} {own} {contribution.address}"),
+        names=lookup.get_name_stems(contribution),
+    )
+    large = [place for place in places if engine.is_public_lane(place[0]) and place[1] in lookup.large]
+    scope_tokens = [engine.scope_token(*place) for place in places]
+    document.shelf = " ".join([*scope_tokens, *themes, *_list_regional_stems(document, large)])
+    return document
+
+
+def _list_regional_stems(document_: Document, large: Iterable[tuple[int, int]]) -> list[str]:
+    """Repeat the stems per department and region, so that a search there reads short posting lists."""
+    stems = sorted(set(f"{document_.title} {document_.body} {document_.names}".split()))
+    suffixes = [engine.regional_suffix(*place) for place in large]
+    return [stem + suffix for suffix in suffixes for stem in stems]
+
+
+def count_stems(documents: Iterable[Document]) -> Counter[str]:
+    """Count the documents that contain each stem."""
+    counts: Counter[str] = Counter()
+    for document in documents:
+        counts.update(set(f"{document.title} {document.body} {document.names}".split()))
+    return counts
+
+
+def _update_term_counts(documents: Iterable[Document], sign: int) -> None:
+    """Add (`sign` 1) or remove (-1) the documents' stems, in sorted order to avoid deadlocks."""
+    counts = count_stems(documents)
+    if sign > 0:
+        _create_missing_terms(sorted(counts))
+    with connection.cursor() as cursor:
+        cursor.executemany(
+            "UPDATE search_term SET documents = documents + %s WHERE word = %s",
+            [(sign * number, word) for word, number in sorted(counts.items())],
+        )
+
+
+def _create_missing_terms(stems: Sequence[str]) -> None:
+    """Also creates their typo keys."""
+    known: set[str] = set()
+    for start in range(0, len(stems), BATCH_SIZE):
+        batch = stems[start : start + BATCH_SIZE]
+        known.update(Term.objects.filter(word__in=batch).order_by().values_list("word", flat=True))
+    new_stems = [word for word in stems if word not in known]
+    Term.objects.bulk_create([Term(word=word) for word in new_stems], ignore_conflicts=True, batch_size=BATCH_SIZE)
+    keys = [Neighbour(key=key, word=word) for word in new_stems for key in sorted(engine.list_deletions(word))]
+    Neighbour.objects.bulk_create(keys, ignore_conflicts=True, batch_size=BATCH_SIZE)
+
+
+def fill_term_tables(counts: Counter[str]) -> None:
+    """The term and neighbour tables must be empty."""
+    terms = (Term(word=word, documents=number) for word, number in sorted(counts.items()))
+    keys = (Neighbour(key=key, word=word) for word in sorted(counts) for key in sorted(engine.list_deletions(word)))
+    for batch in _iter_batches(terms):
+        Term.objects.bulk_create(batch)
+    for others in _iter_batches(keys):
+        Neighbour.objects.bulk_create(others)
+
+
+def _iter_batches(rows: Iterable[M]) -> Iterator[list[M]]:
+    source = iter(rows)
+    while batch := list(itertools.islice(source, BATCH_SIZE)):
+        yield batch

@@ -1,0 +1,200 @@
+"""Cursor pagination and counts, giving the same rows in the same order for every format."""
+
+import dataclasses
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from boucle.commons.search import engine
+from boucle.commons.search.enums import Sort
+from boucle.commons.search.fulltext import matching
+from boucle.commons.search.lists import projection, sorting
+from boucle.commons.search.lists.conditions import COUNT_LIMIT, MAX_KEY, FilterProtocol, FoundRow, slice_at_cursor
+from boucle.commons.search.lists.filters import Cursor, Filter, encode_cursor
+from boucle.commons.search.lists.parser import QueryParams
+from boucle.commons.search.lists.projection import ListRow
+
+CHUNK_SIZE = 500
+MAX_OFFSET_DIGITS = 6
+
+
+@dataclass(frozen=True)
+class ListPage:
+    """`next` and `previous` are query strings, empty at either end; `total` is capped at 1,000 (300 for text)."""
+
+    filter: Filter
+    ids: list[int]  # in list order
+    total: int
+    is_more: bool  # there are more than `total`
+    is_close: bool  # text search: some rows match only part of the query
+    next: str
+    previous: str
+
+    @cached_property
+    def rows(self) -> list[ListRow]:
+        """The rows that are still public; lazy, because exports load their own."""
+        return projection.get_projection(self.filter.kind).rows(self.ids, self.filter.point)
+
+
+@dataclass(frozen=True)
+class RowBatch:
+    found: list[FoundRow]  # in list order
+    is_more: bool  # in the requested direction
+    total: int | None  # if known
+    is_close: bool = False
+    groups: tuple[engine.StemGroup, ...] = ()
+    stop: FoundRow | None = None  # a long scan stopped here before filling the page
+    below: int = 0  # text search: only lower ids were read; see Cursor
+    rest: int = 0  # text search: more may match below this id
+    is_top: bool = False  # text search: no fetched row precedes these
+
+    @property
+    def has_next(self) -> bool:
+        return self.is_more or self.stop is not None or self.rest != 0
+
+    def next_cursor(self, sort: str, groups: tuple[engine.StemGroup, ...] | None = None) -> Cursor:
+        groups = self.groups if groups is None else groups
+        if self.rest and not self.is_more:
+            return Cursor(sort, MAX_KEY, 0, groups=groups, below=self.rest)
+        last = self.stop or self.found[-1]
+        return Cursor(sort, last.key, last.id, groups=groups, below=self.below)
+
+
+def get_page(search_filter: Filter) -> ListPage:
+    """Two queries at any list size, and one more when its rows are read."""
+    batch = fetch_batch(search_filter, search_filter.after, search_filter.size)
+    counted = count_rows(search_filter) if batch.total is None else batch.total
+    count_limit = matching.FIRST_PAGE_LIMIT if search_filter.q else COUNT_LIMIT
+    ids = [row.id for row in batch.found]
+    is_more = counted > count_limit or batch.rest != 0
+    return ListPage(
+        search_filter, ids, min(counted, count_limit), is_more, batch.is_close, *build_page_links(search_filter, batch)
+    )
+
+
+def build_page_links(search_filter: FilterProtocol, batch: RowBatch) -> tuple[str, str]:
+    """Return the next and previous query strings."""
+    after = search_filter.after
+    is_back = after is not None and after.is_back
+    return (
+        _build_page_link(search_filter, batch, is_back=False) if is_back or batch.has_next else "",
+        _build_page_link(search_filter, batch, is_back=True) if (batch.has_next if is_back else after) else "",
+    )
+
+
+def _build_page_link(search_filter: FilterProtocol, batch: RowBatch, *, is_back: bool) -> str:
+    """Link to the adjacent page, or to the first one if this page is empty or starts a block of text matches."""
+    groups = batch.groups if search_filter.sort == Sort.RELEVANCE else ()
+    if not is_back and batch.rest and not batch.is_more and not (search_filter.after and search_filter.after.is_back):
+        return search_filter.to_query(apres=encode_cursor(batch.next_cursor(search_filter.sort, groups)))
+    is_onward = search_filter.after is None or search_filter.after.is_back == is_back
+    edge = batch.stop if batch.stop and is_onward else None
+    if (edge is None and not batch.found) or (is_back and batch.below and batch.is_top):
+        return search_filter.to_query(apres="")
+    edge = edge or batch.found[0 if is_back else -1]
+    return search_filter.to_query(
+        apres=encode_cursor(Cursor(search_filter.sort, edge.key, edge.id, is_back, groups, batch.below))
+    )
+
+
+def fetch_batch(search_filter: FilterProtocol, after: Cursor | None, number: int) -> RowBatch:
+    """Return the rows past a cursor, with the strategy that suits the filter."""
+    if search_filter.q:
+        return slice_matches(matching.find_matches(search_filter, after), after, number)
+    if search_filter.sort == Sort.DISTANCE:
+        assert isinstance(search_filter, Filter), "only the list of one kind is sorted by distance"
+        return _build_batch(sorting.fetch_nearest(search_filter, after, number + 1), after, number)
+    scanned = sorting.fetch_freshest(search_filter, after, number + 1)
+    return dataclasses.replace(_build_batch(scanned.rows, after, number, scanned.total), stop=scanned.stop)
+
+
+def slice_matches(matches: matching.Matches, after: Cursor | None, number: int) -> RowBatch:
+    """Return the text matches past a cursor."""
+    rows = slice_at_cursor(matches.rows, after, number + 1)
+    batch = _build_batch(rows, after, number, matches.total, matches.is_close, matches.groups)
+    is_back = after is not None and after.is_back
+    return dataclasses.replace(
+        batch,
+        below=after.below if after else 0,
+        rest=0 if is_back else matches.rest,
+        is_top=bool(batch.found) and batch.found[0] == max(matches.rows),
+    )
+
+
+def _build_batch(
+    rows: list[FoundRow],
+    after: Cursor | None,
+    number: int,
+    total: int | None = None,
+    is_close: bool = False,
+    groups: tuple[engine.StemGroup, ...] = (),
+) -> RowBatch:
+    page_rows = rows[:number]
+    if after is not None and after.is_back:
+        page_rows.reverse()
+    return RowBatch(page_rows, len(rows) > number, total, is_close, groups)
+
+
+def count_rows(search_filter: FilterProtocol) -> int:
+    """Capped at 1,001."""
+    return matching.find_matches(search_filter).total if search_filter.q else sorting.count_matching(search_filter)
+
+
+def iter_all_rows(search_filter: Filter) -> Iterator[ListRow]:
+    """Yield every row in order, a chunk at a time."""
+    after: Cursor | None = None
+    while True:
+        batch = fetch_batch(search_filter, after, CHUNK_SIZE)
+        yield from projection.get_projection(search_filter.kind).rows(
+            [row.id for row in batch.found], search_filter.point
+        )
+        if not batch.has_next:
+            return
+        after = batch.next_cursor(search_filter.sort)
+
+
+def list_first_rows(search_filter: Filter, limit: int) -> list[ListRow]:
+    """Two queries, without count or links."""
+    rows = fetch_batch(search_filter, None, limit).found
+    return projection.get_projection(search_filter.kind).rows([row.id for row in rows], search_filter.point)
+
+
+@dataclass(frozen=True)
+class NumberedPage:
+    """The number of a page's first row, and its links with their own `rang` parameter."""
+
+    first: int
+    next: str
+    previous: str
+
+
+def number_page(page: ListPage, query: QueryParams) -> NumberedPage:
+    first = _parse_first_number(query) if page.filter.after else 1
+    before = first - page.filter.size
+    return NumberedPage(
+        first,
+        next=f"{page.next}&rang={first + len(page.rows)}" if page.next else "",
+        previous=f"{page.previous}&rang={before}" if page.previous and before > 1 else page.previous,
+    )
+
+
+def _parse_first_number(query: QueryParams) -> int:
+    raw = str(query.get("rang", ""))
+    return max(1, int(raw)) if raw.isascii() and raw.isdigit() and len(raw) <= MAX_OFFSET_DIGITS else 1
+
+
+@dataclass(frozen=True)
+class Choice:
+    value: str
+    label: Any  # may be lazy
+    is_chosen: bool
+
+
+def list_choices(chosen: str, all_label: Any, offered: Iterable[tuple[str, Any]]) -> list[Choice]:
+    """Prepend the empty choice, labelled `all_label`."""
+    return build_choices(chosen, [("", all_label), *offered])
+
+
+def build_choices(chosen: str, offered: Iterable[tuple[str, Any]]) -> list[Choice]:
+    return [Choice(value, label, value == chosen) for value, label in offered]

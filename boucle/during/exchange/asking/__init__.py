@@ -1,1 +1,0 @@
-"""A need: asked for by somebody, or typed by an agent who has them on the telephone."""

@@ -1,0 +1,93 @@
+"""Erase a need or an offer, deferring while erasure would hide an emergency or defeat a report."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.actions import lock_need
+from boucle.during.exchange.matching.actions import withdrawal
+from boucle.during.exchange.models import Need, Offer
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle.enums import State, Verb
+from boucle.foundation.lifecycle.models import Contribution
+
+REPORT_PERIOD = timedelta(days=30)
+
+
+@dataclass(frozen=True)
+class Hold:
+    """Why erasure must wait."""
+
+    is_urgent: bool
+    is_reported: bool
+    reportable_until: datetime | None
+
+
+def find_hold(item: Need | Offer) -> Hold | None:
+    now = clock.now()
+    ends = item.matches.exclude(agreed_at=None).values_list("ended_at", flat=True)
+    until = max(((end or now) + REPORT_PERIOD for end in ends), default=now)
+    is_urgent, is_reported = isinstance(item, Need) and item.is_urgent, item.matches.filter(is_reported=True).exists()
+    return (
+        Hold(is_urgent, is_reported, until if until > now else None)
+        if is_urgent or is_reported or until > now
+        else None
+    )
+
+
+def prepare_erasure(contribution: Contribution) -> None:
+    """Raise NotAllowedError during a hold, else end the running matches.
+
+    The lifecycle calls this before deleting anything, so no erasure path escapes a hold.
+    """
+    if find_hold(_lock(contribution)):
+        raise rules.NotAllowedError(_("This cannot be deleted yet. Ask for its deletion on its private page."))
+    withdrawal.end_matches(contribution)
+
+
+@transaction.atomic
+def request_erasure(*, contribution: Contribution, by: rules.Principal) -> bool:
+    """Erase now, or withdraw now and erase when the hold ends. Returns whether it is erased."""
+    item = _lock(contribution)
+    if find_hold(item) is None:
+        lifecycle_actions.erase(contribution=contribution, by=by)
+        return True
+    if rules.can_move(item.contribution, Verb.WITHDRAW, by):
+        lifecycle_actions.withdraw(contribution=contribution, by=by)
+    withdrawal.end_matches(contribution)
+    item.erasure_requested_at = clock.now()
+    item.save(update_fields=["erasure_requested_at"])
+    return False
+
+
+@transaction.atomic
+def restore(*, contribution: Contribution, by: rules.Principal) -> None:
+    """Restore the contribution and cancel its pending erasure."""
+    item = _lock(contribution)
+    lifecycle_actions.restore(contribution=contribution, by=by)
+    item.erasure_requested_at = None
+    item.save(update_fields=["erasure_requested_at"])
+
+
+def run_pending_erasures() -> int:
+    """Carry out the pending erasures whose hold has ended."""
+    pending = [item for model in (Need, Offer) for item in model.objects.exclude(erasure_requested_at=None)]
+    return sum(_erase_pending(item) for item in pending if find_hold(item) is None)
+
+
+@transaction.atomic
+def _erase_pending(item: Need | Offer) -> bool:
+    rows = type(item).objects.select_for_update(of=("self",)).filter(pk=item.pk, contribution__state=State.WITHDRAWN)
+    if rows.exclude(erasure_requested_at=None).first() is None:  # restored, or erased by another worker
+        return False
+    return request_erasure(contribution=item.contribution, by=rules.Principal(author_of=item.contribution.uid))
+
+
+def _lock(contribution: Contribution) -> Need | Offer:
+    if contribution.kind == "need":
+        return lock_need(contribution.need)
+    return Offer.objects.select_for_update(of=("self",)).get(pk=contribution.pk)

@@ -1,0 +1,52 @@
+"""Relay or withhold messages between the two sides of a match."""
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.actions import flag_need
+from boucle.during.exchange.engine import scams
+from boucle.during.exchange.enums import Event, MatchStatus
+from boucle.during.exchange.matching.actions import notifications, reports, workflow
+from boucle.during.exchange.models import Match, Note
+from boucle.during.exchange.policy.queries import get_required_trust_for_text
+from boucle.foundation.core import clock
+from boucle.foundation.core import text as core_text
+from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+MAX_NOTE_LENGTH = 1000
+
+
+class WithheldNoteError(NotAllowedError):
+    """The requester's message needs a higher verification level than the volunteer has."""
+
+
+def send_note(*, match: Match, is_helper: bool, text: str) -> Note:
+    """Relay a message. A possible emergency reaches staff even if the message is then refused."""
+    cleaned = core_text.clean(text)
+    if detector.may_be_in_danger(cleaned):
+        flag_need(need=match.need, text=cleaned)
+    if is_helper and match.agreed_at and scams.is_suspicious(core_text.fold(cleaned[:MAX_NOTE_LENGTH])):
+        reports.report_note(match=match, text=cleaned[:MAX_NOTE_LENGTH])
+        raise NotAllowedError(
+            _(
+                "The message was not passed on: it seems to ask for a bank card, a PIN, cash or secrecy. "
+                "The match is on hold until a dispatcher has read it."
+            )
+        )
+    with transaction.atomic():
+        locked = workflow.lock_match(match)
+        if locked.standing != MatchStatus.AGREED or locked.is_paused:
+            raise NotAllowedError(_("Your message was not passed on: this match is not active."))
+        if not cleaned or len(cleaned) > MAX_NOTE_LENGTH:
+            raise NotAllowedError(_("Write up to %(most)d signs.") % {"most": MAX_NOTE_LENGTH})
+        if not is_helper and locked.offer.trust < get_required_trust_for_text(locked.need, cleaned):
+            raise WithheldNoteError(
+                _(
+                    "The message was not passed on. It seems to mention a code, a key, entering the home, a child, "
+                    "money or medicines, and this volunteer is not verified enough for that."
+                )
+            )
+        note = Note.objects.create(match=locked, is_of_helper=is_helper, text=cleaned, at=clock.now())
+        notifications.notify_match(locked, Event.NOTE, to_helper=not is_helper, mark=str(note.pk), text=cleaned)
+    return note

@@ -1,0 +1,229 @@
+"""Notify requesters and volunteers. What no email or SMS delivers becomes a callback for staff."""
+
+from datetime import datetime, timedelta
+
+from django.db import transaction
+from django.db.models import Q, QuerySet
+from django.utils import formats, timezone, translation
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.actions import flag_need, lock_need, reset_unanswered, select_requester_calls
+from boucle.during.exchange.enums import OPEN_STAGES, Event, Stage
+from boucle.during.exchange.matching import identity
+from boucle.during.exchange.models import Match, Need, Notification
+from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
+from boucle.during.exchange.policy.queries import find_phone
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.actions.sms import has_sms_gateway
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import Letter
+
+CALLBACK_RETRY_DELAY = timedelta(minutes=30)
+# These supersede every pending notification about the match.
+FINAL_EVENTS = (Event.ENDED, Event.OVER, Event.PAUSED)
+
+
+def send_receipt(*, contribution: Contribution, path: str) -> None:
+    """Send a specific receipt: the shared one announces publication, and needs and offers are never published."""
+    is_helper = contribution.kind == "offer"
+    words = (
+        _("Your offer of help is recorded. We will contact you when a request matches it.")
+        if is_helper
+        else _("Your request is recorded, but may not be read at once. If anyone is in danger, call 112.")
+    )
+    if is_helper and contribution.offer.suspended_at:
+        words = _("Your offer is on hold: no request is proposed to you.")
+    _send(contribution, "received", f"receipt:{contribution.uid}", words=words, private_path=path)
+
+
+def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "", text: str = "") -> None:
+    """Notify one side, once per event and `mark`. Without `text`, send the event's standard message."""
+    recipient = match.offer.contribution if to_helper else match.need.contribution
+    with translation.override(recipient.language):
+        words = text or (_format_for_helper if to_helper else _format_for_requester)(match, event)
+    _notify(match.need, match, recipient, event, f"{match.pk}:{mark}", words)
+
+
+def request_new_consent(match: Match) -> None:
+    """Ask the volunteer again after a change of time or place, and tell a requester who expected them to wait."""
+    mark = str(match.need.notifications.count())
+    with translation.override(match.offer.contribution.language):
+        change = _("The date, time or address has changed. Do not go unless you accept again.")
+        question = f"{change} {_format_for_helper(match, Event.ASKED)}"
+    notify_match(match, Event.ASKED, to_helper=True, mark=mark, text=question)
+    if match.agreed_at:
+        notify_match(match, Event.CHANGED, to_helper=False, mark=mark)
+
+
+def notify_overdue(need: Need) -> None:
+    """By email or SMS only: staff are already reminded of an overdue need, and call its author from there."""
+    row = need.contribution
+    with translation.override(row.language):
+        words = _("Nobody has been found yet, and your deadline has passed. Your request stays open.")
+        words = f"{words} {_('If you cannot wait, do not count on this site: call your town hall, or 112.')}"
+    _send(row, "overdue", f"overdue:{need.pk}:{int(need.due_at.timestamp())}", words=words)
+
+
+def notify_closed(need: Need) -> None:
+    with translation.override(need.contribution.language):
+        if need.service:
+            words = _("Your request was passed on to: %(service)s.") % {"service": need.service}
+        else:
+            words = _("We could not find anyone to help you, and we are sorry.")
+    _notify(
+        need, None, need.contribution, Event.OVER, str(need.notifications.count()), f"{words} {need.outcome}".strip()
+    )
+
+
+def dismiss(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
+    """Remove answered or superseded notifications from the callback list.
+
+    Never dismiss a warning, or the end of a match that somebody is counting on.
+    """
+    if not for_helper:
+        messages_actions.cancel_unsent(prefix=f"overdue:{need.pk}:")
+    is_expected = Q(is_for_helper=True) | Q(match__agreed_at__isnull=False)
+    superseded = need.notifications.filter(is_for_helper=for_helper, event__in=events).exclude(event=Event.PAUSED)
+    _supersede(superseded.exclude(is_expected, event=Event.ENDED))
+
+
+def dismiss_after_closing(need: Need) -> None:
+    """Dismiss the requester's notifications.
+
+    Keep warnings and, if the need was referred or unmet, the notice that the volunteer will not come.
+    """
+    dismiss(need, for_helper=False)
+    cancellations = need.notifications.filter(is_for_helper=False, event=Event.ENDED, called_at=None, is_obsolete=False)
+    with translation.override(need.contribution.language):
+        for each in cancellations.select_related("match__offer"):
+            is_warning = each.match is not None and each.match.is_helper_unsafe
+            each.text = _("Do not let this volunteer in.") if is_warning else _("The volunteer will not come.")
+            each.save(update_fields=["text"])
+            if not is_warning and need.stage not in (Stage.REFERRED, Stage.UNMET):
+                _supersede(cancellations.filter(pk=each.pk))
+
+
+def lift_warnings(match: Match) -> None:
+    _supersede(match.notifications.filter(event=Event.PAUSED))
+
+
+def _supersede(notifications: QuerySet[Notification]) -> None:
+    """Queued emails go too: after a mail outage, a confirmation must not arrive behind the warning that ended it."""
+    messages_actions.cancel_emails(Letter.objects.filter(pk__in=notifications.values("letter")))
+    notifications.update(is_obsolete=True)
+
+
+@transaction.atomic
+def record_call(*, notification: Notification, user: User, is_reached: bool) -> None:
+    """Record a callback. Unanswered calls to a requester are counted per person, whatever their subject."""
+    need = lock_need(notification.need)
+    notification.refresh_from_db()
+    calls = Notification.objects.filter(pk=notification.pk)
+    if is_reached:
+        calls.update(called_at=clock.now(), called_by=user)
+        if not notification.is_for_helper:
+            reset_unanswered(need)
+    elif notification.is_for_helper:
+        calls.update(unanswered=notification.unanswered + 1, due_at=clock.now() + CALLBACK_RETRY_DELAY)
+    else:
+        select_requester_calls(need).update(
+            unanswered=_count_unanswered(need) + 1, due_at=clock.now() + CALLBACK_RETRY_DELAY
+        )
+        flag_if_unreachable(need)
+
+
+def flag_if_unreachable(need: Need) -> None:
+    """Flag the need, which outlives any match, after too many unanswered calls.
+
+    A closed need keeps its urgent callback instead.
+    """
+    if need.stage in OPEN_STAGES and _count_unanswered(need) >= MAX_UNANSWERED_CALLBACKS:
+        flag_need(need=need, text=_("The requester does not answer our calls: a visit is needed."))
+
+
+def _count_unanswered(need: Need) -> int:
+    calls = need.notifications.filter(is_for_helper=False, called_at=None)
+    return max(calls.values_list("unanswered", flat=True), default=0)
+
+
+def _format_datetime(value: datetime) -> str:
+    return formats.date_format(timezone.localtime(value), "l j F, H:i")
+
+
+def _format_deadline(need: Need) -> str:
+    due, default = _format_datetime(need.next_due_at), _("by default: no date was entered")
+    return f"{due} ({default})" if need.has_default_deadline else due
+
+
+def _notify(need: Need, match: Match | None, recipient: Contribution, event: Event, mark: str, text: str) -> None:
+    key, contact = f"help:{event}:{mark}:{recipient.pk}", identity.get_contact(recipient)
+    if contact is None or not (contact.email or contact.phone) or Notification.objects.filter(key=key).exists():
+        return
+    is_for_helper = recipient.kind == "offer"
+    if event in FINAL_EVENTS:
+        dismiss(need, for_helper=is_for_helper)
+    elif event != Event.NOTE:
+        dismiss(need, for_helper=is_for_helper, events=(Event.ENDED, Event.OVER, event))
+    can_receive = contact.email or (
+        has_sms_gateway() and identity.is_mobile(contact.phone, recipient.territory.country)
+    )
+    Notification.objects.create(
+        key=key,
+        need=need,
+        match=match,
+        contact=contact,
+        is_for_helper=is_for_helper,
+        event=event,
+        text=text,
+        letter=_send(recipient, event, key, words=text) if can_receive else None,
+        created_at=clock.now(),
+        due_at=clock.now(),
+        unanswered=0 if is_for_helper else _count_unanswered(need),
+    )
+
+
+def _send(recipient: Contribution, event: str, key: str, **once: str) -> Letter | None:
+    context = {"event": event, "is_helper": recipient.kind == "offer", "phone": find_phone(recipient.territory)}
+    return messages_actions.notify_author(
+        contribution=recipient, template=Template.HELP, dedupe=key, context=context, once=once
+    )
+
+
+def _format_for_helper(match: Match, event: Event) -> str:
+    """Never include the requester's own text, only the dispatcher's summary."""
+    row = match.need.contribution
+    template = {
+        Event.ASKED: _("A neighbour needs help: %(subject)s. Deadline: %(due)s. Can you help? You may decline."),
+        Event.UNANSWERED: _("Can you help with this request: %(subject)s? Please answer by %(answer_by)s."),
+        Event.AGREED: _("You have both agreed. Your help is expected by %(due)s."),
+        Event.UPCOMING: _("Your help is expected by %(due)s. If you can no longer come, please let us know."),
+        Event.CHANGED: _("The request was changed. Deadline: %(due)s."),
+        Event.CHECK: _("Were you able to help your neighbour?"),
+        Event.PAUSED: _("This match is on hold. Do not visit or contact the person."),
+        Event.ENDED: _("This match has ended: you have nothing more to do. Thank you."),
+    }[event]
+    subject = f"{row.theme.name}, {row.territory.name}" if row.theme else row.territory.name
+    return template % {
+        "subject": f"{subject} ({match.summary})" if match.summary else subject,
+        "due": _format_deadline(match.need),
+        "answer_by": _format_datetime(match.answer_by),
+    }
+
+
+def _format_for_requester(match: Match, event: Event) -> str:
+    question = _("We have asked a volunteer to help you. Verification: %(trust)s. Do you accept their help?")
+    template = {
+        Event.ASKED: question,
+        Event.UNANSWERED: question,
+        Event.AGREED: _("A volunteer has agreed to help you by %(due)s."),
+        Event.CHANGED: _("The date, time or address has changed. The volunteer has not yet accepted this change."),
+        Event.CHECK: _("Did you get the help that you asked for? If not, we will look for somebody else."),
+        Event.PAUSED: _("This match is on hold. Do not expect the volunteer, and do not let them in."),
+        Event.ENDED: _("The volunteer will not come. Your request stays open, and we are looking for somebody else."),
+    }[event]
+    if event == Event.ENDED and match.is_helper_unsafe:
+        template = f"{template} {_('Do not let this volunteer in.')}"
+    return template % {"trust": match.offer.get_trust_display(), "due": _format_deadline(match.need)}

@@ -1,0 +1,78 @@
+"""Report a problem with a match, and record the dispatcher's decision."""
+
+from django.db import transaction
+from django.db.models import Q
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.actions import flag_need
+from boucle.during.exchange.enums import ACTIVE_STATUSES, Event
+from boucle.during.exchange.matching.actions import notifications, workflow
+from boucle.during.exchange.models import Match
+from boucle.during.exchange.volunteers import actions as volunteers_actions
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core import text as core_text
+from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+MAX_REPORT_LENGTH = 5000
+
+
+def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
+    """Put the match on hold. A reported volunteer gets no new match until a dispatcher has decided.
+
+    A possible emergency reaches staff even if the report is refused."""
+    description = core_text.clean(text)[:MAX_REPORT_LENGTH]
+    if description and detector.may_be_in_danger(description):
+        flag_need(need=match.need, text=description)
+    return _save_report(match, is_helper, description, author=_("Volunteer") if is_helper else _("Requester"))
+
+
+@transaction.atomic
+def report_note(*, match: Match, text: str) -> None:
+    """Report a volunteer for a suspicious message, on behalf of the requester, who is warned but never reads it."""
+    locked = _save_report(match, False, text, author=_("Volunteer’s message, not passed on"))
+    is_warning = Q(event=Event.PAUSED, is_for_helper=False, is_obsolete=False)
+    if locked.standing in ACTIVE_STATUSES and not locked.notifications.filter(is_warning).exists():
+        notifications.notify_match(locked, Event.PAUSED, to_helper=False, mark=clock.now().isoformat())
+
+
+@transaction.atomic
+def _save_report(match: Match, is_helper: bool, description: str, *, author: str) -> Match:
+    locked = workflow.lock_match(match)
+    if locked.agreed_at is None:
+        raise NotAllowedError(_("This person was never put in touch with you, so cannot be reported."))
+    # A counter-report never hides the requester's.
+    locked.reported_by_helper = is_helper and not (locked.is_reported and locked.reported_by_helper is False)
+    if description:
+        locked.report_text = f"{locked.report_text}\n{author} — {description}".strip()
+    was_paused = locked.is_paused
+    locked.is_reported, locked.reported_at = True, clock.now()
+    locked.save()
+    if locked.standing in ACTIVE_STATUSES and not was_paused:
+        notifications.dismiss(locked.need, for_helper=is_helper)
+        notifications.notify_match(locked, Event.PAUSED, to_helper=not is_helper, mark=clock.now().isoformat())
+    if not is_helper:
+        volunteers_actions.suspend_pending_review(offer=locked.offer)
+    return locked
+
+
+@transaction.atomic
+def decide_report(*, match: Match, keeps_apart: bool, user: User | None = None) -> Match:
+    """Uphold the report (the pair is blocked, a reported volunteer stays suspended) or dismiss it (the match
+    resumes)."""
+    locked = workflow.lock_match(match)
+    if not locked.is_reported:
+        return locked
+    locked.is_reported, locked.keeps_apart = False, locked.keeps_apart or keeps_apart
+    locked.save()
+    if keeps_apart:
+        if locked.standing in ACTIVE_STATUSES:
+            workflow.end_match(locked, _("kept apart"))
+        if not locked.reported_by_helper:
+            volunteers_actions.suspend(offer=locked.offer, user=user, reason=_("Report upheld"))
+    elif locked.offer.suspended_at is None:
+        volunteers_actions.resume_match(locked)
+    elif volunteers_actions.can_lift_automatically(locked.offer):
+        volunteers_actions.reinstate(offer=locked.offer)
+    return locked

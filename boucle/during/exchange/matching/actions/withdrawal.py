@@ -1,0 +1,26 @@
+"""End the matches of a withdrawn need or offer and notify the other side. Closing a situation ends none."""
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.enums import ACTIVE_STATUSES
+from boucle.during.exchange.matching.actions import notifications, workflow
+from boucle.during.exchange.models import Match
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution, Transition
+
+
+def handle_transition(pk: int) -> None:
+    contribution = Transition.objects.select_related("contribution").get(pk=pk).contribution
+    if contribution.state == State.WITHDRAWN and contribution.erased_at is None:
+        end_matches(contribution)
+
+
+@transaction.atomic
+def end_matches(contribution: Contribution) -> None:
+    """End the contribution's running matches. Idempotent."""
+    running = Match.objects.filter(standing__in=ACTIVE_STATUSES, **{contribution.kind: contribution.pk})
+    for match in running.select_related("need", "offer"):
+        workflow.end_match(workflow.lock_match(match), _("taken back"))
+    if contribution.kind == "need":
+        notifications.dismiss_after_closing(contribution.need)

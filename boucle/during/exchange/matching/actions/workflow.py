@@ -1,0 +1,282 @@
+"""Match workflow: propose, answer, confirm and end matches; close and reopen needs."""
+
+from datetime import timedelta
+
+from django.db import IntegrityError, transaction
+from django.db.models import F
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.actions import lock_need, lower_urgency, reset_unanswered, update_need
+from boucle.during.exchange.engine import privacy
+from boucle.during.exchange.enums import ACTIVE_STATUSES, OPEN_STAGES, Event, MatchStatus, Stage
+from boucle.during.exchange.matching import candidates, identity
+from boucle.during.exchange.matching.actions import notifications
+from boucle.during.exchange.models import Match, Need, Offer
+from boucle.during.exchange.models.needs import WEEK
+from boucle.during.exchange.policy.queries import get_required_trust, get_required_trust_for_text
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+WEEKLY_CHECK_DELAY = 3 * WEEK  # after the next visit: every fourth one is confirmed
+WEEKLY_REPLACEMENT_DELAY = timedelta(days=2)  # to find somebody else when the next weekly visit has no date
+BOTH_SIDES = (False, True)
+
+
+class PrivateSummaryError(NotAllowedError):
+    """The dispatcher's summary would disclose something before consent."""
+
+
+@transaction.atomic
+def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str = "") -> Match:
+    """Propose a match to both sides, or raise NotAllowedError.
+
+    All matching goes through here, so this is where the safeguards are.
+    """
+    locked = lock_need(need)
+    # So that two dispatchers cannot fill the same slot.
+    offer = Offer.objects.select_for_update(of=("self",)).get(pk=offer.pk)
+    _check_proposal(locked, offer, user)
+    _check_summary(locked, offer, summary)
+    try:
+        with transaction.atomic():
+            match = Match.objects.create(
+                need=locked,
+                offer=offer,
+                proposed_at=clock.now(),
+                proposed_by=user,
+                summary=text.clean_line(summary)[:300],
+            )
+    except IntegrityError as error:
+        raise NotAllowedError(_("Somebody was asked for this need meanwhile: look at it again.")) from error
+    Offer.objects.filter(pk=offer.pk).update(times_asked=F("times_asked") + 1, last_asked_at=clock.now())
+    update_need(locked, stage=Stage.PROPOSED)
+    for to_helper in BOTH_SIDES:
+        notifications.notify_match(match, Event.ASKED, to_helper=to_helper)
+    return match
+
+
+def _check_proposal(need: Need, offer: Offer, user: User | None) -> None:
+    if need.stage != Stage.WAITING or not need.is_open:
+        raise NotAllowedError(_("Somebody was asked for this need meanwhile: look at it again."))
+    if user is None and (need.is_urgent or need.needs_review):
+        raise NotAllowedError(_("A dispatcher must read this request first."))
+    if offer.pk in identity.list_blocked_offer_ids(need):
+        raise NotAllowedError(_("These two are kept apart."))
+    if offer.suspended_at:
+        raise NotAllowedError(_("This volunteer is suspended: choose somebody else."))
+    if offer.trust < get_required_trust(need):
+        raise NotAllowedError(_("This volunteer’s verification level is too low for this request."))
+    if not candidates.is_available(offer, need):
+        raise NotAllowedError(_("This neighbour has enough to do, or rests: choose somebody else."))
+
+
+def _check_summary(need: Need, offer: Offer, summary: str) -> None:
+    contact = identity.get_contact(need.contribution)
+    detail = privacy.find_private_detail(
+        text.fold(text.clean_line(summary)),
+        identity=text.fold(f"{contact.name} {contact.street}") if contact else "",
+        public=text.fold(need.contribution.territory.name),
+    )
+    if detail:
+        message = _("Nothing was sent. Remove “%(detail)s” and any other name, address, number, code or key.")
+        raise PrivateSummaryError(message % {"detail": detail})
+    if offer.trust < get_required_trust_for_text(need, summary):
+        raise PrivateSummaryError(
+            _("Nothing was sent. What the summary mentions needs a higher verification level than this volunteer has.")
+        )
+
+
+def auto_match(need: Need) -> Match | None:
+    """Propose the best candidate not yet asked, without a dispatcher."""
+    asked = set(need.matches.values_list("offer", flat=True))
+    for candidate in candidates.find_candidates(need):
+        if candidate.offer.pk in asked:
+            continue
+        try:
+            return propose_match(need=need, offer=candidate.offer, user=None)
+        except NotAllowedError:  # lost a race
+            continue
+    return None
+
+
+@transaction.atomic
+def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
+    """Record one side's answer, given online or by phone. Once both agree, they can exchange messages."""
+    locked = lock_match(match)
+    if locked.standing != MatchStatus.ASKED or (agrees and (locked.is_paused or not locked.need.is_open)):
+        raise NotAllowedError(_("This question is closed: thank you all the same."))
+    notifications.dismiss(locked.need, for_helper=is_helper, events=(Event.ASKED, Event.UNANSWERED))
+    if is_helper:
+        locked.helper_agrees = agrees
+    else:
+        locked.needy_agrees = agrees
+        reset_unanswered(locked.need)
+    if not agrees:
+        return end_match(locked, _("proposal declined"))
+    locked.save()
+    if locked.helper_agrees and locked.needy_agrees and not end_if_untrusted(locked):
+        mark = str(locked.need.notifications.count()) if locked.agreed_at else ""
+        locked.standing, locked.agreed_at = MatchStatus.AGREED, locked.agreed_at or clock.now()
+        locked.save()
+        update_need(locked.need, stage=Stage.GOING)
+        for to_helper in BOTH_SIDES:
+            notifications.dismiss(locked.need, for_helper=to_helper, events=(Event.CHANGED,))
+            notifications.notify_match(locked, Event.AGREED, to_helper=to_helper, mark=mark)
+    return locked
+
+
+@transaction.atomic
+def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
+    """Record whether the help happened. Only the requester's confirmation closes a need, and never an urgent one."""
+    locked = lock_match(match)
+    need = locked.need
+    if locked.standing != MatchStatus.AGREED:
+        raise NotAllowedError(_("This question is closed: thank you all the same."))
+    notifications.dismiss(need, for_helper=is_helper, events=(Event.AGREED, Event.UPCOMING, Event.CHECK))
+    if is_helper:
+        locked.helper_says = happened
+    else:
+        locked.needy_says = happened
+        reset_unanswered(need)
+    if not happened:
+        return end_match(locked, _("it did not happen"))
+    if is_helper:
+        locked.save()
+        notifications.notify_match(locked, Event.CHECK, to_helper=False, mark=str(need.due_at.date()))
+        return locked
+    notifications.dismiss(need, for_helper=True)
+    if need.is_weekly:  # the match continues and is checked again later
+        locked.confirmed_at = clock.now()
+        locked.checked_at = locked.needy_says = locked.helper_says = None
+        locked.save()
+        _schedule_next_visit(need)
+        return locked
+    locked.standing, locked.ended_at = MatchStatus.DONE, clock.now()
+    locked.save()
+    if need.is_urgent:
+        update_need(need, stage=Stage.WAITING, attention_at=clock.now())
+    else:
+        close_need(need, Stage.MET)
+    return locked
+
+
+def _schedule_next_visit(need: Need) -> None:
+    """Keep the same weekday and time, however late the last visit is confirmed."""
+    visit = timezone.localtime(need.next_visit_at) if need.next_visit_at else timezone.localtime(need.due_at) + WEEK
+    while visit.date() <= clock.today():
+        visit += WEEK
+    update_need(need, next_visit_at=visit, due_at=visit + WEEKLY_CHECK_DELAY)
+
+
+def end_match(match: Match, reason: str) -> Match:
+    """End a match without help: the need waits again and staff are notified. The caller holds the lock."""
+    match.standing, match.ended_at, match.reason = MatchStatus.ENDED, clock.now(), reason
+    match.save()
+    need = match.need
+    for side in BOTH_SIDES:
+        notifications.dismiss(need, for_helper=side)
+    is_committed = match.helper_agrees or (match.agreed_at is not None and match.helper_agrees is None)
+    if is_committed and match.helper_says is not False:
+        notifications.notify_match(match, Event.ENDED, to_helper=True)
+    if match.needy_agrees and match.needy_says is not False and need.is_open:
+        notifications.notify_match(match, Event.ENDED, to_helper=False)
+    if need.stage in OPEN_STAGES:
+        due_at = need.next_due_at
+        if match.confirmed_at and need.next_visit_at is None:
+            due_at = min(due_at, clock.now() + WEEKLY_REPLACEMENT_DELAY)
+        update_need(need, stage=Stage.WAITING, attention_at=clock.now(), due_at=due_at, next_visit_at=None)
+    return match
+
+
+def end_if_untrusted(match: Match) -> bool:
+    """The request, the rules or the volunteer's level may have changed since the proposal."""
+    if match.offer.trust >= get_required_trust(match.need):
+        return False
+    end_match(match, _("verification level too low"))
+    return True
+
+
+@transaction.atomic
+def handle_need_change(*, need: Need, has_new_terms: bool) -> None:
+    """Check the running match again and notify its volunteer, who must agree again to a new time or place."""
+    match = need.matches.filter(standing__in=ACTIVE_STATUSES).first()
+    if match is None:
+        return
+    locked = lock_match(match)
+    if end_if_untrusted(locked):
+        return
+    if has_new_terms:
+        _reset_consent(locked)
+        return
+    if locked.checked_at and clock.now() < locked.check_at:
+        locked.checked_at = None
+        locked.save(update_fields=["checked_at"])
+        for side in BOTH_SIDES:
+            notifications.dismiss(need, for_helper=side, events=(Event.CHECK,))
+    if locked.helper_agrees and not locked.is_paused:
+        notifications.notify_match(locked, Event.CHANGED, to_helper=True, mark=str(need.notifications.count()))
+
+
+def _reset_consent(match: Match) -> None:
+    """`agreed_at` stays: the two know each other's details, so either can still be reported."""
+    match.standing, match.proposed_at = MatchStatus.ASKED, clock.now()
+    match.helper_agrees = match.helper_says = match.checked_at = None
+    match.save()
+    update_need(match.need, stage=Stage.PROPOSED)
+    outdated = (Event.AGREED, Event.UPCOMING, Event.CHECK, Event.CHANGED)
+    notifications.dismiss(match.need, for_helper=False, events=outdated)
+    notifications.dismiss(match.need, for_helper=True, events=(*outdated, Event.UNANSWERED))
+    if not match.is_paused:
+        notifications.request_new_consent(match)
+
+
+@transaction.atomic
+def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = "", user: User | None = None) -> Need:
+    """Close a need as met, referred to a service, or unmet with a reason."""
+    locked = lock_need(need)
+    service, outcome = text.clean_line(service)[:120], text.clean_line(outcome)[:500]
+    if locked.stage not in OPEN_STAGES:
+        raise NotAllowedError(_("This need is over already."))
+    if locked.is_urgent and stage != Stage.REFERRED:
+        raise NotAllowedError(
+            _("This request is urgent: hand it over to a service, or first confirm that there is no danger.")
+        )
+    if stage == Stage.UNMET and not outcome:
+        raise NotAllowedError(_("Say why nobody could help."))
+    if stage == Stage.REFERRED and not service:
+        raise NotAllowedError(_("Say to which service it was handed over."))
+    if user and locked.is_urgent:
+        lower_urgency(need=locked, user=user)
+    is_withdrawn = not locked.is_open  # possibly by an abuser, who must not learn that a service is coming
+    service = service if stage == Stage.REFERRED else ""
+    update_need(locked, stage=stage, ended_at=clock.now(), service=service, outcome=outcome, attention_at=None)
+    notifications.dismiss_after_closing(locked)
+    for match in locked.matches.filter(standing__in=ACTIVE_STATUSES):
+        if stage == Stage.MET and match.helper_says:
+            Match.objects.filter(pk=match.pk).update(standing=MatchStatus.DONE, ended_at=clock.now())
+        else:
+            end_match(match, _("the need is over"))
+    if stage != Stage.MET and not is_withdrawn:
+        notifications.notify_closed(locked)
+    return locked
+
+
+@transaction.atomic
+def reopen_need(*, need: Need) -> Need:
+    locked = lock_need(need)
+    if locked.stage in OPEN_STAGES:
+        raise NotAllowedError(_("This need is open already."))
+    update_need(locked, stage=Stage.WAITING, ended_at=None, outcome="", service="", attention_at=clock.now())
+    notifications.dismiss(locked, for_helper=False)
+    notifications.flag_if_unreachable(locked)
+    return locked
+
+
+def lock_match(match: Match) -> Match:
+    """Lock the need, then the match: the same order as `close_need`."""
+    need = lock_need(match.need)
+    locked = Match.objects.select_for_update(of=("self",)).select_related("offer__contribution").get(pk=match.pk)
+    locked.need = need
+    return locked

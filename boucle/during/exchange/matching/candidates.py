@@ -1,0 +1,134 @@
+"""Find and rank the offers that fit a need."""
+
+from dataclasses import dataclass
+
+import numpy as np
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet
+
+from boucle.during.exchange.engine import pairing
+from boucle.during.exchange.enums import ACTIVE_STATUSES, MatchStatus, TrustLevel
+from boucle.during.exchange.matching import identity
+from boucle.during.exchange.models import Match, Need, Offer
+from boucle.during.exchange.policy.queries import get_required_trust
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.situations import queries as situations_queries
+
+MAX_CANDIDATES = 5
+SEARCH_RADII_DEGREES = (0.02, 0.08, 0.4)  # tried in turn until there are enough candidates
+MAX_OFFERS_COMPARED = 3000
+
+
+@dataclass(frozen=True)
+class Candidate:
+    offer: Offer
+    kilometres: float
+    has_common_slot: bool
+
+
+def _select_available(need: Need) -> QuerySet[Offer]:
+    """Return the offers that are open today and have spare capacity."""
+    is_open = Q(contribution__state__in=(State.PROPOSED, State.PUBLISHED))
+    if situation := need.contribution.situation_id:  # closing it archives its offers, but leaves its needs open
+        is_open |= Q(contribution__state=State.ARCHIVED, contribution__situation=situation)
+    helping = Count("matches", filter=Q(matches__standing__in=ACTIVE_STATUSES), distinct=True)
+    offers = Offer.objects.filter(
+        Exists(Contact.objects.filter(contribution=OuterRef("pk"))),  # not yet purged
+        Q(rests_until=None) | Q(rests_until__lte=clock.today()),
+        is_open,
+        is_enough=False,
+        suspended_at=None,
+    )
+    return offers.annotate(helping=helping).filter(people__gt=F("helping"))
+
+
+def is_available(offer: Offer, need: Need) -> bool:
+    return _select_available(need).filter(pk=offer.pk).exists()
+
+
+def _select_eligible(need: Need) -> QuerySet[Offer]:
+    """Return the available offers in the need's theme that were not already tried or blocked."""
+    row = need.contribution
+    themes = situations_queries.list_theme_subtree_ids(row.theme_id) if row.theme_id else []
+    has_theme = Q(themes__in=themes) | Q(contribution__theme__in=themes) if themes else Q()
+    # A volunteer who said yes may be asked again if the requester could not be reached in time.
+    is_reusable = Q(standing=MatchStatus.DONE) | Q(helper_agrees=True, needy_agrees=None, agreed_at=None)
+    tried = Match.objects.filter(need=need).exclude(is_reusable)
+    return (
+        _select_available(need)
+        .filter(
+            has_theme,
+            contribution__nature=row.nature,
+        )
+        .exclude(pk__in=tried.values("offer"))
+        .exclude(pk__in=identity.list_blocked_offer_ids(need))
+        .select_related("contribution__territory")
+        .distinct()
+    )
+
+
+def find_candidates(need: Need) -> list[Candidate]:
+    """Return the best offers first: nearby, at a suitable time, and not always the same people."""
+    return _find_nearest(need, _select_eligible(need).filter(trust__gte=get_required_trust(need)))
+
+
+def find_unverified_candidates(need: Need) -> list[Candidate]:
+    """Return the offers that would fit if their verification level were high enough."""
+    required = get_required_trust(need)
+    return _find_nearest(need, _select_eligible(need).filter(trust__lt=required)) if required else []
+
+
+def _find_nearest(need: Need, eligible: QuerySet[Offer]) -> list[Candidate]:
+    """Widen the search around the need until enough offers are in reach."""
+    row = need.contribution
+    if row.lat is None or row.lon is None:
+        return []
+    found: list[Candidate] = []
+    for radius in SEARCH_RADII_DEGREES:
+        box = {
+            "contribution__lat__range": (row.lat - radius, row.lat + radius),
+            "contribution__lon__range": (row.lon - radius * 1.5, row.lon + radius * 1.5),
+        }
+        offers = list(eligible.filter(**box)[:MAX_OFFERS_COMPARED])
+        found = _rank_candidates(need, offers) if offers else []
+        if len(found) >= MAX_CANDIDATES:
+            break
+    return found
+
+
+def _rank_candidates(need: Need, offers: list[Offer]) -> list[Candidate]:
+    need_arrays, offer_arrays = _build_need_arrays(need), _build_offer_arrays(offers)
+    best = pairing.rank_offers(need_arrays, offer_arrays, MAX_CANDIDATES).offer
+    distances = pairing.compute_distances(need_arrays, offer_arrays, np.zeros_like(best), best)
+    return [
+        Candidate(offers[index], distance, bool(offers[index].moments & need.moments))
+        for index, distance in zip(best.tolist(), distances.tolist(), strict=True)
+    ]
+
+
+def _build_need_arrays(need: Need) -> pairing.Needs:
+    """Omit the required verification level: the offers are already filtered by it."""
+    row = need.contribution
+    waited = (clock.now() - row.created_at).total_seconds() / 86400
+    values = (row.lat, row.lon, 1, need.moments, int(TrustLevel.NEW), waited)
+    return pairing.Needs(*(np.array([value]) for value in values))
+
+
+def _build_offer_arrays(offers: list[Offer]) -> pairing.Offers:
+    """Omit the themes: the offers are already filtered by theme."""
+    rows = [
+        (
+            offer.contribution.lat,
+            offer.contribution.lon,
+            1,
+            offer.moments,
+            offer.trust,
+            offer.reach,
+            offer.people - getattr(offer, "helping", 0),
+            getattr(offer, "helping", 0),
+            offer.times_asked,
+        )
+        for offer in offers
+    ]
+    return pairing.Offers(*(np.array(column) for column in zip(*rows, strict=True)))

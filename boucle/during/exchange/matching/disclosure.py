@@ -1,0 +1,56 @@
+"""What each side may see of a match. Pages and callback scripts take the other side's details from here only."""
+
+from dataclasses import dataclass, field
+
+from boucle.during.exchange.enums import Event, MatchStatus
+from boucle.during.exchange.matching import identity
+from boucle.during.exchange.models import Match, Need, Note, Notification, Offer
+
+
+@dataclass(frozen=True)
+class VisibleMatch:
+    """One side's view of a match. `name` is set once both have agreed; the later fields only while it is active."""
+
+    match: Match
+    is_helper: bool
+    name: str = ""  # of the other side
+    street: str = ""  # of the requester
+    text: str = ""  # of the request
+    notes: list[tuple[Note, Notification | None]] = field(default_factory=list)
+
+    @property
+    def ended_after_agreement(self) -> bool:
+        """The match ended after both agreed. It can still be reported: problems often show afterwards."""
+        return self.match.ended_at is not None and self.match.agreed_at is not None
+
+    @property
+    def has_warning(self) -> bool:
+        """The requester was warned about this volunteer, or should be: the end of the match lifts nothing."""
+        warnings = self.match.notifications.filter(event=Event.PAUSED, is_for_helper=False, is_obsolete=False)
+        return not self.is_helper and (self.match.is_helper_unsafe or warnings.exists())
+
+    @property
+    def has_answered(self) -> bool:
+        return (self.match.helper_agrees if self.is_helper else self.match.needy_agrees) is not None
+
+
+def list_for_need(need: Need) -> list[VisibleMatch]:
+    return [build_visible_match(match, is_helper=False) for match in need.matches.select_related("offer__contribution")]
+
+
+def list_for_offer(offer: Offer) -> list[VisibleMatch]:
+    matches = offer.matches.select_related("need__contribution__territory", "need__contribution__theme")
+    return [build_visible_match(match, is_helper=True) for match in matches]
+
+
+def build_visible_match(match: Match, *, is_helper: bool) -> VisibleMatch:
+    if match.agreed_at is None:
+        return VisibleMatch(match, is_helper)
+    request = match.need.contribution
+    contact = identity.get_contact(request if is_helper else match.offer.contribution)
+    name, street = (contact.name, contact.street) if contact else ("", "")
+    if match.standing != MatchStatus.AGREED or match.is_paused or not match.need.is_open:
+        return VisibleMatch(match, is_helper, name)  # the report form names the other side
+    sent = {each.mark: each for each in match.notifications.filter(event=Event.NOTE).select_related("letter")}
+    notes = [(note, sent.get(str(note.pk))) for note in match.notes.all()]
+    return VisibleMatch(match, is_helper, name, street if is_helper else "", request.text if is_helper else "", notes)

@@ -1,0 +1,55 @@
+"""Identify the author of a need or an offer across contributions, by email and phone."""
+
+import re
+
+from django.db.models import Q
+
+from boucle.during.exchange.models import Match, Need, Offer
+from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.messages.engine import format_e164
+
+# A Liège landline also begins with 04, but is one digit shorter than a Belgian mobile.
+MOBILE = re.compile(r"\+(?:33[67]\d{8}|324[5-9]\d{7})")
+
+
+def get_contact(contribution: Contribution) -> Contact | None:
+    return contribution.contacts.filter(purpose=Purpose.AUTHOR).first()
+
+
+def is_mobile(phone: str, country: str) -> bool:
+    """False when in doubt: a call reaches any phone, whereas an SMS to a landline is lost without an error."""
+    return bool(MOBILE.fullmatch(format_e164(phone, country)))
+
+
+def list_identifiers(contribution: Contribution) -> set[str]:
+    """The author's email and phone, normalised."""
+    contact = get_contact(contribution)
+    return _normalise(contact.email, contact.phone, contribution.territory.country) if contact else set()
+
+
+def list_ids_by_same_author(contribution: Contribution) -> set[int]:
+    """Ids of this need or offer and of the others of its kind that share an email or a phone with it."""
+    identifiers = list_identifiers(contribution)
+    contacts = Contact.objects.filter(contribution__kind=contribution.kind, purpose=Purpose.AUTHOR)
+    rows = contacts.values_list("contribution", "email", "phone", "contribution__territory__country")
+    return {contribution.pk} | {pk for pk, *details in rows if identifiers & _normalise(*details)}
+
+
+def list_blocked_offer_ids(need: Need) -> set[int]:
+    """Return the offers of volunteers blocked from this requester, across all the needs and offers of both."""
+    matches = Match.objects.filter(keeps_apart=True)
+    if not matches.exists():
+        return set()
+    offers = Offer.objects.filter(matches__in=matches.filter(need__in=list_ids_by_same_author(need.contribution)))
+    return {pk for offer in offers for pk in list_ids_by_same_author(offer.contribution)}
+
+
+def is_involved_in_report(need: Need) -> bool:
+    """Whether the requester awaits the review of a report, or was the subject of an upheld one."""
+    matches = Match.objects.filter(Q(is_reported=True) | Q(keeps_apart=True, reported_by_helper=True))
+    return matches.exists() and matches.filter(need__in=list_ids_by_same_author(need.contribution)).exists()
+
+
+def _normalise(email: str, phone: str, country: str) -> set[str]:
+    return {re.sub(r"\+[^@]*", "", email.lower()), format_e164(phone.replace("(0)", ""), country)} - {""}

@@ -1,0 +1,1 @@
+"""Requests for help, submitted online or entered by staff during a phone call."""

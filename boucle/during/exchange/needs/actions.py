@@ -1,0 +1,189 @@
+"""Submit and revise needs."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date, time
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange import queries
+from boucle.during.exchange.actions import claim_need, flag_need, lock_need, update_need
+from boucle.during.exchange.enums import ACTIVE_STATUSES
+from boucle.during.exchange.matching import identity
+from boucle.during.exchange.matching.actions import notifications, workflow
+from boucle.during.exchange.models import Need
+from boucle.during.exchange.needs.content import compute_deadline
+from boucle.during.exchange.policy.queries import is_auto_matchable
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle.enums import Origin, Purpose, State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.territories.models import Territory
+
+
+def submit_need(
+    *,
+    territory: Territory,
+    content: dict[str, Any],
+    contact: lifecycle_actions.ContactDetails,
+    user: User | None = None,
+    is_by_agent: bool = False,
+    form_key: UUID | None = None,
+    follow: Callable[[str], str] | None,
+    alarm: str = "",
+    needs_review: bool = False,
+) -> lifecycle_actions.ProposalResult:
+    """Create a need, or return the existing one for a repeated request.
+
+    `follow` builds the private path for the receipt (None: no receipt); `alarm` is the text that the form found
+    alarming.
+    """
+    alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
+    with transaction.atomic():
+        duplicate = _find_duplicate_need(content, contact)
+        submission = lifecycle_actions.ProposalResult(duplicate.contribution, "", False) if duplicate else None
+        submission = submission or _create_need(territory, content, contact, user, is_by_agent, form_key)
+        need = submission.contribution.need
+        if submission.is_new and needs_review:
+            update_need(need, needs_review=True)
+        if alarm:
+            flag_need(need=need, text=alarm)
+        elif duplicate:
+            update_need(need, attention_at=clock.now())
+        if is_by_agent and user and submission.is_new and not alarm:
+            claim_need(need=need, user=user)
+        if submission.is_new and contact.email and follow:
+            notifications.send_receipt(contribution=submission.contribution, path=follow(submission.secret))
+    need.refresh_from_db()
+    if submission.is_new and not is_by_agent and is_auto_matchable(need):
+        workflow.auto_match(need)
+    return submission
+
+
+@transaction.atomic
+def revise_need(
+    *,
+    need: Need,
+    content: dict[str, Any],
+    by: rules.Principal,
+    seen: int | None = None,
+    alarm: str = "",
+    contact: dict[str, str] | None = None,
+) -> None:
+    """New information reopens a closed need and goes back to staff. A stale form never holds up an alarm.
+
+    `contact` holds the fields of `ContactDetails` that change."""
+    previous = lock_need(need)
+    street = _get_street(previous)
+    lifecycle_actions.revise(contribution=need.contribution, content=content, by=by, seen=None if alarm else seen)
+    need = lock_need(need)
+    if not need.is_open:
+        need = workflow.reopen_need(need=need)
+    update_need(need, attention_at=clock.now())
+    if (need.contribution.text, need.cares) != (previous.contribution.text, previous.cares):
+        update_need(need, are_cares_reviewed=False)
+    if need.contribution.text != previous.contribution.text:
+        update_need(need, text_changed_at=clock.now())
+        alarm = alarm or (need.contribution.text if detector.may_be_in_danger(need.contribution.text) else "")
+    if alarm:
+        flag_need(need=need, text=alarm)
+    if contact:
+        _change_contact(lock_need(need), contact)
+    has_moved = _get_street(need) != street
+    if has_moved:
+        update_need(need, are_cares_reviewed=False)
+    is_rescheduled = need.next_due_at != previous.next_due_at or (need.is_weekly and not previous.is_weekly)
+    workflow.handle_need_change(need=need, has_new_terms=has_moved or is_rescheduled)
+
+
+@transaction.atomic
+def review_sensitivities(*, need: Need, cares: list[str], user: User) -> None:
+    """Save a dispatcher's assessment of what the request involves, ending matches that now need a higher level."""
+    update_need(
+        need, reviewed_cares=cares, are_cares_reviewed=True, cares_reviewed_at=clock.now(), cares_reviewed_by=user
+    )
+    for match in need.matches.filter(standing__in=ACTIVE_STATUSES):
+        workflow.end_if_untrusted(workflow.lock_match(match))
+
+
+@transaction.atomic
+def change_deadline(*, need: Need, day: date, time_of_day: time | None) -> None:
+    need = lock_need(need)
+    previous = need.next_due_at
+    update_need(need, due_on=day, due_time=time_of_day, due_at=compute_deadline(day, time_of_day), next_visit_at=None)
+    workflow.handle_need_change(need=need, has_new_terms=need.next_due_at != previous)
+
+
+def _get_street(need: Need) -> str:
+    contact = identity.get_contact(need.contribution)
+    return text.fold(contact.street) if contact else ""
+
+
+def _change_contact(need: Need, changes: dict[str, str]) -> None:
+    old = identity.get_contact(need.contribution)
+    details = (
+        lifecycle_actions.ContactDetails(old.name, old.email, old.phone, old.street)
+        if old
+        else lifecycle_actions.ContactDetails()
+    )
+    if need.is_urgent and (former := ", ".join(filter(None, (getattr(details, name) for name in changes)))):
+        # Whoever holds the link must not be able to hide where the emergency is.
+        line = _("Contact details before a correction: %(details)s") % {"details": former}
+        update_need(need, danger_text=f"{line}\n\n{need.danger_text}")
+    details = replace(details, **changes)
+    lifecycle_actions.save_contact(
+        contribution=need.contribution, purpose=Purpose.AUTHOR, details=details or replace(details, name="—")
+    )
+
+
+def _create_need(
+    territory: Territory,
+    content: dict[str, Any],
+    contact: lifecycle_actions.ContactDetails,
+    user: User | None,
+    is_by_agent: bool,
+    form_key: UUID | None,
+) -> lifecycle_actions.ProposalResult:
+    # After the Back button, the same form may carry new information: only a true repeat is dropped.
+    earlier = Contribution.objects.filter(form_key=form_key).first() if form_key else None
+    is_edited = earlier is not None and (
+        earlier.kind != "need"
+        or earlier.text != content["text"]
+        or earlier.erased_at is not None
+        or bool(contact) != earlier.contacts.filter(phone=contact.phone, street=contact.street).exists()
+    )
+    return lifecycle_actions.propose(
+        kind="need",
+        territory=territory,
+        content=content,
+        by=rules.Principal(user=user),
+        situation=situations_queries.get_current_situation(territory),
+        contact=contact,
+        origin=Origin.STAFF if is_by_agent else Origin.FORM,
+        form_key=None if is_edited else form_key,
+    )
+
+
+def _find_duplicate_need(content: dict[str, Any], contact: lifecycle_actions.ContactDetails) -> Need | None:
+    """A different address or deadline makes it a separate request."""
+    if not contact.phone and not contact.email:
+        return None
+    needs = (
+        queries.select_open_needs()
+        .filter(
+            contribution__text=content["text"],
+            contribution__contacts__phone=contact.phone,
+            contribution__contacts__email=contact.email,
+            contribution__contacts__street=contact.street,
+            due_time=content.get("due_time") or None,
+        )
+        .exclude(contribution__state=State.WITHDRAWN)
+    )
+    return (needs.filter(due_on=content["due_on"]) if content.get("due_on") else needs).first()

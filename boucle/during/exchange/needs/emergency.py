@@ -1,0 +1,51 @@
+"""Form mixin that never lets a validation error hold up a possible emergency."""
+
+from typing import Any
+
+from django.core.exceptions import NON_FIELD_ERRORS
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import text as core_text
+from boucle.foundation.danger import detector
+from boucle.foundation.danger.forms import DangerForm
+
+MAX_TEXT_LENGTH = 10_000
+TRUNCATED_FIELDS = {"name": 80, "phone": 30, "address": 200}  # truncated to their column lengths
+
+
+class EmergencyForm(DangerForm):
+    """List it first among the bases, so that it sees every error. Invalid input is saved for staff in `alarm`."""
+
+    alarm = ""  # empty: no sign of danger
+
+    def clean(self) -> dict[str, Any]:
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        text = self._get_raw("text")
+        # A text that staff have already read raises no second alarm when another field is corrected.
+        is_new = text != self.initial.get("text")
+        if self.declares_danger or (is_new and detector.may_be_in_danger(text)):
+            lines = [_("The form says that somebody may be in danger.")] if self.declares_danger else []
+            self.alarm = "\n".join(filter(None, [*lines, text, *self._drop_errors(data)]))
+            data["text"] = text or self.initial.get("text", "")
+        return data
+
+    def _drop_errors(self, data: dict[str, Any]) -> list[str]:
+        """Clear field errors and return the rejected input, labelled.
+
+        The hard rate limit, a non-field error, remains.
+        """
+        rejected = []
+        for name in [key for key in self.errors if key != NON_FIELD_ERRORS]:
+            del self.errors[name]
+            field, raw = self.fields[name], self._get_raw(name)
+            data[name] = (
+                core_text.clean_line(raw)[: TRUNCATED_FIELDS[name]]
+                if name in TRUNCATED_FIELDS
+                else field.to_python(None)
+            )
+            if raw and name != "text":
+                rejected.append(f"{field.label or name} — {raw}")
+        return rejected
+
+    def _get_raw(self, name: str) -> str:
+        return core_text.clean(str(self.data.get(name) or ""))[:MAX_TEXT_LENGTH]

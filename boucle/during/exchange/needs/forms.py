@@ -1,0 +1,254 @@
+"""Forms of a need, for the requester and for staff on the phone."""
+
+from dataclasses import replace
+from typing import Any
+
+from django import forms
+from django.utils.translation import get_language, gettext_lazy
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.enums import ANY_TIME_SLOT, NOT_SENSITIVE, Sensitivity, TimeSlot
+from boucle.during.exchange.needs.emergency import EmergencyForm
+from boucle.foundation.core import clock
+from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField
+from boucle.foundation.guard.forms import HelpRequestForm
+from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.lifecycle.forms import VersionedForm
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.territories.forms import AddressChoiceForm, GeocodingMixin, PlaceForm
+from boucle.foundation.territories.models import Territory
+
+MIN_PHONE_DIGITS = 9
+BLUR_STEPS_PER_DEGREE = 200  # a home is stored to about half a kilometre
+
+
+class HelpForm(PlaceForm):
+    """Location and contact fields shared by needs and offers."""
+
+    name = LineField(
+        label=gettext_lazy("Your first name"),
+        help_text=gettext_lazy("The one who helps, or whom you help, sees it once you have both said yes."),
+        max_length=80,
+        required=False,
+        widget=forms.TextInput(attrs={"autocomplete": "given-name"}),
+    )
+    phone = PhoneField(
+        label=gettext_lazy("Your telephone"),
+        help_text=gettext_lazy("Landline or mobile. We need a phone number or an email address."),
+        required=False,
+    )
+    email = EmailField(
+        label=gettext_lazy("Your e-mail address"),
+        required=False,
+        widget=forms.EmailInput(attrs={"autocomplete": "email"}),
+    )
+
+    def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.home = self.place = territory
+        self.fields["address"].label = _("Your home address")
+        self.fields["address"].help_text = _(
+            "A neighbour sees it only if they come to help you, once you have both agreed."
+        )
+        self.fields["commune"].help_text = _("Its name or its postal code.")
+
+    def clean(self) -> dict[str, Any]:
+        form_data: dict[str, Any] = super().clean() or self.cleaned_data
+        form_data["lat"], form_data["lon"] = self.resolve_place()
+        if not form_data.get("phone") and not form_data.get("email") and not {"phone", "email"} & set(self.errors):
+            self.add_error("phone", _("Leave a telephone number or an e-mail address: we answer you there."))
+        return form_data
+
+    def clean_phone(self) -> str:
+        return _validate_phone(self.cleaned_data["phone"])
+
+    def get_blurred_point(self) -> dict[str, float | None]:
+        """Return a position precise enough to find a neighbour but not a home."""
+        lat, lon = self.cleaned_data["lat"], self.cleaned_data["lon"]
+        if lat is None or lon is None:
+            lat, lon = self.place.lat, self.place.lon
+        return {"lat": _blur_coordinate(lat), "lon": _blur_coordinate(lon)}
+
+    def contact(self) -> ContactDetails:
+        form_data = self.cleaned_data
+        details = ContactDetails(form_data["name"], form_data["email"], form_data["phone"], form_data["address"])
+        # Details without a name or a number are not stored, and an emergency may give nothing but its address.
+        return details if details or not details.street else replace(details, name="—")
+
+
+def _validate_phone(phone: str) -> str:
+    if phone and sum(map(str.isdigit, phone)) < MIN_PHONE_DIGITS:
+        raise forms.ValidationError(_("This number is incomplete: check it."))
+    return phone
+
+
+def _blur_coordinate(degrees: float | None) -> float | None:
+    return None if degrees is None else round(degrees * BLUR_STEPS_PER_DEGREE) / BLUR_STEPS_PER_DEGREE
+
+
+class TimeSlotsForm(forms.Form):
+    moments = forms.MultipleChoiceField(
+        label=gettext_lazy("When does it suit you?"),
+        choices=TimeSlot.choices,
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
+        help_text=gettext_lazy("Nothing ticked: any time."),
+    )
+
+    def get_time_slots(self) -> int:
+        return sum(map(int, self.cleaned_data["moments"])) or ANY_TIME_SLOT
+
+
+def list_theme_choices() -> list[tuple[str, str]]:
+    return [(theme.slug, theme.name) for theme in situations_queries.list_root_themes()]
+
+
+def list_time_slots(bits: int) -> list[int]:
+    """Return the slots to tick for a bit mask; none if any time suits."""
+    return [] if bits == ANY_TIME_SLOT else [slot.value for slot in TimeSlot if slot & bits]
+
+
+class SensitivitiesForm(forms.Form):
+    """Optional, so that no request is rejected; no answer counts as the most sensitive."""
+
+    cares = forms.MultipleChoiceField(
+        label=gettext_lazy("Does the help involve any of these?"),
+        help_text=gettext_lazy("Without an answer, only the most thoroughly verified volunteers can be asked."),
+        choices=[*Sensitivity.choices, (NOT_SENSITIVE, gettext_lazy("none of these"))],
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
+    )
+
+    def clean_cares(self) -> list[str]:
+        cares: list[str] = self.cleaned_data["cares"]
+        return [care for care in cares if care != NOT_SENSITIVE] or cares
+
+
+class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
+    """What is needed, by when, and what it involves."""
+
+    text = TextField(
+        label=gettext_lazy("What do you need?"),
+        help_text=gettext_lazy("In your own words: “Somebody to carry my shopping to the third floor”."),
+        max_length=1000,
+        widget=forms.Textarea(attrs={"rows": 3}),
+        error_messages={"required": gettext_lazy("Say in a few words what you need.")},
+    )
+    theme = forms.ChoiceField(
+        label=gettext_lazy("Type of help"),
+        error_messages={"required": gettext_lazy("Choose what is closest.")},
+    )
+    due_on = forms.DateField(
+        label=gettext_lazy("Before which day?"),
+        help_text=gettext_lazy("Without a date here, the deadline is in 24 hours, even if your text gives one."),
+        required=False,
+        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
+        error_messages={"invalid": gettext_lazy("Write a day, such as 28/11/2026.")},
+    )
+    due_time = forms.TimeField(
+        label=gettext_lazy("Before what time?"),
+        required=False,
+        input_formats=["%H:%M", "%H:%M:%S", "%Hh%M", "%Hh", "%H h %M", "%H h"],
+        widget=forms.TimeInput(attrs={"type": "time"}, format="%H:%M"),
+    )
+    is_weekly = forms.BooleanField(label=gettext_lazy("Every week"), required=False)
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.themes = dict(list_theme_choices())
+        theme = self.fields["theme"]
+        assert isinstance(theme, forms.ChoiceField)
+        theme.choices = [("", "—"), *self.themes.items()]
+
+    def clean_due_on(self) -> Any:
+        day = self.cleaned_data["due_on"]
+        if day is not None and day < clock.today() and day != self.initial.get("due_on"):
+            raise forms.ValidationError(_("This day is past. Choose one to come, or leave it empty."))
+        return day
+
+    def format_title(self, place: Territory) -> str:
+        """Never the requester's words: titles appear in emails."""
+        theme = self.themes.get(self.cleaned_data["theme"]) or _("Request for help")
+        return f"{theme}, {place.name}"[:120]
+
+    def get_details(self) -> dict[str, Any]:
+        form_data = self.cleaned_data
+        return {
+            **{name: form_data[name] for name in ("text", "theme", "is_weekly", "cares")},
+            "due_on": form_data["due_on"].isoformat() if form_data["due_on"] else "",
+            "due_time": form_data["due_time"].isoformat("minutes") if form_data["due_time"] else "",
+            "moments": self.get_time_slots(),
+        }
+
+
+class NeedForm(HelpForm, NeedDetailsForm):
+    def content(self) -> dict[str, Any]:
+        return {
+            **self.get_details(),
+            "title": self.format_title(self.place),
+            "language": (get_language() or "fr")[:2],
+            "territory": self.place.code,
+            **self.get_blurred_point(),
+        }
+
+
+class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpRequestForm):
+    """Submitted by the person in need."""
+
+
+class PhoneRequestForm(EmergencyForm, AddressChoiceForm, NeedForm):
+    """Filled in by staff during a phone call."""
+
+    has_agreed = forms.BooleanField(
+        label=gettext_lazy("The person agrees that we keep this, to find somebody who helps"),
+        error_messages={"required": gettext_lazy("Ask the person, then tick this box.")},
+    )
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        labels = {
+            "text": _("What does the person need?"),
+            "name": _("Person’s first name"),
+            "address": _("Person’s address"),
+            "phone": _("Person’s phone"),
+            "email": _("Person’s email"),
+        }
+        for name, label in labels.items():
+            field = self.fields[name]
+            field.label, field.help_text, field.widget.attrs["autocomplete"] = label, "", "off"
+
+
+class ReviseNeedForm(EmergencyForm, GeocodingMixin, VersionedForm, NeedDetailsForm):
+    """Revise a need; its commune, name and email cannot change."""
+
+    address = LineField(
+        label=gettext_lazy("Your home address"),
+        help_text=gettext_lazy("For another commune, make a new request."),
+        max_length=200,
+        required=False,
+        widget=forms.TextInput(attrs={"autocomplete": "street-address"}),
+    )
+    phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
+
+    def clean_phone(self) -> str:
+        if not self._is_corrected("phone"):
+            return str(self.initial["phone"])
+        if not self.cleaned_data["phone"] and not self.initial["has_email"]:
+            raise forms.ValidationError(_("Leave a phone number: it is our only way to reach you."))
+        return _validate_phone(self.cleaned_data["phone"])
+
+    def contact(self) -> dict[str, str]:
+        names = {"street": "address", "phone": "phone"}
+        return {column: self.cleaned_data[name] for column, name in names.items() if self._is_corrected(name)}
+
+    def _is_corrected(self, name: str) -> bool:
+        return name in self.data and self.cleaned_data[name] != self.initial[name]
+
+    def content(self, place: Territory) -> dict[str, Any]:
+        self.cleaned_data["theme"] = self.cleaned_data["theme"] or self.initial["theme"]
+        content = {**self.get_details(), "title": self.format_title(place)}
+        if self._is_corrected("address"):
+            street = self.cleaned_data["address"]
+            point = (self.geocode_address("address", street, place, "") if street else None) or place
+            content |= {"lat": _blur_coordinate(point.lat), "lon": _blur_coordinate(point.lon)}
+        return content

@@ -1,0 +1,139 @@
+"""Request help: landing page, form, printable slip and a need's private page."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.during.exchange.interest.actions import list_open_calls
+from boucle.during.exchange.matching import disclosure
+from boucle.during.exchange.matching.identity import get_contact
+from boucle.during.exchange.matching.private_pages import HelpPages
+from boucle.during.exchange.models import Need
+from boucle.during.exchange.needs import actions, paper
+from boucle.during.exchange.needs.forms import RequestHelpForm, ReviseNeedForm, list_time_slots
+from boucle.during.exchange.policy.queries import find_phone
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import downloads
+from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.guard.views import accepts_help_requests
+from boucle.foundation.lifecycle import queries, rules
+from boucle.foundation.lifecycle.actions import ProposalResult
+from boucle.foundation.lifecycle.forms import VersionedForm
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+
+
+class NeedPages(HelpPages):
+    kind = "need"
+    templates = {
+        "ask": "exchange/matching/confirm.html",
+        "propose": "exchange/asking/ask.html",
+        "receipt": "exchange/asking/receipt.html",
+        "follow": "exchange/asking/follow.html",
+        "revise": "exchange/asking/revise.html",
+    }
+    mine, yours = gettext_lazy("my request"), gettext_lazy("your request")
+    arrived = gettext_lazy("Your request has arrived")
+    what_follows = gettext_lazy("We will write to you or call you when a volunteer is found.")
+
+    def get_extra_context(self, own: Need) -> dict[str, Any]:
+        return {"need": own, "matches": disclosure.list_for_need(own), "phone": find_phone(own.contribution.territory)}
+
+    def build_form(self, request: HttpRequest, own: Need) -> VersionedForm:
+        row, contact = own.contribution, get_contact(own.contribution)
+        extra = {
+            "address": contact.street if contact else "",
+            "phone": contact.phone if contact else "",
+            "has_email": bool(contact and contact.email),
+            "due_on": own.due_on,
+            "due_time": own.due_time,
+            "is_weekly": own.is_weekly,
+            "cares": own.cares,
+            "theme": row.theme and row.theme.slug,
+        }
+        time_slots, seen = list_time_slots(own.moments), queries.get_version(row)
+        initial = {**extra, "text": row.text, "moments": time_slots, "seen": seen}
+        return ReviseNeedForm(form_actions.get_post_data(request), initial=initial)
+
+    def save_form(self, own: Need, form: ReviseNeedForm, by: rules.Principal) -> None:
+        content = form.content(own.contribution.territory)
+        actions.revise_need(
+            need=own, content=content, by=by, seen=form.cleaned_data["seen"], alarm=form.alarm, contact=form.contact()
+        )
+
+    def render_receipt(self, request: HttpRequest, made: ProposalResult, context: dict[str, Any]) -> HttpResponseBase:
+        row = made.contribution
+        contact = get_contact(row)
+        extra = {
+            "need": row.need,
+            "phone": find_phone(row.territory),
+            "is_reachable": contact is not None and bool(contact.phone or contact.email),
+            "has_email": contact is not None and contact.letters.exists(),
+        }
+        return super().render_receipt(request, made, {**context, **extra})
+
+
+PAGES = NeedPages()
+revise_need = accepts_help_requests(PAGES.revise)  # the secret in the URL authorises it
+
+
+@require_safe
+def landing_page(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Show the choice between asking for and offering help."""
+    territory = layout.enter_territory(request, slug)
+    context = {"place": territory, "calls": list_open_calls(territory), "phone": find_phone(territory)}
+    return layout.cache_if_anonymous(request, layout.render_page(request, "exchange/start.html", context))
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@accepts_help_requests
+def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Request help, without an account."""
+    territory, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)
+    draft = request.POST.get("draft")  # a note from a circle; posted, to keep it out of the URL
+    if draft is None:
+        form = RequestHelpForm(form_actions.get_post_data(request), territory=territory, visitor=visitor)
+    else:
+        form = RequestHelpForm(territory=territory, visitor=visitor, initial={"text": draft})
+
+    def save() -> ProposalResult:
+        return actions.submit_need(
+            territory=form.place,
+            content=form.content(),
+            contact=form.contact(),
+            user=current_user.get_member_or_none(request),
+            form_key=form.cleaned_data["key"],
+            follow=None
+            if visitor.is_blocked
+            else PAGES.build_private_path,  # a flood of requests sends no flood of emails
+            alarm=form.alarm,
+            needs_review=form.needs_review,
+        )
+
+    context = {
+        "title": _("I need a hand"),
+        "phone": find_phone(territory),
+        "back": reverse("exchange:start", args=[territory.slug]),
+        "back_label": _("Between neighbours"),
+    }
+    return PAGES.handle_proposal(request, form, save, context)
+
+
+@require_safe
+def download_slip(request: HttpRequest, slug: str) -> HttpResponse:
+    """Download an A5 request slip to display in stairwells and shops. Staff enter the completed slips."""
+    territory = territories_queries.find_by_slug(slug)
+    if territory is None:
+        raise Http404
+    # A commune without its own pages has its name and number on the slip, but uses the enclosing territory's form.
+    home = layout.enter_territory(request, territories_queries.find_nearest_open(territory).slug)
+    url = request.build_absolute_uri(reverse("exchange:ask", args=[home.slug]))
+    response = HttpResponse(paper.render_slip_pdf(territory, url), content_type="application/pdf")
+    return downloads.as_file(response, "neighbours.pdf", inline=True)

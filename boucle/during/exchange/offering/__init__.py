@@ -1,1 +1,0 @@
-"""An offer: what somebody can do, when, how far from home."""

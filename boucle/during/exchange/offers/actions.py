@@ -1,0 +1,66 @@
+"""Create, pause and resume offers."""
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.matching.actions import notifications
+from boucle.during.exchange.models import Offer
+from boucle.during.exchange.volunteers.actions import inherit_suspension
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.territories.models import Territory
+
+PAUSE_DURATION = timedelta(days=7)
+
+
+@transaction.atomic
+def create_offer(
+    *,
+    territory: Territory,
+    content: dict[str, Any],
+    contact: lifecycle_actions.ContactDetails,
+    user: User | None = None,
+    form_key: UUID | None = None,
+    follow: Callable[[str], str],
+) -> lifecycle_actions.ProposalResult:
+    result = lifecycle_actions.propose(
+        kind="offer",
+        territory=territory,
+        content=content,
+        by=rules.Principal(user=user),
+        situation=situations_queries.get_current_situation(territory),
+        contact=contact,
+        form_key=form_key,
+    )
+    if result.is_new:
+        inherit_suspension(offer=result.contribution.offer)
+    if result.is_new and contact.email:
+        notifications.send_receipt(contribution=result.contribution, path=follow(result.secret))
+    return result
+
+
+def pause_offer(*, offer: Offer) -> str:
+    """Pause the offer for a week and return the confirmation message."""
+    offer.rests_until = clock.today() + PAUSE_DURATION
+    offer.save(update_fields=["rests_until"])
+    return _("Rest well: nobody asks you this week.")
+
+
+def stop_new_matches(*, offer: Offer) -> str:
+    offer.is_enough = True
+    offer.save(update_fields=["is_enough"])
+    return _("Thank you for what you do. Nobody else is proposed to you.")
+
+
+def resume_offer(*, offer: Offer) -> str:
+    offer.is_enough, offer.rests_until = False, None
+    offer.save(update_fields=["is_enough", "rests_until"])
+    return _("Welcome back: neighbours may be proposed to you again.")

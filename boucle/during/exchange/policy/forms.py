@@ -1,0 +1,73 @@
+"""Form for a territory's help rules."""
+
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext, gettext_lazy
+
+from boucle.during.exchange.enums import REQUIRED_TRUST, THEME_SENSITIVITIES, Sensitivity, TrustLevel
+from boucle.during.exchange.models import HelpRules
+from boucle.during.exchange.needs.forms import list_theme_choices
+from boucle.foundation.core.fields import PhoneField
+from boucle.foundation.situations.models import Theme
+from boucle.foundation.territories.actions import bump_revisions
+from boucle.foundation.territories.models import Territory
+
+CARE_LABELS = {
+    Sensitivity.HOME: gettext_lazy("Somebody comes into a home"),
+    Sensitivity.CHILDREN: gettext_lazy("It is about children"),
+    Sensitivity.MONEY: gettext_lazy("Money or a payment card changes hands"),
+    Sensitivity.MEDICINE: gettext_lazy("It is about medicines"),
+}
+
+
+class RulesForm(forms.Form):
+    """A verification level for each `Care`, the public phone number, and the automatically matched themes."""
+
+    phone = PhoneField(
+        label=gettext_lazy("Number for residents to call"),
+        help_text=gettext_lazy("Public: shown on the pages, in emails and on the paper slip."),
+        required=False,
+    )
+    themes = forms.MultipleChoiceField(
+        label=gettext_lazy("Match automatically for"),
+        help_text=gettext_lazy("The nearest suitable volunteer is asked at once, except for a possible emergency."),
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
+    )
+
+    def __init__(self, *args: Any, rules: HelpRules | None, **options: Any) -> None:
+        options["initial"] = _build_initial(rules)
+        super().__init__(*args, **options)
+        names = dict(list_theme_choices())
+        for care in Sensitivity:
+            self.fields[care.value] = forms.TypedChoiceField(
+                label=CARE_LABELS[care], help_text=_describe_themes(care, names), choices=TrustLevel.choices, coerce=int
+            )
+        themes = self.fields["themes"]
+        assert isinstance(themes, forms.ChoiceField)
+        themes.choices = list(names.items())
+
+    @property
+    def levels(self) -> list[forms.BoundField]:
+        return [self[care.value] for care in Sensitivity]
+
+    def save(self, territory: Territory) -> None:
+        values = {name: self.cleaned_data[name] for name in (*Sensitivity.values, "phone")}
+        rules, _is_new = HelpRules.objects.update_or_create(territory=territory, defaults=values)
+        rules.themes.set(Theme.objects.filter(slug__in=self.cleaned_data["themes"]))
+        # The cached public pages of every commune inside show the number.
+        inside = Territory.objects.filter(outward__outside=territory)
+        bump_revisions(territory_ids=list(inside.values_list("pk", flat=True)))
+
+
+def _describe_themes(care: Sensitivity, names: dict[str, str]) -> str:
+    themes = [names[slug] for slug, cares in THEME_SENSITIVITIES.items() if care in cares and slug in names]
+    return gettext("Always applies to: %(themes)s.") % {"themes": ", ".join(themes)}
+
+
+def _build_initial(rules: HelpRules | None) -> dict[str, Any]:
+    if rules is None:
+        return {care.value: level.value for care, level in REQUIRED_TRUST.items()}
+    levels = {care.value: getattr(rules, care.value) for care in Sensitivity}
+    return {**levels, "phone": rules.phone, "themes": list(rules.themes.values_list("slug", flat=True))}

@@ -1,0 +1,98 @@
+"""Look up the help rules that apply to a need: its territory's, or the nearest enclosing territory's."""
+
+from django.db.models import QuerySet
+
+from boucle.during.exchange.engine import text_rules
+from boucle.during.exchange.enums import (
+    ACTIVE_STATUSES,
+    REQUIRED_TRUST,
+    THEME_SENSITIVITIES,
+    Sensitivity,
+    Stage,
+    TrustLevel,
+)
+from boucle.during.exchange.matching import identity
+from boucle.during.exchange.models import HelpRules, Need
+from boucle.during.exchange.queries import select_open_needs
+from boucle.foundation.core import text as core_text
+from boucle.foundation.territories.models import Territory
+
+BATCH_SIZE = 200
+
+
+def find_rules(territory: Territory) -> HelpRules | None:
+    return _select_rules(territory).first()
+
+
+def find_phone(territory: Territory) -> str:
+    """Return the number on which residents reach a dispatcher, or "" if none is set."""
+    return _select_rules(territory).exclude(phone="").values_list("phone", flat=True).first() or ""
+
+
+def list_cares(need: Need) -> list[Sensitivity]:
+    """Return the cares implied by the theme, the requester's answer and the text.
+
+    A dispatcher's review overrides only the last two.
+    """
+    theme, cares = need.contribution.theme, set(need.reviewed_cares)
+    if not need.are_cares_reviewed:
+        cares.update(need.cares, _infer_cares(need))
+    while theme is not None:
+        cares.update(THEME_SENSITIVITIES.get(theme.slug, ()))
+        theme = theme.parent
+    return [care for care in Sensitivity if care in cares]
+
+
+def _infer_cares(need: Need) -> set[str]:
+    """Infer cares from every field that the volunteer can read."""
+    contact = identity.get_contact(need.contribution)
+    name, street = (contact.name, contact.street) if contact else ("", "")
+    summaries = need.matches.filter(standing__in=ACTIVE_STATUSES).values_list("summary", flat=True)
+    cares = text_rules.infer_cares(core_text.fold(street), is_address=True)
+    return cares.union(
+        *(text_rules.infer_cares(core_text.fold(text)) for text in (need.contribution.text, name, *summaries))
+    )
+
+
+def get_required_trust(need: Need) -> TrustLevel:
+    """Return the verification level that the need requires. If its cares are unknown, all of them apply."""
+    return _get_trust_for_cares(need, list(Sensitivity) if need.are_cares_unknown else list_cares(need))
+
+
+def get_required_trust_for_text(need: Need, text: str) -> TrustLevel:
+    """Return the verification level that a volunteer needs to read this message or summary."""
+    return _get_trust_for_cares(need, [Sensitivity(care) for care in text_rules.infer_cares(core_text.fold(text))])
+
+
+def _get_trust_for_cares(need: Need, cares: list[Sensitivity]) -> TrustLevel:
+    rules = find_rules(need.contribution.territory) if cares else None
+    return max(
+        (TrustLevel(getattr(rules, care)) if rules else REQUIRED_TRUST[care] for care in cares), default=TrustLevel.NEW
+    )
+
+
+def list_auto_matchable() -> list[Need]:
+    """Return a batch of waiting needs to match without a dispatcher.
+
+    The batch is random, so that needs nobody can meet do not starve the others.
+    """
+    waiting = select_open_needs().filter(
+        stage=Stage.WAITING,
+        urgent_since=None,
+        needs_review=False,
+        contribution__theme__in=HelpRules.themes.through.objects.values("theme"),
+    )
+    needs = waiting.select_related("contribution__territory").order_by("?")[:BATCH_SIZE]
+    return [need for need in needs if is_auto_matchable(need)]
+
+
+def is_auto_matchable(need: Need) -> bool:
+    """A possible emergency, possible spam or a report always waits for a dispatcher."""
+    rules, theme = find_rules(need.contribution.territory), need.contribution.theme_id
+    if rules is None or theme is None or not rules.themes.filter(pk=theme).exists():
+        return False
+    return not (need.is_urgent or need.needs_review or identity.is_involved_in_report(need))
+
+
+def _select_rules(territory: Territory) -> QuerySet[HelpRules]:
+    return HelpRules.objects.filter(territory__inward__inside=territory).order_by("territory__inward__distance", "pk")

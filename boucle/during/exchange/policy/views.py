@@ -1,0 +1,28 @@
+"""View for editing a territory's help rules."""
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.during.exchange.board.views import get_board_territory, login_required_no_cache
+from boucle.during.exchange.policy.forms import RulesForm
+from boucle.during.exchange.policy.queries import find_rules
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@login_required_no_cache
+def edit_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Edit the required verification levels and the automatically matched themes."""
+    territory = get_board_territory(request, slug)
+    accounts_rules.check_right(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
+    form = RulesForm(form_actions.get_post_data(request), rules=find_rules(territory))
+    if form_actions.run_form_action(form, lambda: form.save(territory)):
+        messages.success(request, _("It is saved."))
+        return redirect("exchange:board", territory.slug)
+    context = {"place": territory, "form": form}
+    return render(request, "exchange/deciding/rules.html", context, status=form_actions.get_form_status(form))

@@ -1,0 +1,51 @@
+"""Normalise opening hours to the stored OpenStreetMap syntax."""
+
+import re
+from datetime import date
+
+from opening_hours import OpeningHours, ParserError  # type: ignore[attr-defined]  # its stub forgets it
+
+from boucle.during.initiatives.engine import hours, semantics
+from boucle.during.initiatives.engine.semantics import DAY_NAMES
+from boucle.foundation.files.cells import weekly_hours
+from boucle.foundation.files.cells.weekly_hours import HoursError
+
+MAX_EXPRESSION_LENGTH = 300
+ANY_MONDAY = date(2024, 1, 1)
+
+
+def normalise(expression: str) -> str:
+    """Return the stored form of an expression; raise HoursError if it is invalid or too long.
+
+    Accepts `Mo, We, Fr 09:00-12:00`, and `09:00-12:00 / 14:00-18:00` as some exports write it.
+    """
+    text = " ".join(expression.split())
+    if not text:
+        return ""
+    if " / " in text:  # in that dialect a comma starts the next days' rule
+        text = re.sub(rf",\s*(?=(?:{DAY_NAMES})\b)", "; ", text).replace(" / ", ",")
+    text = semantics.fix_list_spacing(re.sub(r"\b00:00-00:00\b", "off", text))
+    try:
+        normalised = str(OpeningHours(text).normalize())
+    except ParserError as error:
+        raise HoursError("unreadable", expression) from error
+    normalised = _preserve_meaning(text, normalised)
+    if len(normalised) > MAX_EXPRESSION_LENGTH:
+        raise HoursError("unreadable", expression)
+    return normalised
+
+
+def _preserve_meaning(text: str, normalised: str) -> str:
+    """Undo what the library's normalisation loses.
+
+    It drops `open` before a comment, making the opening uncertain, and reads "holidays on these days" as all of both.
+    Under the strict syntax, a day's rule also ends the previous night at midnight.
+    """
+    if re.search(r'\bopen\s*"', text) or semantics.HOLIDAY_ON_WEEKDAY.search(text):
+        return text
+    is_plain = '"' not in normalised and "unknown" not in normalised and not semantics.varies_by_week(normalised)
+    return (
+        weekly_hours.format_week(hours.list_open_spans_by_day(normalised, ANY_MONDAY)) or normalised
+        if is_plain and semantics.has_overnight_hours(normalised)
+        else normalised
+    )

@@ -1,0 +1,36 @@
+"""Data for an initiative's moderation page: formatted fields, and pending reports and claims."""
+
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from boucle.during.initiatives import enums
+from boucle.during.initiatives.queries import hours, requests
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.registry import Panel
+
+PHOTO_KEY_LENGTH = 6  # enough characters to tell two photos apart
+
+
+def format_field(name: str, value: Any) -> str | None:
+    """Format one of the initiative's fields; return None if it needs no special formatting."""
+    if not value:
+        return None
+    if name == "audiences":
+        return ", ".join(str(audience.label) for audience in enums.Audience if audience.name.lower() in value)
+    if name == "hours":
+        week = hours.build_week_table(value, clock.today())
+        return "\n".join(f"{day.name} : {day.words}" for day in week)
+    if name == "photo":
+        return _("photo %(key)s") % {"key": str(value)[:PHOTO_KEY_LENGTH]}
+    return None
+
+
+def build_requests_panel(contribution: Contribution) -> Panel | None:
+    """Return the panel of pending reports and claims, or None if there are none."""
+    reports, claims = requests.list_pending_for_fiche(contribution)
+    if not reports and not claims:
+        return None
+    context = {"reports": reports, "claims": claims, "reference": contribution.reference}
+    return Panel("initiatives/deciding.html", context)

@@ -1,0 +1,262 @@
+"""Create, edit, discard and approve alerts. Once approved, an alert is public and immutable.
+
+An update or a cancellation is a new alert that follows the previous one. Every write locks the room's row, so that two
+updates of one alert cannot both be approved.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.during.watch import actions, rules
+from boucle.during.watch.alerts import approvers, initial_data, queries
+from boucle.during.watch.alerts.engine import phrases
+from boucle.during.watch.enums import (
+    CapCertainty,
+    CapMessageType,
+    CapSeverity,
+    CapStatus,
+    CapUrgency,
+    Channel,
+    Direction,
+    Priority,
+)
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import PublicAlert, Room
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, ids
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.live import actions as live_actions
+from boucle.foundation.situations.actions import situation
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.territories.models import Territory
+
+CAP_STATUS_BY_NATURE = {Nature.EXERCISE: CapStatus.EXERCISE, Nature.TEST: CapStatus.TEST}
+MAX_DURATION = timedelta(days=7)
+
+
+@dataclass(frozen=True)
+class AlertDraft:
+    """An alert's input. Without communes or a circle, it covers the situation's whole territory."""
+
+    uid: UUID  # the form's idempotency key
+    texts: Sequence[Mapping[str, Any]]  # the first is in the room's language
+    begins_at: datetime
+    expires_at: datetime
+    event: str = phrases.OTHER_EVENT  # a code in data/alert_words.json
+    steps: Sequence[str] = ()  # codes of preset steps
+    communes: Sequence[Territory] = ()  # with a circle: the communes it intersects
+    circle: str = ""
+    urgency: CapUrgency | str = CapUrgency.IMMEDIATE
+    severity: CapSeverity | str = CapSeverity.SEVERE
+    certainty: CapCertainty | str = CapCertainty.OBSERVED
+
+
+class StaleAlertError(NotAllowedError):
+    """The alert was edited since the page was opened."""
+
+
+@transaction.atomic
+def create_alert(
+    *,
+    room: Room,
+    user: User,
+    draft: AlertDraft,
+    follows: PublicAlert | None = None,
+    is_end: bool = False,
+) -> PublicAlert:
+    """Create a draft, visible only in the room; with `follows`, it updates or cancels that alert.
+
+    Raise NotAllowedError if that alert is already superseded.
+    """
+    rules.check_enter(room, user)
+    locked = actions.lock_room(room)
+    existing = PublicAlert.objects.filter(uid=draft.uid, room=locked).first()
+    if existing is not None:
+        return existing
+    _check_situation(locked, follows)
+    if follows is not None:
+        _check_is_latest(follows)
+    alert = PublicAlert(uid=draft.uid, room=locked, type=get_message_type(follows, is_end=is_end), follows=follows)
+    return _request_approval(_save_draft(alert, user, draft))
+
+
+@transaction.atomic
+def update_alert(*, alert: PublicAlert, user: User, draft: AlertDraft, seen: datetime | None) -> PublicAlert:
+    """Edit a draft; the last editor becomes its writer. `seen` is the `written_at` that the form showed."""
+    rules.check_enter(alert.room, user)
+    return _request_approval(_save_draft(_lock_draft(alert, seen), user, draft))
+
+
+@transaction.atomic
+def discard_alert(*, alert: PublicAlert, user: User) -> None:
+    """Delete an unapproved draft. Idempotent."""
+    rules.check_enter(alert.room, user)
+    actions.lock_room(alert.room)
+    if PublicAlert.objects.filter(pk=alert.pk, sent_at=None).delete()[0]:
+        live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
+
+
+@transaction.atomic
+def approve_alert(
+    *, alert: PublicAlert, user: User, role: str = "", seen: datetime | None = None, override_reason: str = ""
+) -> PublicAlert:
+    """Approve a draft, which publishes it except in an exercise.
+
+    Its own writer needs an `override_reason`, which is logged. Raise NotAllowedError without one, if the draft changed
+    since the page was opened, or if it has expired.
+    """
+    rules.check_publish(alert.room, user)
+    sent = PublicAlert.objects.filter(pk=alert.pk, sent_at__isnull=False).first()
+    if sent is not None and sent.approved_by_id == user.pk:
+        return sent
+    locked = _lock_draft(alert, seen)
+    now = clock.now()
+    _check_situation(locked.room, locked.follows)
+    if locked.expires_at <= now:
+        raise NotAllowedError(_("This alert would be over already. Change its end first."))
+    if locked.follows is not None:
+        _check_is_latest(locked.follows)
+    locked.status = _get_cap_status(locked.room)
+    locked.approved_by, locked.sent_at = user, now
+    locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
+    _validate_and_save(locked)
+    approvers.cancel_requests(locked.uid)
+    _log_publication(locked, user, role)
+    situation.invalidate_pages(locked.room.situation)
+    live_actions.broadcast(locked.room.channel, what="alert", id=locked.pk)
+    return locked
+
+
+@transaction.atomic
+def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
+    """Publish the standard end of an alert at once, as a CAP Cancel; `reason` is logged as an override."""
+    draft = AlertDraft(
+        uid=ids.uuid7(),
+        texts=[initial_data.build_all_clear_text(text) for text in alert.texts],
+        begins_at=clock.now(),
+        expires_at=initial_data.compute_expiry(initial_data.ALL_CLEAR_HOURS),
+        event=phrases.find_event_code(alert.event),
+        steps=[phrases.ALL_CLEAR],
+        communes=list(alert.communes.all()),
+        circle=alert.circle,
+        urgency=CapUrgency.PAST,
+        severity=alert.severity,
+        certainty=alert.certainty,
+    )
+    cancel = PublicAlert(uid=draft.uid, room=alert.room, type=CapMessageType.CANCEL, follows=alert)
+    return approve_alert(alert=_save_draft(cancel, user, draft), user=user, override_reason=reason)
+
+
+def _request_approval(alert: PublicAlert) -> PublicAlert:
+    approvers.notify_approvers(
+        room=alert.room,
+        uid=alert.uid,
+        writer_id=alert.written_by_id,
+        subject=_("Alert awaiting your approval: %(what)s") % {"what": alert.texts[0]["headline"]},
+        path=reverse("watch:alert", args=[alert.room_id, alert.pk]),
+    )
+    return alert
+
+
+def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
+    """Log the publication, settling the renewal reminder of the alert that it follows."""
+    settled = queries.find_reminder(alert.follows) if alert.follows else None
+    if alert.override_reason:
+        text = _("Published without a second approval: %(what)s") % {"what": alert.texts[0]["headline"]}
+        settled = approvers.log_override(
+            room=alert.room, user=user, role=role, text=text, reason=alert.override_reason, settles=settled
+        )
+    template = {
+        CapMessageType.ALERT: _("Alert to the public: %(what)s"),
+        CapMessageType.UPDATE: _("New words of the alert: %(what)s"),
+        CapMessageType.CANCEL: _("End of the alert: %(what)s"),
+    }[CapMessageType(alert.type)]
+    draft = entries.EntryDraft(
+        template % {"what": alert.texts[0]["headline"]},
+        direction=Direction.OUT,
+        channel=Channel.WEB,
+        recipient=_("the public"),
+        priority=Priority.URGENT,
+        settles=settled,
+        is_follow_up=True,
+    )
+    entries.create_entry(room=alert.room, draft=draft, user=user, role=role)
+
+
+def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAlert:
+    now = clock.now()
+    _check_expiry(draft, now)
+    alert.status = _get_cap_status(alert.room)
+    alert.event = phrases.get_event_label(draft.event, draft.texts[0]["language"])
+    alert.category = phrases.get_cap_category(draft.event)
+    alert.responses = phrases.list_response_types(draft.steps)
+    alert.texts = [dict(text) for text in draft.texts]
+    alert.urgency, alert.severity, alert.certainty = draft.urgency, draft.severity, draft.certainty
+    alert.begins_at, alert.expires_at, alert.circle = draft.begins_at, draft.expires_at, draft.circle
+    alert.written_by, alert.written_at = user, now
+    _validate_and_save(alert)
+    alert.communes.set(draft.communes)
+    live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
+    return alert
+
+
+def _validate_and_save(alert: PublicAlert) -> None:
+    """Save the alert, or raise NotAllowedError with the violated constraint's message."""
+    try:
+        alert.validate_constraints()
+    except ValidationError as error:
+        raise NotAllowedError(" ".join(error.messages)) from error
+    alert.save()
+
+
+def get_message_type(follows: PublicAlert | None, *, is_end: bool) -> CapMessageType:
+    if follows is None:
+        return CapMessageType.ALERT
+    return CapMessageType.CANCEL if is_end else CapMessageType.UPDATE
+
+
+def _get_cap_status(room: Room) -> CapStatus:
+    """Derive the status from the situation, so that an exercise or a test is never `Actual`."""
+    return CAP_STATUS_BY_NATURE.get(Nature(room.situation.nature), CapStatus.ACTUAL)
+
+
+def _lock_draft(alert: PublicAlert, seen: datetime | None) -> PublicAlert:
+    room = actions.lock_room(alert.room)
+    locked = PublicAlert.objects.select_related("follows").filter(pk=alert.pk).first()
+    if locked is None:
+        raise NotAllowedError(_("Somebody threw this alert away meanwhile."))
+    locked.room = room
+    if locked.sent_at is not None:
+        raise NotAllowedError(_("This alert is sent: it changes no more. Write an update."))
+    if seen is not None and seen != locked.written_at:
+        raise StaleAlertError(_("Somebody changed this alert since you opened it. Read it again."))
+    return locked
+
+
+def _check_situation(room: Room, follows: PublicAlert | None) -> None:
+    """An alert that was kept in force at closing can still be updated or ended."""
+    if room.situation.is_closed and (follows is None or follows.expires_at <= clock.now()):
+        raise NotAllowedError(_("This situation is closed: reopen it to publish a new alert."))
+
+
+def _check_is_latest(followed: PublicAlert) -> None:
+    """Allow only one successor per alert, so that the chain leads to a single latest one."""
+    if followed.sent_at is None or followed.type == CapMessageType.CANCEL:
+        raise NotAllowedError(_("Only an alert that is sent can be updated or ended."))
+    if followed.followed_by.filter(sent_at__isnull=False).exists():
+        raise NotAllowedError(_("This alert has been updated or ended meanwhile: go on from the latest one."))
+
+
+def _check_expiry(draft: AlertDraft, now: datetime) -> None:
+    if draft.expires_at <= now:
+        raise NotAllowedError(_("Choose an end that is still to come."))
+    if draft.expires_at - now > MAX_DURATION:
+        raise NotAllowedError(_("An alert lasts a week at most: somebody renews it if it still holds."))

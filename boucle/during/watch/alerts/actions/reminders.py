@@ -1,0 +1,61 @@
+"""Log a renewal question before an alert expires, and a note once it has."""
+
+from datetime import timedelta
+from uuid import uuid5
+
+from django.db.models import Exists
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.alerts import queries
+from boucle.during.watch.enums import CapMessageType, EntryKind, Priority
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import LogEntry, PublicAlert
+from boucle.foundation.core import clock
+from boucle.foundation.live import actions as live_actions
+from boucle.foundation.situations.actions import situation
+
+REMINDER_LEAD = timedelta(minutes=30)
+
+
+def process_expiring_alerts() -> int:
+    """Log reminders for alerts about to expire and notes for expired ones; return the number of entries."""
+    now = clock.now()
+    alerts = PublicAlert.objects.filter(
+        ~Exists(queries.SENT_SUCCESSORS),
+        sent_at__isnull=False,
+        expires_at__lte=now + REMINDER_LEAD,
+        room__situation__closed_at=None,
+    )
+    alerts = alerts.exclude(type=CapMessageType.CANCEL).select_related("room__situation__territory").order_by("pk")
+    return sum(_log_expiry(alert) if alert.expires_at <= now else _log_renewal_reminder(alert) for alert in alerts)
+
+
+def _log_renewal_reminder(alert: PublicAlert) -> bool:
+    uid = queries.build_reminder_uid(alert)
+    if LogEntry.objects.filter(uid=uid).exists():
+        return False
+    end = timezone.localtime(alert.expires_at)
+    text = _("Expiry of the alert “%(what)s”: %(time)s. Renew it, or record here that it may end.") % {
+        "what": alert.texts[0]["headline"],
+        "time": f"{end:%d/%m %H:%M}",
+    }
+    draft = entries.EntryDraft(
+        text, uid=uid, kind=EntryKind.QUESTION, priority=Priority.URGENT, due_at=alert.expires_at, sender="Boucle"
+    )
+    entries.create_entry(room=alert.room, draft=draft)
+    return True
+
+
+def _log_expiry(alert: PublicAlert) -> bool:
+    """Refresh the pages that show it. The renewal question stays open until a person settles it."""
+    uid = uuid5(alert.uid, "end")
+    if LogEntry.objects.filter(uid=uid).exists():
+        return False
+    _log_renewal_reminder(alert)  # the worker may have been down until now
+    text = _("The alert “%(what)s” is over: nobody renewed it.") % {"what": alert.texts[0]["headline"]}
+    draft = entries.EntryDraft(text, uid=uid, sender="Boucle")
+    entries.create_entry(room=alert.room, draft=draft)
+    situation.invalidate_pages(alert.room.situation)
+    live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
+    return True

@@ -1,0 +1,120 @@
+"""An alert's texts in each language, for display and for pasting into other alerting systems."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from django.conf import settings
+from django.urls import reverse
+from django.utils import timezone, translation
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.during.watch.alerts.engine import areas, paste_texts, phrases
+from boucle.during.watch.enums import CapMessageType, CapStatus
+from boucle.during.watch.models import PublicAlert
+from boucle.foundation.core import clock
+
+MAX_NAMED_COMMUNES = 8
+
+
+@dataclass(frozen=True)
+class AlertText:
+    """An alert in one language. `exercise` is empty for a real alert."""
+
+    language: str
+    event: str
+    headline: str
+    description: str
+    steps: Sequence[str]
+    until: str
+    speaker: str
+    address: str
+    exercise: str
+    untranslated_steps: int  # steps that only the main language has
+
+    @property
+    def name(self) -> str:
+        return phrases.get_language_name(self.language)
+
+    @property
+    def direction(self) -> str:
+        return "rtl" if self.language in phrases.RTL_LANGUAGES else "ltr"
+
+    @property
+    def what_to_do(self) -> str:
+        return phrases.get_phrase("what_to_do", self.language)
+
+    @cached_property
+    def paste_parts(self) -> paste_texts.AlertParts:
+        return paste_texts.AlertParts(self.headline, self.steps, self.until, self.address, self.speaker, self.exercise)
+
+    @cached_property
+    def whole(self) -> paste_texts.Paste:
+        return paste_texts.compose_full(self.paste_parts)
+
+    @cached_property
+    def short(self) -> paste_texts.Paste:
+        return paste_texts.compose_sms(self.paste_parts)
+
+
+@dataclass(frozen=True)
+class LocalizedAlert:
+    """An alert with its texts, the reader's language first if it has one."""
+
+    alert: PublicAlert
+
+    @cached_property
+    def localized_texts(self) -> list[AlertText]:
+        language = (translation.get_language() or "fr")[:2]
+        return sorted(build_alert_texts(self.alert), key=lambda alert_text: alert_text.language != language)
+
+    @property
+    def first(self) -> AlertText:
+        return self.localized_texts[0]
+
+    @property
+    def others(self) -> list[AlertText]:
+        return self.localized_texts[1:]
+
+    @property
+    def area(self) -> str:
+        return format_area(self.alert)
+
+
+def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
+    """Return the alert's text in each language. Uses `alert.room`."""
+    place = alert.room.situation.territory
+    is_over = alert.type == CapMessageType.CANCEL
+    is_real = alert.status == CapStatus.ACTUAL
+    end, today = timezone.localtime(alert.expires_at), clock.today()
+    return [
+        AlertText(
+            language=text["language"],
+            event=text["event"],
+            headline=text["headline"],
+            description=text.get("description", ""),
+            steps=text["steps"],
+            until="" if is_over else phrases.format_expiry(end, today, text["language"]),
+            speaker=place.name,
+            address=settings.ORIGIN.rstrip("/") + reverse("watch:public_alerts", args=[place.slug]),
+            exercise="" if is_real else phrases.get_phrase("exercise", text["language"]),
+            untranslated_steps=max(0, len(alert.texts[0]["steps"]) - len(text["steps"])),
+        )
+        for text in alert.texts
+    ]
+
+
+def format_area(alert: PublicAlert) -> str:
+    names = [commune.name for commune in alert.communes.all()]
+    place = alert.room.situation.territory.name
+    if len(names) > MAX_NAMED_COMMUNES:
+        count = len(names)
+        where = ngettext("%(count)s commune of %(place)s", "%(count)s communes of %(place)s", count)
+        listed = where % {"count": count, "place": place}
+    else:
+        listed = ", ".join(names) or place
+    circle = areas.parse_circle(alert.circle)
+    if circle is None:
+        return listed
+    return _("%(radius)s km around a point: %(where)s") % {"radius": f"{circle.kilometres:g}", "where": listed}

@@ -1,0 +1,58 @@
+"""Compose the texts that an authority pastes into its alerting systems, with their size.
+
+The order is: danger, sender, area, instructions, link.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from boucle.foundation.core import sms
+
+WORDS_PER_MINUTE = 150  # read aloud, slowly enough to be understood
+
+
+@dataclass(frozen=True)
+class AlertParts:
+    """An alert's parts in one language. `until` and `exercise` are sentences; `exercise` is empty for a real alert."""
+
+    headline: str
+    steps: Sequence[str]
+    until: str
+    address: str
+    speaker: str
+    exercise: str = ""
+
+
+@dataclass(frozen=True)
+class Paste:
+    text: str
+    size: sms.MessageSize
+    left_out: int = 0  # steps that did not fit
+
+    @property
+    def seconds(self) -> int:
+        """Time needed to read the text aloud."""
+        return round(len(self.text.split()) * 60 / WORDS_PER_MINUTE)
+
+
+def compose_full(alert: AlertParts) -> Paste:
+    speaker = "" if alert.speaker in alert.headline else alert.speaker
+    parts = [alert.exercise, alert.headline, speaker, *alert.steps, alert.until, alert.address]
+    return _build_paste(parts)
+
+
+def compose_sms(alert: AlertParts) -> Paste:
+    """Fit as many steps as possible into one SMS, always including the link."""
+    included: list[str] = []
+    for step in alert.steps:
+        longer = _build_paste([alert.exercise, alert.headline, *included, step, alert.address])
+        if longer.size.texts > 1:
+            break
+        included.append(step)
+    paste = _build_paste([alert.exercise, alert.headline, *included, alert.address])
+    return Paste(paste.text, paste.size, len(alert.steps) - len(included))
+
+
+def _build_paste(parts: Sequence[str]) -> Paste:
+    text = sms.simplify_typography(sms.compose_message(parts))
+    return Paste(text, sms.measure_message(text))

@@ -1,0 +1,90 @@
+"""Preset alert phrases in nine languages, so that no translator is needed (data/alert_words.json)."""
+
+import json
+from collections.abc import Iterable, Sequence
+from datetime import date, datetime
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+DATA_PATH = Path(__file__).resolve().parents[2] / "data" / "alert_words.json"
+COUNTRY_LANGUAGES = {"BE": ("fr", "nl", "de", "en")}  # offered first
+DEFAULT_LANGUAGES = ("fr", "en")
+RTL_LANGUAGES = frozenset({"ar"})
+OTHER_EVENT = "other"
+ALL_CLEAR = "back"  # the step used only by a cancellation
+NBSP = "\u00a0"
+
+
+@cache
+def load_phrases() -> dict[str, Any]:
+    phrases: dict[str, Any] = json.loads(DATA_PATH.read_text(encoding="utf-8"))
+    return phrases
+
+
+def list_languages(country: str) -> list[tuple[str, str]]:
+    """Return (code, name) pairs, the country's languages first."""
+    names: dict[str, str] = load_phrases()["languages"]
+    first = COUNTRY_LANGUAGES.get(country, DEFAULT_LANGUAGES)
+    return [(code, names[code]) for code in (*first, *(code for code in names if code not in first))]
+
+
+def get_language_name(code: str) -> str:
+    return str(load_phrases()["languages"].get(code, code))
+
+
+def list_presets(group: str, language: str) -> list[tuple[str, str]]:
+    """Return (code, label) pairs for the preset `events` or `steps` in a language."""
+    return [(code, each.get(language) or each["en"]) for code, each in load_phrases()[group].items()]
+
+
+def get_event_label(code: str, language: str) -> str:
+    events = load_phrases()["events"]
+    return str(events.get(code, events[OTHER_EVENT])[language])
+
+
+def find_event_code(wording: str) -> str:
+    """Return the code of an event, given its label in any language."""
+    return next((code for code, each in load_phrases()["events"].items() if wording in each.values()), OTHER_EVENT)
+
+
+def get_cap_category(code: str) -> str:
+    return str(load_phrases()["events"][code]["category"])
+
+
+def find_step_codes(wording: Iterable[str]) -> list[str]:
+    """Return the codes of the preset steps among sentences in any language."""
+    known = set(wording)
+    return [code for code, each in load_phrases()["steps"].items() if known & set(each.values())]
+
+
+def get_step_labels(codes: Sequence[str], language: str) -> list[str]:
+    steps = load_phrases()["steps"]
+    return [steps[code][language] for code in codes]
+
+
+def list_response_types(codes: Iterable[str]) -> list[str]:
+    """Return the distinct CAP response types of these steps."""
+    steps = load_phrases()["steps"]
+    return list(dict.fromkeys(steps[code]["response"] for code in codes))
+
+
+def get_phrase(name: str, language: str) -> str:
+    return str(load_phrases()["frame"][name][language])
+
+
+def join_with_colon(label: str, detail: str, language: str) -> str:
+    """Such as "Inondation : Trooz"; French has a space before the colon."""
+    return f"{label}{NBSP if language == 'fr' else ''}: {detail}"
+
+
+def format_expiry(end: datetime, today: date, language: str) -> str:
+    """Return e.g. "Jusqu’à 22 h", with the date if it is not today. Both arguments are in local time."""
+    hour = _format_french_time(end) if language == "fr" else f"{end:%H:%M}"
+    if end.date() == today:
+        return get_phrase("until", language).format(hour=hour)
+    return get_phrase("until_day", language).format(day=f"{end:%d/%m}", hour=hour)
+
+
+def _format_french_time(value: datetime) -> str:
+    return NBSP.join([str(value.hour), "h", *([f"{value.minute:02}"] if value.minute else [])])

@@ -1,0 +1,139 @@
+"""Initial data for the alert form: blank, from a plan's preset message, from a draft, or from the previous alert."""
+
+import re
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.utils import translation
+
+from boucle.during.watch.alerts.engine import areas, phrases
+from boucle.during.watch.enums import CapCertainty, CapSeverity, CapUrgency
+from boucle.during.watch.models import PublicAlert, Room
+from boucle.foundation.core import clock, ids
+from boucle.foundation.core.page_cache import cache_control
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.registry import PresetMessage
+
+DEFAULT_HOURS, ALL_CLEAR_HOURS = 6, 2
+SENTENCE_BREAK = re.compile(r"(?<=[.!?…])\s+")
+MAX_HEADLINE_LENGTH = 160  # as the CAP standard advises
+HEADLINE_SENTENCES = 2  # they say what happens and who speaks; the steps follow
+
+
+def get_preset_language() -> str:
+    """Return the user's language if it has preset phrases, else English."""
+    code = (translation.get_language() or "fr")[:2]
+    return code if code in phrases.load_phrases()["languages"] else "en"
+
+
+def compute_expiry(hours: int) -> datetime:
+    """Return the time `hours` from now, rounded up to a full hour."""
+    end = clock.now() + timedelta(hours=hours)
+    return end.replace(minute=0, second=0, microsecond=0) + timedelta(hours=bool(end.minute))
+
+
+def build_blank_initial(room: Room) -> dict[str, Any]:
+    country = room.situation.territory.country
+    return {
+        "uid": ids.uuid7(),
+        "expires_at": compute_expiry(DEFAULT_HOURS),
+        "languages": list(phrases.COUNTRY_LANGUAGES.get(country, phrases.DEFAULT_LANGUAGES)[1:]),
+        "severity": CapSeverity.SEVERE,
+        "urgency": CapUrgency.IMMEDIATE,
+        "certainty": CapCertainty.OBSERVED,
+    }
+
+
+def list_preset_messages(room: Room) -> list[tuple[str, PresetMessage]]:
+    """Return the plans' preset messages, each with the key that selects it in the form's URL."""
+    return [(_build_message_key(each), each) for each in registry.list_preset_messages(room.situation.territory)]
+
+
+def _build_message_key(message: PresetMessage) -> str:
+    return cache_control.compute_etag(f"{message.title}\n{message.text}".encode())[:12]
+
+
+def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
+    """Use the message's first sentences as the headline, and each of the others as a step."""
+    country = room.situation.territory.country
+    main = phrases.list_languages(country)[0][0]
+    language = message.language[:2]
+    is_main = language == main or language not in phrases.load_phrases()["languages"]
+    sentences = SENTENCE_BREAK.split(message.text.strip())
+    suffix = "" if is_main else f"_{language}"
+    initial = build_blank_initial(room)
+    return {
+        **initial,
+        "event": message.hazard or phrases.OTHER_EVENT,
+        f"headline{suffix}": " ".join(sentences[:HEADLINE_SENTENCES]),
+        f"steps{suffix}": "\n".join(sentences[HEADLINE_SENTENCES:]),
+        "languages": list({*initial["languages"], *([] if is_main else [language])}),
+    }
+
+
+def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
+    first, *others = alert.texts
+    circle = areas.parse_circle(alert.circle)
+    steps = phrases.find_step_codes(first["steps"])
+    communes = [] if circle else [commune.code for commune in alert.communes.all()]
+    fields: dict[str, Any] = {
+        "uid": alert.uid,
+        "seen": alert.written_at.isoformat(),
+        "event": phrases.find_event_code(first["event"]),
+        "headline": first["headline"],
+        "ready": steps,
+        "steps": _format_custom_steps(first, steps),
+        "description": first["description"],
+        "languages": [text["language"] for text in others],
+        "communes": communes,
+        "point": f"{circle.lat}, {circle.lon}" if circle else "",
+        "radius": circle.kilometres if circle else None,
+        **{name: getattr(alert, name) for name in ("begins_at", "expires_at", "severity", "urgency", "certainty")},
+    }
+    for text in others:
+        fields[f"headline_{text['language']}"] = text["headline"]
+        fields[f"steps_{text['language']}"] = _format_custom_steps(text, steps)
+    return fields
+
+
+def _format_custom_steps(text: dict[str, Any], preset_codes: list[str]) -> str:
+    """Return the steps that are not presets, one per line."""
+    presets = phrases.get_step_labels(preset_codes, text["language"])
+    return "\n".join(step for step in text["steps"] if step not in presets)
+
+
+def build_update_initial(alert: PublicAlert) -> dict[str, Any]:
+    """Reuse the alert's content, with an expiry at least the default duration away."""
+    end = max(alert.expires_at, compute_expiry(DEFAULT_HOURS))
+    return {**build_edit_initial(alert), "uid": ids.uuid7(), "seen": "", "begins_at": None, "expires_at": end}
+
+
+def build_all_clear_text(text: dict[str, Any]) -> dict[str, Any]:
+    """Return the all-clear for one language of an alert."""
+    language = text["language"]
+    headline = phrases.join_with_colon(phrases.get_phrase("over", language), text["headline"], language)[
+        :MAX_HEADLINE_LENGTH
+    ]
+    return {
+        **text,
+        "headline": headline,
+        "description": "",
+        "steps": phrases.get_step_labels([phrases.ALL_CLEAR], language),
+    }
+
+
+def build_cancel_initial(alert: PublicAlert) -> dict[str, Any]:
+    """Prefill the all-clear in each of the alert's languages."""
+    previous = build_edit_initial(alert)
+    fields = {name: value for name, value in previous.items() if not name.startswith(("headline", "steps", "desc"))}
+    for text in alert.texts:
+        suffix = "" if text is alert.texts[0] else f"_{text['language']}"
+        fields[f"headline{suffix}"] = build_all_clear_text(text)["headline"]
+    return fields | {
+        "uid": ids.uuid7(),
+        "seen": "",
+        "ready": [phrases.ALL_CLEAR],
+        "urgency": CapUrgency.PAST,
+        "begins_at": None,
+        "expires_at": compute_expiry(ALL_CLEAR_HOURS),
+    }

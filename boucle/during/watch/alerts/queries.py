@@ -1,0 +1,111 @@
+"""Queries on a room's alerts, and on the public alerts of a territory."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+from uuid import UUID, uuid5
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+
+from boucle.during.watch.alerts.engine import areas
+from boucle.during.watch.enums import CapMessageType, CapStatus
+from boucle.during.watch.models import LogEntry, PublicAlert, Room
+from boucle.foundation.core import clock, tiles
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.models import Outline, Territory, Within
+
+FEED_RETENTION = timedelta(days=7)  # how long an expired alert stays in the feed
+MAX_FEED_ENTRIES = 50
+SENT_SUCCESSORS = PublicAlert.objects.filter(follows=OuterRef("pk"), sent_at__isnull=False)
+COMMUNES = PublicAlert.communes.through.objects.filter(publicalert=OuterRef("pk"))
+
+
+def list_room_alerts(room: Room) -> list[PublicAlert]:
+    """Return the room's alerts, newest first, annotated with `is_followed` (superseded)."""
+    alerts = room.alerts.annotate(is_followed=Exists(SENT_SUCCESSORS)).select_related("written_by", "approved_by")
+    return list(alerts.prefetch_related("communes"))
+
+
+def find_alert(room: Room, number: int) -> PublicAlert | None:
+    alerts = room.alerts.annotate(is_followed=Exists(SENT_SUCCESSORS)).select_related(
+        "written_by", "approved_by", "follows"
+    )
+    return alerts.filter(pk=number).first()
+
+
+def select_public(territory: Territory) -> QuerySet[PublicAlert]:
+    """Return every alert published for the territory, newest first, excluding exercises."""
+    inside = Within.objects.filter(outside=territory).values("inside")
+    around = Within.objects.filter(inside=territory).values("outside")
+    whole = Q(room__situation__territory__in=inside) | Q(room__situation__territory__in=around)
+    alerts = PublicAlert.objects.filter(
+        Exists(COMMUNES.filter(territory__in=inside)) | (~Exists(COMMUNES) & whole),
+        status=CapStatus.ACTUAL,
+        sent_at__isnull=False,
+        room__situation__nature__in=PUBLIC_NATURES,
+    )
+    alerts = alerts.select_related("room__situation__territory")
+    return alerts.prefetch_related("communes").order_by("-sent_at", "-id")
+
+
+def list_current(territory: Territory) -> list[PublicAlert]:
+    """Return the alerts in force and recent cancellations.
+
+    Only expiry or a Cancel ends an alert, as in the CAP feed.
+    """
+    return list(select_public(territory).filter(~Exists(SENT_SUCCESSORS), expires_at__gt=clock.now()))
+
+
+def list_feed_alerts(territory: Territory) -> list[PublicAlert]:
+    """Return sent alerts, updates and cancellations until a week after they expire."""
+    return list(select_public(territory).filter(expires_at__gt=clock.now() - FEED_RETENTION)[:MAX_FEED_ENTRIES])
+
+
+def find_public(uid: UUID) -> PublicAlert | None:
+    alerts = PublicAlert.objects.filter(
+        uid=uid, status=CapStatus.ACTUAL, sent_at__isnull=False, room__situation__nature__in=PUBLIC_NATURES
+    )
+    return alerts.select_related("room__situation__territory").first()
+
+
+def list_predecessors(alert: PublicAlert) -> Sequence[PublicAlert]:
+    """Return the alerts that this one follows, latest first."""
+    found: list[PublicAlert] = []
+    previous = alert.follows
+    while previous is not None:
+        found.append(previous)
+        previous = previous.follows
+    return found
+
+
+def is_in_force(alert: PublicAlert) -> bool:
+    """The alert must carry the `is_followed` annotation."""
+    is_followed = getattr(alert, "is_followed", False)
+    is_published = alert.sent_at is not None and alert.type != CapMessageType.CANCEL
+    return is_published and not is_followed and alert.expires_at > clock.now()
+
+
+def find_reminder(alert: PublicAlert) -> LogEntry | None:
+    """Return the alert's unanswered renewal reminder in the log, if any."""
+    return LogEntry.objects.filter(uid=build_reminder_uid(alert), settled_by=None).first()
+
+
+def build_reminder_uid(alert: PublicAlert) -> UUID:
+    """Deterministic, so that the reminder is logged only once."""
+    return uuid5(alert.uid, "reminder")
+
+
+def list_communes_in_circle(territory: Territory, circle: areas.Circle) -> list[Territory]:
+    """Return the communes that the circle intersects, by outline or else by centre and radius."""
+    members = list(territories_queries.list_communes(territory))
+    outline_by_id = Outline.objects.in_bulk([member.pk for member in members])
+    metres = circle.kilometres * 1000
+
+    def intersects(commune: Territory) -> bool:
+        if commune.pk in outline_by_id:
+            return outlines.distance_to_border(outline_by_id[commune.pk].geometry, circle.lat, circle.lon) <= metres
+        distance = tiles.distance_metres(circle.lat, circle.lon, commune.lat or 0, commune.lon or 0)
+        return distance <= metres + (commune.radius or 0)
+
+    return [member for member in members if intersects(member)]

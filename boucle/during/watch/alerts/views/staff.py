@@ -1,0 +1,178 @@
+"""Staff views of a room's alerts: list, form, detail, approval and download."""
+
+from datetime import datetime
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.during.watch.alerts import approvers, display, exports, initial_data, queries
+from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.alerts.forms import AlertForm
+from boucle.during.watch.models import PublicAlert
+from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core import downloads
+from boucle.foundation.lifecycle.views import form_actions
+
+FORM_METHODS = ["GET", "HEAD", "POST"]
+
+
+@require_safe
+@room_view
+def alert_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List a room's alerts: in force, drafts and ended."""
+    ctx = get_room_context(request, number)
+    alerts = queries.list_room_alerts(ctx.room)
+    for alert in alerts:
+        alert.room = ctx.room
+    context = {
+        "in_force": [alert for alert in alerts if queries.is_in_force(alert)],
+        "drafts": [alert for alert in alerts if alert.sent_at is None],
+        "over": [alert for alert in alerts if alert.sent_at and not queries.is_in_force(alert)],
+        "messages_ready": initial_data.list_preset_messages(ctx.room),
+    }
+    return render_room(request, ctx, "watch/alerts/alerts.html", context)
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Draft an alert. `?ready=` starts from a plan's preset message; `?after=` updates an alert, or with `end`
+    cancels it."""
+    ctx = get_room_context(request, number)
+    follows = _get_followed_alert(request, ctx)
+    is_end = "end" in request.GET
+    form = _build_form(request, ctx, _build_initial(request, ctx, follows, is_end=is_end))
+    created: list[PublicAlert] = []
+
+    def save() -> None:
+        draft = form.build_draft()
+        created.append(
+            publication.create_alert(room=ctx.room, user=ctx.user, draft=draft, follows=follows, is_end=is_end)
+        )
+
+    if form_actions.run_form_action(form, save):
+        return redirect("watch:alert", ctx.room.pk, created[0].pk)
+    return _render_form(request, ctx, form, follows=follows, type=publication.get_message_type(follows, is_end=is_end))
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def edit_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """Edit a draft alert."""
+    ctx = get_room_context(request, number)
+    alert = _get_alert_or_404(ctx, alert_id)
+    if alert.sent_at is not None:
+        return redirect("watch:alert", ctx.room.pk, alert.pk)
+    form = _build_form(request, ctx, initial_data.build_edit_initial(alert))
+
+    def save() -> None:
+        publication.update_alert(alert=alert, user=ctx.user, draft=form.build_draft(), seen=form.parse_seen())
+
+    if form_actions.run_form_action(form, save):
+        return redirect("watch:alert", ctx.room.pk, alert.pk)
+    return _render_form(request, ctx, form, alert=alert, follows=alert.follows, type=alert.type)
+
+
+@require_safe
+@room_view
+def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """Show an alert with its texts to paste and, for a draft, its approvers."""
+    ctx = get_room_context(request, number)
+    alert = _get_alert_or_404(ctx, alert_id)
+    context = {
+        "alert": alert,
+        "area": display.format_area(alert),
+        "sayings": display.build_alert_texts(alert),
+        "is_in_force": queries.is_in_force(alert),
+        "is_mine": alert.written_by_id == ctx.user.pk,
+        "country": ctx.room.situation.territory.country,
+        "seen": alert.written_at.isoformat(),
+    }
+    if alert.sent_at is None:
+        context["approvers"] = approvers.list_approvers(ctx.room, uid=alert.uid, writer_id=alert.written_by_id)
+    return render_room(request, ctx, "watch/alerts/alert.html", context)
+
+
+@require_POST
+@room_view
+def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """Approve or discard a draft alert."""
+    ctx = get_room_context(request, number)
+    alert = _get_alert_or_404(ctx, alert_id)
+    if "discard" in request.POST:
+        is_discarded = form_actions.run_with_message(
+            request, _("It is thrown away."), lambda: publication.discard_alert(alert=alert, user=ctx.user)
+        )
+        return redirect("watch:alerts", ctx.room.pk) if is_discarded else redirect("watch:alert", ctx.room.pk, alert.pk)
+    try:
+        seen = datetime.fromisoformat(request.POST.get("seen", ""))
+    except ValueError as error:
+        raise Http404 from error
+
+    def approve() -> None:
+        reason = request.POST.get("override_reason", "")
+        publication.approve_alert(alert=alert, user=ctx.user, role=ctx.role, seen=seen, override_reason=reason)
+
+    published = _("Published on this site. Boucle sends no SMS and sounds no siren: use the texts below for those.")
+    form_actions.run_with_message(
+        request, _("Approved. Exercise: nothing is published.") if is_exercise(ctx.room) else published, approve
+    )
+    return redirect("watch:alert", ctx.room.pk, alert.pk)
+
+
+@require_safe
+@room_view
+def download_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """Download a sent alert as CAP. An exercise is marked as such in every text."""
+    alert = _get_alert_or_404(get_room_context(request, number), alert_id)
+    if alert.sent_at is None:
+        raise Http404
+    response = HttpResponse(exports.render_cap(alert), content_type=exports.CAP_CONTENT_TYPE)
+    return downloads.as_file(response, f"{alert.status.lower()}-{alert.uid}.xml")
+
+
+def _get_alert_or_404(ctx: RoomContext, number: int) -> PublicAlert:
+    alert = queries.find_alert(ctx.room, number)
+    if alert is None:
+        raise Http404
+    alert.room = ctx.room
+    return alert
+
+
+def _get_followed_alert(request: HttpRequest, ctx: RoomContext) -> PublicAlert | None:
+    number = request.GET.get("after", "")
+    if not number:
+        return None
+    if not number.isascii() or not number.isdigit() or len(number) > 15:
+        raise Http404
+    return _get_alert_or_404(ctx, int(number))
+
+
+def _build_initial(
+    request: HttpRequest, ctx: RoomContext, follows: PublicAlert | None, *, is_end: bool
+) -> dict[str, Any]:
+    if follows is not None:
+        return initial_data.build_cancel_initial(follows) if is_end else initial_data.build_update_initial(follows)
+    messages = dict(initial_data.list_preset_messages(ctx.room)) if request.GET.get("ready") else {}
+    message = messages.get(request.GET.get("ready", ""))
+    return (
+        initial_data.build_preset_initial(ctx.room, message) if message else initial_data.build_blank_initial(ctx.room)
+    )
+
+
+def _build_form(request: HttpRequest, ctx: RoomContext, initial: dict[str, Any]) -> AlertForm:
+    return AlertForm(form_actions.get_post_data(request), initial=initial, place=ctx.room.situation.territory)
+
+
+def _render_form(request: HttpRequest, ctx: RoomContext, form: AlertForm, **extra_context: Any) -> HttpResponse:
+    return render_room(
+        request,
+        ctx,
+        "watch/alerts/form.html",
+        {"form": form, **extra_context},
+        status=form_actions.get_form_status(form),
+    )

@@ -1,1 +1,0 @@
-"""The ladder from reported to confirmed or denied, and what becomes public of it."""

@@ -1,1 +1,0 @@
-"""Checked information for everybody, in words of its own."""

@@ -1,0 +1,141 @@
+"""Classify a text and geocode the place it names."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import lru_cache
+from pathlib import Path
+
+import numpy as np
+
+from boucle.during.watch.classification.engine import linear_model, place_names
+from boucle.during.watch.enums import MessageCategory, Topic, Urgency
+from boucle.foundation.danger import detector
+from boucle.foundation.territories.addresses import geocoder, lookups
+from boucle.foundation.territories.engine import names, points
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
+
+WEIGHTS_PATH = Path(__file__).parents[1] / "data" / "reading.npz"
+READINGS = tuple(MessageCategory)
+TOPICS = tuple(topic for topic in Topic if topic != Topic.OTHER)
+THRESHOLD = 0.5
+MAX_PLACE_NAMES = 4  # looked up among the addresses
+
+
+@dataclass(frozen=True)
+class Classification:
+    reading: MessageCategory
+    topic: Topic
+    urgency: Urgency
+    certainty: float  # 0 to 1: margin over the next best type
+
+    def as_emergency(self) -> "Classification":
+        """Return a copy with the highest urgency; an emergency is never shown as an offer or as noise."""
+        reading = (
+            MessageCategory.REQUEST if self.reading in (MessageCategory.OFFER, MessageCategory.NOISE) else self.reading
+        )
+        return replace(self, reading=reading, urgency=Urgency.HIGH)
+
+
+@dataclass(frozen=True)
+class GeocodedPlace:
+    """`is_exact` is true for a point, house or street, false for a commune centre."""
+
+    name: str
+    lat: float
+    lon: float
+    is_exact: bool
+
+
+def classify_with_danger(messages: Sequence[str]) -> list[Classification]:
+    """Classify texts, in order. Only the danger detector assigns the highest urgency."""
+    pairs = zip(classify_texts(messages), detector.detect_danger(messages), strict=True)
+    return [reading.as_emergency() if is_flagged else reading for reading, is_flagged in pairs]
+
+
+def classify_texts(messages: Sequence[str]) -> list[Classification]:
+    """Classify without the danger detector, which takes most of the time."""
+    weights = load_bundled_weights()
+    probabilities = weights.predict_cautiously(messages)
+    column = {question: place for place, question in enumerate(weights.classes)}
+    readings = probabilities[:, [column[reading] for reading in READINGS]]
+    ranked = np.sort(readings, axis=1)
+    certainties = ranked[:, -1] - ranked[:, -2]
+    topics = probabilities[:, [column[topic] for topic in TOPICS]]
+    is_high, is_soon = (probabilities[:, column[question]] > THRESHOLD for question in ("high", "soon"))
+    urgencies = np.where(is_high | is_soon, Urgency.SOON, Urgency.LOW)
+    return [
+        Classification(
+            READINGS[reading],
+            TOPICS[topic] if topic_score > THRESHOLD else Topic.OTHER,
+            Urgency(urgency),
+            round(certainty, 3),
+        )
+        for reading, topic, topic_score, urgency, certainty in zip(
+            readings.argmax(axis=1).tolist(),
+            topics.argmax(axis=1).tolist(),
+            topics.max(axis=1).tolist(),
+            urgencies.tolist(),
+            certainties.tolist(),
+            strict=True,
+        )
+    ]
+
+
+@lru_cache(maxsize=1)
+def load_bundled_weights() -> linear_model.LinearModel:
+    return linear_model.load_weights(WEIGHTS_PATH)
+
+
+def geocode_text(text: str, territory: Territory) -> GeocodedPlace | None:
+    """Return the one place that a message names: coordinates, an address, a named place, else a commune.
+
+    Returns None if it names none or is ambiguous. Streets need the territory's addresses to be loaded.
+    """
+    for written in place_names.extract_coordinates(text):
+        if point := points.parse_point(written):
+            return GeocodedPlace(f"{point[0]:.5f}, {point[1]:.5f}", *point, is_exact=True)
+    candidates = place_names.extract_commune_names(text)
+    communes = _match_communes(candidates, territory)
+    if geocoder.has_addresses(territory):
+        around = communes[0].name if len(communes) == 1 else ""
+        known = {names.fold(commune.name) for commune in communes}
+        named = [name for name in place_names.extract_landmarks(text) if names.fold(name) not in known][
+            :MAX_PLACE_NAMES
+        ]
+        for lines in (place_names.extract_streets(text), named):
+            if address := _find_best_address([f"{line} {around}".strip() for line in lines], territory):
+                return GeocodedPlace(address.label, address.lat, address.lon, is_exact=True)
+    if len(communes) != 1 or communes[0] == territory or communes[0].lat is None or communes[0].lon is None:
+        return None
+    return GeocodedPlace(communes[0].name, communes[0].lat, communes[0].lon, is_exact=False)
+
+
+def geocode_place_field(value: str, territory: Territory) -> GeocodedPlace | None:
+    """Geocode a field that holds only a place."""
+    if point := geocoder.find_point(value, inside=territory):
+        return GeocodedPlace(value, *point, is_exact=True)
+    return geocode_text(f"à {value}", territory)  # the extractor expects a preposition before a name
+
+
+def _match_communes(candidates: list[str], territory: Territory) -> list[Territory]:
+    """Match full commune names, preferring the longest: `Saint-Denis-en-Bugey` does not also match Saint-Denis."""
+    folded = {names.fold(name) for name in candidates}
+    if not folded:
+        return []
+    rows = lookups.list_communes(folded, (), territory)
+    longest = [
+        row for row in rows if not any(f"{row[1]} " in f"{other} " for _id, other, _code in rows if other != row[1])
+    ]
+    return list(Territory.objects.filter(pk__in={row[0] for row in longest}, level=Level.COMMUNE).order_by("pk"))
+
+
+def _find_best_address(written: list[str], territory: Territory) -> geocoder.Address | None:
+    best: geocoder.Address | None = None
+    for line in written:
+        found = geocoder.geocode(line, inside=territory).only
+        if found and (best is None or found.score > best.score):
+            best = found
+        if best and best.score >= geocoder.GOOD_SCORE:
+            break
+    return best

@@ -1,0 +1,1 @@
+"""A linear text classifier and place-name extraction, independent of Django."""

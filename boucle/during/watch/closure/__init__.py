@@ -1,0 +1,1 @@
+"""Close a situation after reviewing everything still open, and reopen it."""

@@ -1,0 +1,93 @@
+"""Close or reopen a situation, and log it. Nothing is ended unless the coordinator chose it."""
+
+from dataclasses import dataclass, field, replace
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.activation.actions import activations
+from boucle.commons.moderation.actions import close, reopen
+from boucle.commons.moderation.queries.situation import HandOver
+from boucle.during.watch import actions
+from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.closure import queries
+from boucle.during.watch.closure.actions import retention
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Room
+from boucle.during.watch.verification.notices import actions as notices_actions
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks import actions as tasks_actions
+
+
+@dataclass(frozen=True)
+class ClosingChoices:
+    """What to end. Items are named one by one, so that one which appears after the preview is never ended unseen."""
+
+    alert_ids: frozenset[int] = frozenset()
+    notice_ids: frozenset[int] = frozenset()
+    task_ids: frozenset[int] = frozenset()
+    ends_activation: bool = False
+    hand_over: HandOver = field(default_factory=HandOver)
+
+
+@transaction.atomic
+def close_situation(*, situation: Situation, user: User, choices: ClosingChoices | None = None) -> Situation:
+    """Does nothing to a closed situation. The worker then archives its fiches, see `close.finish_situation`."""
+    accounts_rules.check_coordinate(user, situation.territory_id)
+    room, choices = actions.lock_room(actions.get_or_create_room(situation)), choices or ClosingChoices()
+    if room.situation.is_closed:
+        return room.situation
+    _end_chosen_items(room, user, choices)
+    entries.create_entry(
+        room=room, draft=entries.EntryDraft(_format_closing_entry(queries.get_inventory(room))), user=user
+    )
+    closed = close.close_situation(situation=situation, by=user, hand_over=add_matched_offers(situation, choices))
+    notices_actions.archive_denials(situation=closed)
+    retention.update_holds()
+    return closed
+
+
+@transaction.atomic
+def reopen_situation(*, situation: Situation, user: User) -> Situation:
+    """Does nothing to an open situation. The worker then restores its fiches, see `reopen.restore_fiches`."""
+    accounts_rules.check_coordinate(user, situation.territory_id)
+    room = actions.lock_room(actions.get_or_create_room(situation))
+    if not room.situation.is_closed:
+        return room.situation
+    reopened = reopen.reopen_situation(situation=situation, by=user)
+    entries.create_entry(room=room, draft=entries.EntryDraft(_("The situation is reopened.")), user=user)
+    return reopened
+
+
+def add_matched_offers(situation: Situation, choices: ClosingChoices) -> HandOver:
+    chosen = choices.hand_over
+    return replace(chosen, contribution_ids=chosen.contribution_ids | queries.list_matched_offer_ids(situation))
+
+
+def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
+    inventory, reason = queries.get_inventory(room), _("Closing of the situation")
+    for alert in inventory.alerts:
+        if alert.pk in choices.alert_ids:
+            publication.cancel_alert(alert=alert, user=user, reason=reason)
+    for notice in inventory.notices:
+        if notice.pk in choices.notice_ids:
+            notices_actions.end_notice(notice=notice, user=user)
+    for task in inventory.tasks:
+        if task.pk in choices.task_ids:
+            tasks_actions.drop_task(task=task, by=user, reason=reason)
+    if inventory.activation is not None and choices.ends_activation:
+        activations.end_activation(activation=inventory.activation, user=user)
+
+
+def _format_closing_entry(inventory: queries.Inventory) -> str:
+    counts = [(group.label, group.count) for group in inventory.groups]
+    counts.append((_("Alerts in force"), len(inventory.alerts)))
+    counts.append((_("Closed roads and other notices in force"), len(inventory.notices)))
+    still_open = ", ".join(f"{label} ({count})" for label, count in counts if count)
+    return (
+        _("The situation is closed. Still open: %(items)s.") % {"items": still_open}
+        if still_open
+        else _("The situation is closed.")
+    )

@@ -1,0 +1,42 @@
+"""The closing form: every box is unticked at first, and an unticked box ends nothing."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.db.models import Model
+
+from boucle.commons.moderation.forms.situation_close import CloseForm, IdSetField
+from boucle.during.watch.closure.actions.situation import ClosingChoices
+from boucle.during.watch.closure.queries import Inventory
+
+
+class ClosingForm(CloseForm):
+    end_activation = forms.BooleanField(required=False)
+
+    def __init__(self, *args: Any, inventory: Inventory, **options: Any) -> None:
+        super().__init__(*args, **options)
+        offered: dict[str, Sequence[Model]] = {
+            "end_alerts": inventory.alerts,
+            "end_notices": inventory.notices,
+            "cancel_tasks": inventory.tasks,
+        }
+        for name, rows in offered.items():
+            self.fields[name] = IdSetField(required=False, choices=[(row.pk, "") for row in rows])
+
+    def get_choices(self) -> ClosingChoices:
+        if not self.is_valid():
+            return ClosingChoices()
+        return ClosingChoices(
+            alert_ids=self.cleaned_data["end_alerts"],
+            notice_ids=self.cleaned_data["end_notices"],
+            task_ids=self.cleaned_data["cancel_tasks"],
+            ends_activation=self.cleaned_data["end_activation"],
+            hand_over=self.get_hand_over(),
+        )
+
+    def list_hidden_fields(self) -> list[tuple[str, str]]:
+        """Return the (name, value) pairs that the preview resubmits."""
+        answers = dict(self.cleaned_data)
+        ticked = [("end_activation", "on")] if answers.pop("end_activation") else []
+        return ticked + [(name, str(pk)) for name, ids in answers.items() for pk in sorted(ids)]

@@ -1,0 +1,57 @@
+"""Everything that is still open in a situation, sorted by what closing does to it."""
+
+from dataclasses import dataclass
+
+from boucle.before.plans.models import Activation
+from boucle.during.exchange.enums import ACTIVE_STATUSES
+from boucle.during.exchange.models import Match
+from boucle.during.watch.alerts import queries as alerts_queries
+from boucle.during.watch.models import Notice, PublicAlert, Room
+from boucle.during.watch.open_items.queries import ItemGroup, list_open_items
+from boucle.during.watch.verification.notices import queries as notices_queries
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks import queries as tasks_queries
+from boucle.foundation.tasks.enums import OPEN_STATUSES
+from boucle.foundation.tasks.models import Task
+
+# They need a writable log, or an open situation. Any other kind, including a future one, stays open.
+FROZEN_KINDS = ("alert", "situation_report", "log_entry", "recipient")
+
+
+@dataclass(frozen=True)
+class Inventory:
+    staying: list[ItemGroup]
+    frozen: list[ItemGroup]
+    task_groups: list[ItemGroup]
+    tasks: list[Task]
+    alerts: list[PublicAlert]
+    notices: list[Notice]
+    activation: Activation | None  # still running
+
+    @property
+    def groups(self) -> list[ItemGroup]:
+        return [*self.staying, *self.task_groups, *self.frozen]
+
+    @property
+    def urgent_count(self) -> int:
+        return sum(group.urgent_count for group in self.groups)
+
+
+def get_inventory(room: Room) -> Inventory:
+    situation = room.situation
+    groups = list_open_items(situation=situation)
+    return Inventory(
+        staying=[group for group in groups if group.kind not in (*FROZEN_KINDS, "task")],
+        frozen=[group for group in groups if group.kind in FROZEN_KINDS],
+        task_groups=[group for group in groups if group.kind == "task"],
+        tasks=list(tasks_queries.list_situation_tasks(situation).filter(standing__in=OPEN_STATUSES)),
+        alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_in_force(alert)],
+        notices=list(notices_queries.select_in_force().filter(signal__room=room)),
+        activation=Activation.objects.filter(situation=situation, ended_at=None).first(),
+    )
+
+
+def list_matched_offer_ids(situation: Situation) -> frozenset[int]:
+    """Archiving one of these offers would take the helper away from an open request."""
+    matches = Match.objects.filter(standing__in=ACTIVE_STATUSES, offer__contribution__situation=situation)
+    return frozenset(matches.values_list("offer", flat=True))

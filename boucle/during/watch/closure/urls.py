@@ -1,0 +1,10 @@
+"""Routes of closing. The root URLconf puts them in the `moderation` namespace, beside the pages of situations."""
+
+from django.urls import path
+
+from boucle.during.watch.closure import views
+
+urlpatterns = [
+    path("t/<slug:slug>/situations/<slug:name>/close/", views.close_situation, name="situation_close"),
+    path("t/<slug:slug>/situations/<slug:name>/reopen/", views.reopen_situation, name="situation_reopen"),
+]

@@ -1,0 +1,90 @@
+"""The closing pages (choose, preview, close), and the page of a closed situation, which can reopen it."""
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.commons.moderation.actions import close, reopen
+from boucle.commons.moderation.queries import situation as moderation_situation
+from boucle.commons.moderation.views import situation_context
+from boucle.during.watch import actions
+from boucle.during.watch.closure import queries
+from boucle.during.watch.closure.actions import situation as closure_situation
+from boucle.during.watch.closure.forms import ClosingForm
+from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.views import get_room_context, render_room, room_view
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.models import Situation
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
+    """Close a situation: choose what to end, preview, then confirm."""
+    territory, user = situation_context.require_coordinator(request, slug)
+    situation = situation_context.get_own_situation_or_404(territory, name)
+    if situation.is_closed:
+        return redirect("moderation:situation_public", slug, name)
+    room = actions.get_or_create_room(situation)
+    inventory, lots = queries.get_inventory(room), moderation_situation.group_by_theme(situation)
+    form = ClosingForm(request.POST or None, lots=lots, inventory=inventory)
+    choices, step = form.get_choices(), request.POST.get("step") if form.is_valid() else "choose"
+    if step == "close":
+        return _close(request, situation, user, choices)
+    context = {
+        **situation_context.set_situation_context(request, situation),
+        "form": form,
+        "inventory": inventory,
+        "choices": choices,
+        "is_exercise": is_exercise(room),
+        "lots": lots,
+        "kept_themes": choices.hand_over.theme_ids,
+        "kept_fiches": choices.hand_over.contribution_ids,
+        "can_hand_over": moderation_situation.can_hand_over(situation),
+    }
+    if step == "choose":
+        return render(request, "watch/closing/choose.html", context)
+    context["preview"] = moderation_situation.preview_closing(
+        situation, closure_situation.add_matched_offers(situation, choices)
+    )
+    context["kept_task_count"] = len(inventory.tasks) - len(choices.task_ids)
+    return render(request, "watch/closing/preview.html", context)
+
+
+def _close(
+    request: HttpRequest, situation: Situation, user: User, choices: closure_situation.ClosingChoices
+) -> HttpResponseBase:
+    def close_and_archive() -> None:
+        close.process_closing(
+            situation=closure_situation.close_situation(situation=situation, user=user, choices=choices)
+        )
+
+    success_message = _("“%(name)s” is closed. To follow up what is still open, or to reopen it, go to Situations.")
+    is_closed = form_actions.run_with_message(request, success_message % {"name": situation.name}, close_and_archive)
+    route = "moderation:situation_public" if is_closed else "moderation:situation_close"
+    return redirect(route, situation.territory.slug, situation.slug)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def reopen_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
+    """Show what a closed situation left open, and let a coordinator reopen it."""
+    ctx = get_room_context(request, get_object_or_404(Situation, territory__slug=slug, slug=name).pk)
+    situation = ctx.room.situation
+    if request.method == "POST":
+        reopen.restore_fiches(situation=closure_situation.reopen_situation(situation=situation, user=ctx.user))
+        messages.success(request, _("The situation is reopened."))
+    if request.method == "POST" or not situation.is_closed:
+        return redirect("watch:board", situation.pk)
+    inventory = queries.get_inventory(ctx.room)
+    context = {
+        "groups": [group for group in inventory.groups if group.kind != "notice"],  # listed below, with their buttons
+        "alerts": inventory.alerts,
+        "notices": inventory.notices,
+        "can_reopen": accounts_rules.can_coordinate(ctx.user, situation.territory_id),
+    }
+    return render_room(request, ctx, "watch/closing/closed.html", context)

@@ -1,0 +1,88 @@
+"""Annotate existing log entries: strike out, correct, tick and attach files."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.watch import actions, rules
+from boucle.during.watch.log import attachments as log_attachments
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
+from boucle.during.watch.log.attachments import Attachment
+from boucle.during.watch.models import LogEntry, LogFile, Room, Strike, Tick
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.live import actions as live_actions
+
+MAX_REASON_LENGTH = 300
+
+
+class AlreadyStruckError(NotAllowedError):
+    """Another user struck the entry out first; `strike` is theirs."""
+
+    def __init__(self, strike: Strike) -> None:
+        message = _("Line %(number)d was struck out meanwhile: “%(reason)s”. What you wrote is still here.")
+        super().__init__(message % {"number": strike.entry.number, "reason": strike.reason})
+        self.strike = strike
+
+
+@transaction.atomic
+def strike_entry(
+    *, entry: LogEntry, user: User, role: str, reason: str, correction: EntryDraft | None = None
+) -> Strike:
+    """Strike out an entry, which stays readable. `correction` replaces it; resending the same one is a no-op.
+
+    Raises AlreadyStruckError, or NotAllowedError without a reason.
+    """
+    room = _lock_open_room(entry.room, user)
+    existing = Strike.objects.select_related("entry", "correction").filter(entry=entry).first()
+    if existing is not None:
+        if correction is not None and existing.correction is not None and existing.correction.uid == correction.uid:
+            return existing
+        raise AlreadyStruckError(existing)
+    cleaned_reason = text.clean_line(reason)[:MAX_REASON_LENGTH]
+    if not cleaned_reason:
+        raise NotAllowedError(_("Say why it is struck out."))
+    new_entry = None
+    if correction is not None:
+        draft = replace(correction, happened_at=correction.happened_at or entry.happened_at)
+        new_entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
+    strike = Strike.objects.create(entry=entry, correction=new_entry, reason=cleaned_reason, at=clock.now(), by=user)
+    number = new_entry.number if new_entry else None
+    live_actions.broadcast(room.channel, what="strike", number=entry.number, correction=number)
+    return strike
+
+
+@transaction.atomic
+def tick_entry(*, entry: LogEntry, user: User, role: str) -> Tick:
+    """Acknowledge an entry for a role; idempotent. Raises NotAllowedError if the role was not asked."""
+    room = _lock_open_room(entry.room, user)
+    asked_role = next((name for name in entry.asked_roles if text.fold(name) == text.fold(role)), "")
+    if not asked_role:
+        raise NotAllowedError(_("This line does not wait for your role: say first what you do here."))
+    tick, is_new = Tick.objects.get_or_create(entry=entry, role=asked_role, defaults={"at": clock.now(), "by": user})
+    if is_new:
+        live_actions.broadcast(room.channel, what="tick", number=entry.number, role=asked_role)
+    return tick
+
+
+@transaction.atomic
+def attach_files(*, entry: LogEntry, user: User, attachments: Sequence[Attachment]) -> list[LogFile]:
+    room = _lock_open_room(entry.room, user)
+    if not attachments:
+        raise NotAllowedError(_("Choose a file."))
+    saved = log_attachments.save_attachments(entry, attachments)
+    live_actions.broadcast(room.channel, what="file", number=entry.number)
+    return saved
+
+
+def _lock_open_room(room: Room, user: User) -> Room:
+    """Check access and lock the room. Raises NotAllowedError if the situation is closed."""
+    rules.check_enter(room, user)
+    locked = actions.lock_room(room)
+    if locked.situation.is_closed:
+        raise NotAllowedError(_("This situation is closed: its log stays as it is."))
+    return locked

@@ -1,0 +1,148 @@
+"""Create log entries. Other subjects call this to log what was confirmed, signed or sent."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.watch import actions, rules
+from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
+from boucle.during.watch.log import attachments
+from boucle.during.watch.log.attachments import Attachment
+from boucle.during.watch.models import LogEntry, Room, Signal
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, ids, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.live import actions as live_actions
+
+ONE_DAY = timedelta(days=1)
+MAX_CLOCK_SKEW = timedelta(hours=2)  # further ahead, the previous day was meant
+
+
+@dataclass(frozen=True)
+class EntryDraft:
+    """A log entry's input, possibly written offline."""
+
+    text: str
+    uid: UUID = field(default_factory=ids.uuid7)  # idempotency key
+    happened_at: datetime | None = None  # None: now
+    kind: EntryKind = EntryKind.NOTE
+    direction: Direction = Direction.INSIDE
+    channel: Channel | str = ""
+    sender: str = ""
+    recipient: str = ""
+    priority: Priority = Priority.NORMAL
+    reason: str = ""
+    rests_on: str = ""
+    due_at: datetime | None = None
+    asked_roles: Sequence[str] = ()
+    settles: LogEntry | None = None
+    signal: Signal | None = None
+    files: Sequence[Attachment] = ()
+    is_follow_up: bool = False  # of something that outlives the situation, such as an alert still in force
+
+
+@transaction.atomic
+def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, role: str = "") -> LogEntry:
+    """Append an entry to the log; idempotent on `draft.uid`. `user` is None for a system entry.
+
+    Raise NotAllowedError without a text, for a decision without its author and reason, or if the situation is closed
+    and the entry does not follow up a signal or an alert.
+    """
+    if user is not None:
+        rules.check_enter(room, user)
+    locked = actions.lock_room(room)
+    existing = LogEntry.objects.filter(uid=draft.uid).first()
+    if existing is not None:
+        if existing.room_id != room.pk:
+            raise NotAllowedError(_("This line is in the log of another room."))
+        return existing
+    if locked.situation.is_closed and draft.signal is None and not draft.is_follow_up:
+        raise NotAllowedError(_("This situation is closed: its log stays as it is."))
+    entry = _build_entry(locked, draft)
+    entry.written_by, entry.role = user, role
+    _validate_entry(entry)
+    locked.last_line = entry.number
+    locked.roles = list(dict.fromkeys([*locked.roles, *entry.asked_roles]))
+    locked.save(update_fields=["last_line", "roles"])
+    entry.save(force_insert=True)
+    saved_files = attachments.save_attachments(entry, draft.files)
+    live_actions.broadcast(
+        locked.channel, what="line", line=serialize_entry(entry, [file.name for file in saved_files])
+    )
+    return entry
+
+
+def _build_entry(room: Room, draft: EntryDraft) -> LogEntry:
+    now = clock.now()
+    return LogEntry(
+        uid=draft.uid,
+        room=room,
+        number=room.last_line + 1,
+        kind=draft.kind,
+        happened_at=resolve_happened_at(draft.happened_at, now),
+        written_at=now,
+        direction=draft.direction,
+        channel=draft.channel,
+        sender=text.clean_line(draft.sender)[:120],
+        recipient=text.clean_line(draft.recipient)[:120],
+        text=text.clean(draft.text)[:4000],
+        priority=draft.priority,
+        reason=text.clean_line(draft.reason)[:1000],
+        rests_on=text.clean_line(draft.rests_on)[:500],
+        due_at=draft.due_at,
+        asked_roles=normalize_roles(room, draft.asked_roles),
+        settles=draft.settles,
+        signal=draft.signal,
+    )
+
+
+def normalize_roles(room: Room, roles: Sequence[str]) -> list[str]:
+    """Use the room's spelling of each role: “mayor” becomes its “Mayor”."""
+    known = {text.fold(role): role for role in room.roles}
+    return list(dict.fromkeys(known.get(text.fold(role), role) for role in roles))
+
+
+def resolve_happened_at(entered: datetime | None, now: datetime) -> datetime:
+    """Never return a future time: at 3 a.m., 11 p.m. means the evening before, and a slightly fast clock means now."""
+    if entered is None:
+        return now
+    if entered - now > MAX_CLOCK_SKEW and entered - ONE_DAY <= now:
+        return entered - ONE_DAY
+    return min(entered, now)
+
+
+def _validate_entry(entry: LogEntry) -> None:
+    if not entry.text:
+        raise NotAllowedError(_("Write what happened."))
+    if entry.kind == EntryKind.DECISION and not (entry.reason and entry.sender):
+        raise NotAllowedError(_("A decision says who took it, and why."))
+
+
+def serialize_entry(entry: LogEntry, files: Sequence[str] = ()) -> dict[str, Any]:
+    """Serialize for live updates and exports, as plain text and never HTML."""
+    return {
+        "uid": str(entry.uid),
+        "number": entry.number,
+        "kind": entry.kind,
+        "happened_at": entry.happened_at.isoformat(),
+        "written_at": entry.written_at.isoformat(),
+        "direction": entry.direction,
+        "channel": entry.channel,
+        "sender": entry.sender,
+        "recipient": entry.recipient,
+        "text": entry.text,
+        "priority": entry.priority,
+        "reason": entry.reason,
+        "rests_on": entry.rests_on,
+        "due_at": entry.due_at.isoformat() if entry.due_at else None,
+        "asked_roles": entry.asked_roles,
+        "settles": entry.settles.number if entry.settles else None,
+        "signal": entry.signal_id,
+        "role": entry.role,
+        "files": list(files),
+    }

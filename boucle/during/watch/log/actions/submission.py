@@ -1,0 +1,24 @@
+"""Submit a member's log entry. An urgent note also becomes a signal, so that somebody must follow it up."""
+
+from dataclasses import replace
+
+from django.db import transaction
+
+from boucle.during.watch.enums import Direction, EntryKind, Origin, Priority
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import LogEntry, Room
+from boucle.during.watch.signals.actions import ingest
+from boucle.foundation.accounts.models import User
+
+
+@transaction.atomic
+def submit_entry(*, room: Room, draft: entries.EntryDraft, user: User, role: str = "") -> LogEntry:
+    # A colleague may have closed the situation while it was being typed.
+    draft = replace(draft, is_follow_up=draft.priority == Priority.URGENT)
+    entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
+    # Other kinds stay open by themselves; a reply or an outgoing message needs no follow-up.
+    is_news = entry.kind == EntryKind.NOTE and entry.direction != Direction.OUT and entry.settles_id is None
+    if (is_news or entry.room.situation.is_closed) and entry.priority == Priority.URGENT:
+        message = ingest.MessageDraft(entry.text, Origin.LOG, entry.happened_at, str(entry.uid), is_urgent=True)
+        ingest.ingest_messages(room=room, drafts=[message])
+    return entry

@@ -1,0 +1,67 @@
+"""Attachments of log entries. Images are re-encoded; any other file is served only as a download."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from pathlib import PurePath
+from typing import Any
+
+from django.http import HttpResponse
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.models import LogEntry, LogFile
+from boucle.foundation.core import downloads, images, text
+from boucle.foundation.core.fields import format_image_error
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+MAX_FILE_BYTES = 10 * 1024 * 1024
+MAX_FILES = 5  # per entry
+IMAGE_CONTENT_TYPE = "image/webp"
+IMAGE_EXTENSIONS = frozenset({".jpg", ".jpeg", ".png", ".webp", ".gif"})
+DOWNLOAD_CONTENT_TYPE = "application/octet-stream"
+
+
+@dataclass(frozen=True)
+class Attachment:
+    """A validated upload, ready to store."""
+
+    name: str
+    type: str
+    content: bytes
+
+
+def clean_uploads(uploads: Sequence[Any]) -> list[Attachment]:
+    """Validate a form's uploads. Raise NotAllowedError if any is rejected, so that nothing is saved without it."""
+    if len(uploads) > MAX_FILES:
+        raise NotAllowedError(_("Send %(most)d files at once, at most.") % {"most": MAX_FILES})
+    return [_clean_upload(upload) for upload in uploads]
+
+
+def _clean_upload(upload: Any) -> Attachment:
+    name = text.clean_line(PurePath(upload.name or "").name)
+    stem, extension = PurePath(name).stem[:100] or _("file"), PurePath(name).suffix.lower()
+    if upload.size > MAX_FILE_BYTES:
+        raise NotAllowedError(_("“%(name)s” weighs more than 10 MB.") % {"name": name})
+    content = upload.read()
+    if extension in IMAGE_EXTENSIONS or str(upload.content_type).startswith("image/"):
+        try:
+            return Attachment(f"{stem}.webp", IMAGE_CONTENT_TYPE, images.reencode(content).image)
+        except images.ImageError as error:
+            raise NotAllowedError(f"{name}: {format_image_error(error.code)}") from error
+    return Attachment(f"{stem}{extension[:20]}", DOWNLOAD_CONTENT_TYPE, content)
+
+
+def save_attachments(entry: LogEntry, attachments: Iterable[Attachment]) -> list[LogFile]:
+    """Call within the transaction that writes the entry."""
+    rows = [
+        LogFile(entry=entry, name=each.name, type=each.type, content=each.content, size=len(each.content))
+        for each in attachments
+    ]
+    return LogFile.objects.bulk_create(rows)
+
+
+def build_file_response(file: LogFile) -> HttpResponse:
+    """Serve a re-encoded image inline, and anything else as a download that never renders on this origin."""
+    response = HttpResponse(bytes(file.content), content_type=file.type)
+    downloads.as_file(response, file.name, inline=file.type == IMAGE_CONTENT_TYPE)
+    response["Content-Security-Policy"] = "default-src 'none'; sandbox"
+    return response

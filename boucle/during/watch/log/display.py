@@ -1,0 +1,65 @@
+"""Log entries prepared for display, with their ticks, strike and settling entries."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import timedelta
+
+from django.db.models import Prefetch, QuerySet
+
+from boucle.during.watch.enums import OPEN_ENTRY_KINDS
+from boucle.during.watch.models import LogEntry, LogFile, Strike, Tick
+from boucle.foundation.core import clock, text
+
+LATE_THRESHOLD = timedelta(minutes=2)  # entries written later than this after the event are flagged
+
+
+@dataclass(frozen=True)
+class DisplayEntry:
+    entry: LogEntry
+    strike: Strike | None
+    corrects: int | None  # number of the entry it replaces
+    settled_by: list[int]  # entry numbers
+    asked: list[tuple[str, Tick | None]]  # each requested role with its tick
+    awaits_viewer: bool  # the viewer's role has yet to tick it
+
+    @property
+    def is_late(self) -> bool:
+        return self.entry.written_at - self.entry.happened_at > LATE_THRESHOLD
+
+    @property
+    def is_open(self) -> bool:
+        return self.entry.kind in OPEN_ENTRY_KINDS and self.strike is None and not self.settled_by
+
+    @property
+    def is_due(self) -> bool:
+        return self.is_open and self.entry.due_at is not None and self.entry.due_at < clock.now()
+
+
+def prefetch_annotations(entries: QuerySet[LogEntry]) -> QuerySet[LogEntry]:
+    """Load related rows in a fixed number of queries, without file contents."""
+    settling = LogEntry.objects.filter(strike=None).only("number", "settles_id").order_by("number")
+    return entries.select_related("strike__correction", "corrects__entry", "settles", "written_by").prefetch_related(
+        "ticks",
+        Prefetch("settled_by", settling, to_attr="settling"),
+        Prefetch("files", LogFile.objects.defer("content")),
+    )
+
+
+def build_display_entries(entries: Iterable[LogEntry], role: str = "") -> list[DisplayEntry]:
+    """`entries` come from `prefetch_annotations`; `role` is the viewer's."""
+    return [build_display_entry(entry, role) for entry in entries]
+
+
+def build_display_entry(entry: LogEntry, role: str) -> DisplayEntry:
+    ticks = {tick.role: tick for tick in entry.ticks.all()}
+    strike = getattr(entry, "strike", None)
+    corrects = getattr(entry, "corrects", None)
+    waiting = [text.fold(name) for name in entry.asked_roles if name not in ticks]
+    return DisplayEntry(
+        entry=entry,
+        strike=strike,
+        corrects=corrects.entry.number if corrects else None,
+        settled_by=[each.number for each in entry.settling],  # type: ignore[attr-defined]  # set by the prefetch
+        asked=[(name, ticks.get(name)) for name in entry.asked_roles],
+        awaits_viewer=bool(role) and strike is None and text.fold(role) in waiting,
+    )

@@ -1,0 +1,140 @@
+"""Views of one log entry: detail, correction, acknowledgement and attachments."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.during.watch.log import attachments as log_attachments
+from boucle.during.watch.log import display, views
+from boucle.during.watch.log.actions import annotations
+from boucle.during.watch.log.forms import EntryForm
+from boucle.during.watch.models import LogEntry, LogFile
+from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core import ids
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+
+CORRECTION_FIELDS = (
+    "text",
+    "kind",
+    "direction",
+    "channel",
+    "sender",
+    "recipient",
+    "priority",
+    "reason",
+    "rests_on",
+    "due_at",
+)
+
+
+def _get_entry_or_404(ctx: RoomContext, line: int) -> LogEntry:
+    entry = display.prefetch_annotations(ctx.room.entries.filter(number=line)).first()
+    if entry is None:
+        raise Http404
+    entry.room = ctx.room
+    return entry
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def entry_detail(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
+    """Show a log entry. A POST strikes it out and, with `corrected`, replaces it."""
+    ctx = get_room_context(request, number)
+    entry = _get_entry_or_404(ctx, line)
+    form = EntryForm(form_actions.get_post_data(request), initial=_build_correction_initial(entry), room=ctx.room)
+    error_message, status = "", 200
+    if request.method == "POST":
+        try:
+            _handle_strike(request, ctx, entry, form)
+        except annotations.AlreadyStruckError as stale:
+            error_message, status = str(stale), form_actions.STATUS_CONFLICT
+            entry = stale.strike.correction or entry  # the input now corrects the current entry
+        except NotAllowedError as error:
+            error_message, status = str(error), form_actions.STATUS_INVALID
+        else:
+            return redirect("watch:line", number, line)
+    return _render_entry(request, ctx, _get_entry_or_404(ctx, entry.number), form, error_message, status)
+
+
+def _handle_strike(request: HttpRequest, ctx: RoomContext, entry: LogEntry, form: EntryForm) -> None:
+    correction = None
+    if "corrected" in request.POST:
+        if not form.is_valid():
+            raise NotAllowedError(form.format_errors())
+        correction = form.build_draft()
+    reason = request.POST.get("why", "")
+    annotations.strike_entry(entry=entry, user=ctx.user, role=ctx.role, reason=reason, correction=correction)
+
+
+def _build_correction_initial(entry: LogEntry) -> dict[str, Any]:
+    copied = {name: getattr(entry, name) for name in CORRECTION_FIELDS}
+    settles = entry.settles.number if entry.settles else ""
+    return {
+        **copied,
+        "uid": ids.uuid7(),
+        "happened_at": entry.happened_at,
+        "asked_roles": entry.asked_roles,
+        "settles": settles,
+        "signal": entry.signal_id or "",
+    }
+
+
+def _render_entry(
+    request: HttpRequest, ctx: RoomContext, entry: LogEntry, form: EntryForm, error_message: str, status: int
+) -> HttpResponse:
+    shown = display.build_display_entry(entry, ctx.role)
+    context = {
+        **views.build_form_context(ctx, form),
+        "line": shown,
+        "lines": [shown],
+        "refusal": error_message,
+        "why": request.POST.get("why", ""),
+    }
+    return render_room(request, ctx, "watch/log/one.html", context, status=status)
+
+
+@require_POST
+@room_view
+def acknowledge_entry(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Acknowledge the log entry whose number is `line`, then return to it in the filtered log."""
+    ctx = get_room_context(request, number)
+    value = request.POST.get("line", "")
+    if not value:
+        return redirect("watch:log", number)
+    entry = _get_entry_or_404(ctx, int(value) if value.isascii() and value.isdigit() and len(value) < 10 else 0)
+    form_actions.run_with_message(
+        request, "", lambda: annotations.tick_entry(entry=entry, user=ctx.user, role=ctx.role)
+    )
+    query = request.POST.get("query", "")
+    return redirect(reverse("watch:log", args=[number]) + (f"?{query}" if query else "") + f"#ligne-{entry.number}")
+
+
+@require_POST
+@room_view
+def add_attachments(request: HttpRequest, number: int, line: int) -> HttpResponseBase:
+    """Attach files to a log entry."""
+    ctx = get_room_context(request, number)
+    entry = _get_entry_or_404(ctx, line)
+
+    def add() -> None:
+        attachments = log_attachments.clean_uploads(request.FILES.getlist("files"))
+        annotations.attach_files(entry=entry, user=ctx.user, attachments=attachments)
+
+    form_actions.run_with_message(request, _("The files are with the line."), add)
+    return redirect("watch:line", number, line)
+
+
+@require_safe
+@room_view
+def download_attachment(request: HttpRequest, number: int, line: int, file: int) -> HttpResponseBase:
+    """Serve a log entry's attachment: a re-encoded image inline, anything else as a download."""
+    ctx = get_room_context(request, number)
+    attachment = LogFile.objects.filter(pk=file, entry__room=ctx.room, entry__number=line).first()
+    if attachment is None:
+        raise Http404
+    return log_attachments.build_file_response(attachment)

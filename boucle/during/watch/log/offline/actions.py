@@ -1,0 +1,142 @@
+"""Import log entries from a file exported by a device or filled in a spreadsheet."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from itertools import islice
+from typing import Any, BinaryIO
+from uuid import UUID, uuid5
+
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
+from boucle.during.watch.log.actions.submission import submit_entry
+from boucle.during.watch.log.forms import EntryForm
+from boucle.during.watch.models import LogEntry, Room
+from boucle.foundation import files
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, errors, text
+from boucle.foundation.files.cells import dates, datetimes
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+MAX_ROWS = 2000
+# For each field, the exported column name, then other common names, all normalised.
+COLUMN_ALIASES = {
+    "day": ("date", "jour", "day"),
+    "happened_at": ("heure", "when", "time", "hour", "date heure", "date et heure", "quand"),
+    "kind": ("nature", "kind", "type"),
+    "direction": ("sens", "direction"),
+    "channel": ("canal", "channel", "moyen"),
+    "sender": ("de", "from", "sender", "emetteur", "expediteur"),
+    "recipient": ("a", "to", "recipient", "destinataire"),
+    "text": ("quoi", "what", "text", "texte", "message", "evenement", "fait"),
+    "priority": ("priorite", "priority"),
+    "reason": ("raison", "reason", "pourquoi", "why"),
+    "rests_on": ("fonde sur", "rests on"),
+    "due_at": ("echeance", "due", "due at"),
+    "asked_roles": ("a pointer par", "to tick by"),
+    "settles": ("regle la ligne", "settles"),
+    "signal": ("signal",),
+    "role": ("role", "fonction"),
+    "uid": ("identifiant", "uid", "id"),
+}
+CHOICES: dict[str, Any] = {"kind": EntryKind, "direction": Direction, "channel": Channel, "priority": Priority}
+
+
+@dataclass(frozen=True)
+class RowResult:
+    """The outcome of importing one row."""
+
+    place: int
+    text: str
+    number: int | None = None
+    is_duplicate: bool = False
+    refusal: str = ""
+
+
+def import_entries(*, room: Room, file: BinaryIO, name: str, user: User, role: str) -> list[RowResult]:
+    """Import each row separately; a second import adds nothing. Raises NotAllowedError for an unusable file."""
+    try:
+        rows = list(islice(_parse_rows(file, name), MAX_ROWS + 1))
+    except errors.TranslatableError as error:
+        raise NotAllowedError(_(error.message) % error.values) from error
+    if len(rows) > MAX_ROWS:
+        raise NotAllowedError(_("This file has more than %(most)d lines: cut it in two.") % {"most": MAX_ROWS})
+    if not any(data.get("text") for _row_number, data in rows):
+        raise NotAllowedError(_("This file holds no line of a log: a column called “what” says what happened."))
+    uids = [_compute_uid(room, data) for _row_number, data in rows]
+    known = set(LogEntry.objects.filter(uid__in=uids, room=room).values_list("uid", flat=True))
+    order = dates.detect_date_order(data.get("day") or data.get("happened_at", "") for _row_number, data in rows)
+    results = []
+    for (row_number, data), uid in zip(rows, uids, strict=True):
+        results.append(
+            _import_row(
+                room,
+                row_number,
+                {**data, **_parse_datetimes(data, order), "uid": uid},
+                user,
+                role,
+                is_duplicate=uid in known,
+            )
+        )
+    return results
+
+
+def _parse_rows(file: BinaryIO, name: str) -> Iterator[tuple[int, dict[str, Any]]]:
+    """Yield each row's number and its values keyed by form field."""
+    fields = {name: field for field, names in COLUMN_ALIASES.items() for name in names}
+    table = files.read_table(file, name=name, known=list(fields))
+    columns = {column: fields.get(files.normalize_header(column), "") for column in table.columns}
+    for row in table.rows:
+        data: dict[str, Any] = {}
+        for column, field in columns.items():
+            if field and row.cells.get(column):
+                data.setdefault(field, _parse_cell(field, row.cells[column]))
+        if data:
+            yield row.line, data
+
+
+def _parse_datetimes(data: Mapping[str, Any], order: str) -> dict[str, Any]:
+    """Accept date and time in two columns, or `23h10` alone. Unclear values are left for the form to reject."""
+    raw = {
+        "happened_at": f"{data.get('day', '')} {data.get('happened_at', '')}".strip(),
+        "due_at": data.get("due_at", ""),
+    }
+    zone = timezone.get_default_timezone()
+    return {
+        name: datetimes.parse_datetime(cell, zone, order, near=clock.today()).value or cell
+        for name, cell in raw.items()
+    }
+
+
+def _parse_cell(field: str, raw: str) -> Any:
+    """Resolve a choice by its value or label."""
+    if field == "asked_roles":
+        return raw.split(", ")
+    for choice in CHOICES.get(field, ()):
+        if text.fold(raw) in (str(choice.value), text.fold(str(choice.label))):
+            return str(choice.value)
+    return raw
+
+
+def _compute_uid(room: Room, data: Mapping[str, Any]) -> UUID:
+    """Return the device's uid, or a deterministic one for a row entered in a spreadsheet."""
+    try:
+        return UUID(data.get("uid", ""))
+    except ValueError:
+        text = repr(sorted((name, value) for name, value in data.items() if name != "uid"))
+        return uuid5(UUID(int=room.pk), text)
+
+
+def _import_row(
+    room: Room, row_number: int, data: dict[str, Any], user: User, role: str, *, is_duplicate: bool
+) -> RowResult:
+    said, author_role = str(data.get("text", ""))[:160], text.clean_line(str(data.pop("role", "")))[:60]
+    form = EntryForm(data, room=room)
+    if not form.is_valid():
+        return RowResult(row_number, said, refusal=form.format_errors())
+    try:
+        entry = submit_entry(room=room, draft=form.build_draft(), user=user, role=author_role or role)
+    except NotAllowedError as error:
+        return RowResult(row_number, said, refusal=str(error))
+    return RowResult(row_number, said, entry.number, is_duplicate)

@@ -1,0 +1,127 @@
+"""Emails staff about items that nobody attends to: first the closest members, then everybody responsible."""
+
+import hashlib
+from collections import Counter, defaultdict
+from datetime import timedelta
+from functools import cache
+
+from django.conf import settings
+from django.db import transaction
+from django.db.models import F, Q
+from django.urls import reverse
+from django.utils import translation
+
+from boucle.during.watch.models import Escalation
+from boucle.during.watch.open_items import queries
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core import clock
+from boucle.foundation.core.open_items import OpenItem
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import Letter
+
+# Before each reminder; the last delay repeats.
+URGENT_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (10, 20, 30, 60, 120, 240))
+DELAYS = tuple(timedelta(hours=hours) for hours in (1, 4, 12, 24))
+BATCH_WINDOW = timedelta(minutes=5)  # everything but a new emergency waits this long after the previous email
+RETENTION = timedelta(days=30)
+MAX_LINKS = 10
+BATCH_SIZE = 500
+
+DueItem = tuple[str, OpenItem, int]  # the label of its kind, the item, the number of this round
+
+
+def escalate_emergencies() -> int:
+    return escalate_items(urgent_only=True)
+
+
+def escalate_items(*, urgent_only: bool = False) -> int:
+    """Queue one email per member for everything that is due; returns the number of items."""
+    with translation.override(settings.LANGUAGE_CODE):
+        due = _list_due(urgent_only=urgent_only)
+        for start in range(0, len(due), BATCH_SIZE):
+            _notify_staff(due[start : start + BATCH_SIZE])
+    return len(due)
+
+
+def purge_escalations() -> int:
+    return Escalation.objects.filter(notified_at__lt=clock.now() - RETENTION).delete()[0]
+
+
+def _list_due(*, urgent_only: bool) -> list[DueItem]:
+    unattended = list(queries.list_unattended(urgent_only=urgent_only))
+    if not unattended:
+        return []
+    now = clock.now()
+    known = Escalation.objects.in_bulk([item.key for _source, item in unattended], field_name="key")
+    batched = Escalation.objects.filter(Q(is_urgent=False) | Q(rounds__gt=1), notified_at__gt=now - BATCH_WINDOW)
+    recently_notified = set(batched.filter(notified_at__lte=now).values_list("territory", flat=True))
+    due = []
+    for source, item in unattended:
+        previous = known.get(item.key)
+        rounds = previous.rounds if previous and previous.covers(item) else 0
+        delays = URGENT_DELAYS if item.is_urgent else DELAYS
+        # A time in the future was written by a wrong clock, and must not silence reminders.
+        if previous and rounds and now - delays[min(rounds, len(delays)) - 1] < previous.notified_at <= now:
+            continue
+        # Reminders leave with the full round only: sent apart, they would keep the batch window closed to the rest.
+        if (item.is_urgent and not rounds) or not (urgent_only or item.territory_id in recently_notified):
+            due.append((source.label, item, rounds + 1))
+    return sorted(due, key=lambda each: not each[1].is_urgent)
+
+
+@transaction.atomic
+def _notify_staff(due: list[DueItem]) -> None:
+    list_recipients = cache(_list_recipients)
+    by_user: dict[User, list[DueItem]] = defaultdict(list)
+    for label, item, round_ in due:
+        for user in list_recipients(item.territory_id, round_ > 1):
+            by_user[user].append((label, item, round_))
+    emails = {user: _send_digest(user, items) for user, items in by_user.items()}
+    for _label, item, round_ in due:
+        escalation, _created = Escalation.objects.update_or_create(
+            key=item.key,
+            defaults={
+                "territory_id": item.territory_id,
+                "unattended_since": item.unattended_since or clock.now(),
+                "is_urgent": item.is_urgent,
+                "rounds": round_,
+                "notified_at": clock.now(),
+            },
+        )
+        escalation.emails.set(emails[user] for user in list_recipients(item.territory_id, round_ > 1))
+
+
+def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:
+    """Members who can open the item. Absent ones only when there is nobody else."""
+    able = Scope.objects.filter(accounts_queries.match_right(Right.SEE), theme=None, user__is_active=True)
+    able = able.filter(territory__inward__inside=territory_id).annotate(distance=F("territory__inward__distance"))
+    scopes = list(able.filter(accounts_queries.match_present()).select_related("user") or able.select_related("user"))
+    if scopes and not is_reminder:
+        closest = min((scope.distance, scope.is_deputy) for scope in scopes)
+        scopes = [scope for scope in scopes if (scope.distance, scope.is_deputy) == closest]
+    return list(dict.fromkeys(scope.user for scope in scopes))
+
+
+def _send_digest(user: User, due: list[DueItem]) -> Letter:
+    """Titles may hold names and addresses, so the email has only kinds, states and links."""
+    # Two workers that find the same items due send one email.
+    rounds = " ".join(f"{item.key}/{item.unattended_since}/{item.is_urgent}/{round_}" for _label, item, round_ in due)
+    return messages_actions.enqueue_email(
+        template=Template.OPEN_ITEMS,
+        dedupe=f"open-items:{user.pk}:{hashlib.sha256(rounds.encode()).hexdigest()}",
+        user=user,
+        context={
+            "count": len(due),
+            "urgent_count": sum(item.is_urgent for _label, item, _round in due),
+            "is_reminder": all(round_ > 1 for _label, _item, round_ in due),
+            "kinds": list(Counter(label for label, _item, _round in due).items()),
+            "items": [
+                {"label": label, "status": item.status, "is_urgent": item.is_urgent, "path": item.url}
+                for label, item, _round in due[:MAX_LINKS]
+            ],
+            "path": reverse("watch:open_items"),
+        },
+    )

@@ -1,0 +1,58 @@
+"""The second opinion of the optional language model, on texts that the built-in detector did not flag."""
+
+from datetime import timedelta
+
+from django.core.cache import cache
+from django.db import transaction
+
+from boucle.during.exchange import actions as exchange_actions
+from boucle.during.exchange import queries as exchange_queries
+from boucle.during.watch import actions
+from boucle.during.watch.classification import classifier
+from boucle.during.watch.models import Message, Room
+from boucle.during.watch.signals.actions import attention
+from boucle.foundation.core import clock
+from boucle.foundation.danger import detector
+
+BATCH_SIZE = 100
+MAX_AGE = timedelta(days=1)
+MAX_MESSAGES = 2000
+# Kept in memory: after a restart, screening the same texts again changes nothing that a person has decided.
+_screened: set[tuple[str, str]] = set()
+FAILED_KEY, RETRY_AFTER = "danger-model-failed", 5 * 60  # seconds
+
+
+def screen_recent_texts() -> int:
+    """Returns how many texts were screened. The model is loaded only when there are some."""
+    if not detector.has_model() or cache.get(FAILED_KEY):
+        return 0
+    unread = Message.objects.filter(is_unread=True, is_urgent=False).order_by("-id").values_list("pk", "text")
+    texts = exchange_queries.list_recent_texts(clock.now() - MAX_AGE)
+    texts += [(f"message:{pk}", text) for pk, text in unread[:MAX_MESSAGES]]
+    _screened.intersection_update(texts)
+    batch = [each for each in texts if each not in _screened][:BATCH_SIZE]
+    if not batch:
+        return 0
+    flags = detector.detect_with_model([text for _key, text in batch])
+    if flags is None:
+        cache.set(FAILED_KEY, True, RETRY_AFTER)
+        return 0
+    for (key, _text), is_flagged in zip(batch, flags, strict=True):
+        kind, _colon, pk = key.partition(":")
+        if is_flagged and kind == "message":
+            _flag_message(int(pk))
+        elif is_flagged:
+            exchange_actions.flag_danger(key)
+    _screened.update(batch)
+    return len(batch)
+
+
+@transaction.atomic
+def _flag_message(pk: int) -> None:
+    unread = Message.objects.filter(pk=pk, is_unread=True).select_related("signal").defer("photo")
+    if (message := unread.first()) is None:
+        return
+    room = actions.lock_room(Room(pk=message.room_id))
+    if (message := unread.first()) is not None:  # somebody may have read it while the lock was awaited
+        message.signal.room = room
+        attention.flag_message(message, message.signal, classifier.classify_texts([message.text])[0].as_emergency())

@@ -1,1 +1,0 @@
-"""Weighs the words of a message. Knows nothing of rooms."""

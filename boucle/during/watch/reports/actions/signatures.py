@@ -1,0 +1,62 @@
+"""Sign a situation report: number it and record it in the log."""
+
+from dataclasses import replace
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.watch import rules
+from boucle.during.watch.alerts import approvers
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
+from boucle.during.watch.models import SituationReport
+from boucle.during.watch.reports import sections
+from boucle.during.watch.reports.actions import drafts
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+
+@transaction.atomic
+def sign_report(
+    *, report: SituationReport, user: User, version: int, role: str = "", override_reason: str = ""
+) -> SituationReport:
+    """Sign the report as read at `version`; signing again is a no-op.
+
+    Raises NotAllowedError if it changed since, if it is empty, or for its writer without an `override_reason`.
+    """
+    rules.check_publish(report.room, user)
+    current = SituationReport.objects.select_related("room__situation").get(pk=report.pk)
+    if current.signed_by_id == user.pk:
+        return current
+    locked = drafts.lock_draft(report, user)
+    locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
+    _check_sign(locked, user)
+    if locked.version != version:
+        raise NotAllowedError(_("Somebody wrote in this report since you read it. Read it again, then sign."))
+    room = locked.room
+    room.last_report += 1
+    room.save(update_fields=["last_report"])
+    section_texts = sections.load_texts(locked)
+    locked.sentences = sections.serialize_texts(  # signing counts as reviewing
+        {name: replace(each, is_taken=False) for name, each in section_texts.items()}
+    )
+    locked.number = room.last_report
+    locked.signed_by, locked.signed_at = user, clock.now()
+    drafts.save_draft(locked)
+    approvers.cancel_requests(locked.uid)
+    override = None
+    if locked.override_reason:
+        text = _("Situation report %(number)d is signed by its own writer.") % {"number": locked.number}
+        override = approvers.log_override(room=room, user=user, role=role, text=text, reason=locked.override_reason)
+    log_text = _("Situation report %(number)d is signed.") % {"number": locked.number}
+    entries.create_entry(room=room, draft=EntryDraft(log_text, settles=override), user=user, role=role)
+    return locked
+
+
+def _check_sign(report: SituationReport, user: User) -> None:
+    """Raise NotAllowedError if the report is empty, or for its writer without an override reason."""
+    if not report.sentences:
+        raise NotAllowedError(_("Nothing is written in this report yet: write a sentence first."))
+    if report.written_by_id == user.pk and not report.override_reason:
+        raise NotAllowedError(_("You wrote most of this report: somebody else signs it."))

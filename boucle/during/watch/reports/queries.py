@@ -1,0 +1,85 @@
+"""Queries on a room's reports: the draft, signed reports and who must act next."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from uuid import UUID
+
+from django.db.models import Q, QuerySet
+
+from boucle.during.watch import queries
+from boucle.during.watch.enums import EntryKind, Priority
+from boucle.during.watch.models import LogEntry, Room, Seat, SituationReport
+from boucle.during.watch.reports import sections
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import Scope, User
+
+MAX_SUGGESTED_ENTRIES = 20
+
+
+def select_reports(room: Room) -> QuerySet[SituationReport]:
+    return room.reports.select_related("room__situation__territory", "written_by", "signed_by")
+
+
+def find_report(room: Room, uid: UUID) -> SituationReport | None:
+    return select_reports(room).filter(uid=uid).first()
+
+
+def find_draft(room: Room) -> SituationReport | None:
+    return select_reports(room).filter(signed_at=None).first()
+
+
+def find_last_signed(room: Room, before: SituationReport | None = None) -> SituationReport | None:
+    """Return the latest signed report, or the one that precedes `before`."""
+    signed = select_reports(room).exclude(signed_at=None)
+    if before is not None and before.number is not None:
+        signed = signed.filter(number__lt=before.number)
+    return signed.order_by("-number").first()
+
+
+def get_period_start(room: Room, last: SituationReport | None) -> datetime:
+    """Return the start of the period that the next report covers."""
+    return last.to_at if last else room.situation.activated_at
+
+
+@dataclass(frozen=True)
+class PendingStep:
+    """Who must act next: the writer, or those who may sign. `is_in_room`: they hold a seat."""
+
+    needs_signature: bool
+    names: list[str]
+    is_here: bool = True
+
+
+def get_pending_step(report: SituationReport) -> PendingStep:
+    """For an unsigned report."""
+    if report.ready_at is None:
+        return PendingStep(False, [format_member(report.room, report.written_by, report.written_at)])
+    room, writer = report.room, report.written_by
+    territory_id = room.situation.territory_id
+    signers = Scope.objects.filter(
+        accounts_queries.match_covering(territory_id, None), accounts_queries.match_right(Right.DECIDE)
+    ).exclude(user=writer)
+    rows = signers.filter(user__is_active=True).order_by("user__name").values_list("user", "user__name", "user__email")
+    people = {pk: name or email for pk, name, email in rows}
+    seats = [seat for seat in queries.list_seats(room) if seat.user_id in people]
+    if seats:
+        return PendingStep(True, [f"{seat.user.name} ({seat.role})" for seat in seats])
+    return PendingStep(True, list(people.values()), is_here=False)
+
+
+def format_member(room: Room, user: User, at: datetime) -> str:
+    """Return the user's name with their role in the room at that time."""
+    seats = Seat.objects.filter(room=room, user=user, since__lte=at).order_by("-since")
+    role = seats.filter(Q(until=None) | Q(until__gte=at)).values_list("role", flat=True).first()
+    return f"{user.name} ({role})" if role else user.name
+
+
+def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
+    """Return the period's decisions and urgent entries that the report does not cite yet, oldest first."""
+    full_text = "\n".join(each.text for each in sections.load_texts(report).values())
+    is_notable = Q(kind=EntryKind.DECISION) | Q(priority=Priority.URGENT)
+    found = report.room.entries.filter(is_notable, written_at__gt=report.from_at, strike=None).order_by("number")
+    return [
+        entry for entry in found[: MAX_SUGGESTED_ENTRIES * 5] if not sections.is_entry_cited(entry.number, full_text)
+    ][:MAX_SUGGESTED_ENTRIES]

@@ -1,0 +1,224 @@
+"""Staff views of a room's situation reports: list, edit, sign, send and download."""
+
+from typing import Any
+from uuid import UUID
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.commons.moderation import engine as moderation_engine
+from boucle.during.watch import rules
+from boucle.during.watch.alerts import approvers
+from boucle.during.watch.enums import CapCertainty, CapSeverity
+from boucle.during.watch.models import SituationReport
+from boucle.during.watch.reports import figures, queries, sections
+from boucle.during.watch.reports.actions import drafts, emails, signatures
+from boucle.during.watch.reports.exports import edxl, pdf
+from boucle.during.watch.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
+from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.lifecycle.actions import contact
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.messages.enums import DeliveryState
+
+EXPORTERS = {
+    "pdf": (pdf.export_pdf, "application/pdf"),
+    "json": (edxl.export_json, "application/json"),
+    "xml": (edxl.export_xml, "application/xml"),
+}
+
+
+def _get_report_or_404(inside: RoomContext, uid: UUID) -> SituationReport:
+    report = queries.find_report(inside.room, uid)
+    if report is None:
+        raise Http404
+    report.room = inside.room
+    return report
+
+
+@require_safe
+@room_view
+def report_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List the room's situation reports: the draft and who must act on it, then the signed ones."""
+    inside = get_room_context(request, number)
+    draft = queries.find_draft(inside.room)
+    reports = list(queries.select_reports(inside.room).exclude(signed_at=None).order_by("-number"))
+    context = {
+        "draft": draft,
+        "awaited": queries.get_pending_step(draft) if draft else None,
+        "reports": reports,
+        "rows": list(zip(reports, emails.count_delivery_states(reports), strict=True)),
+    }
+    return render_room(request, inside, "watch/reports/list.html", context)
+
+
+@require_POST
+@room_view
+def create_report(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Start a draft situation report, or open the existing one."""
+    inside = get_room_context(request, number)
+    created: list[SituationReport] = []
+    form_actions.run_with_message(
+        request, "", lambda: created.append(drafts.get_or_create_draft(room=inside.room, user=inside.user))
+    )
+    return redirect("watch:write_report", number, created[0].uid) if created else redirect("watch:reports", number)
+
+
+@require_safe
+@room_view
+def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+    """Show a situation report as its readers get it, with the changes since the previous one."""
+    inside = get_room_context(request, number)
+    report = _get_report_or_404(inside, uid)
+    is_signed = report.signed_at is not None
+    context = {
+        **build_report_context(report),
+        "awaited": None if is_signed else queries.get_pending_step(report),
+        "can_sign": not is_signed and rules.can_publish(inside.room, inside.user),
+        "is_mine": report.written_by_id == inside.user.pk,
+        "recipients": len(emails.list_unsent_readers(report)),
+        "has_taken": any(each.is_taken for each in sections.load_texts(report).values()),
+    }
+    if is_signed:
+        context["deliveries"] = deliveries = emails.list_deliveries(report)
+        to_call = [each.reader.contact for each in deliveries if each.email.delivery_state == DeliveryState.FAILED]
+        contact.log_contact_access(contacts=[contact for contact in to_call if contact.phone], reader=inside.user)
+    elif report.ready_at:
+        context["approvers"] = approvers.list_approvers(inside.room, uid=report.uid, writer_id=report.written_by_id)
+    return render_room(request, inside, "watch/reports/report.html", context)
+
+
+def build_report_context(report: SituationReport) -> dict[str, Any]:
+    """Return the template context shared by the staff and reader pages."""
+    last = queries.find_last_signed(report.room, report)
+    before = sections.load_texts(last) if last else {}
+    section_texts = sections.load_texts(report)
+    rows = figures.compare_figures(report, last)
+    shown = [
+        {
+            "section": section,
+            "said": section_texts[section.name],
+            "pieces": _diff_texts(before[section.name].text, section_texts[section.name].text) if last else (),
+        }
+        for section in sections.SECTIONS
+        if section_texts[section.name].text or (last and before[section.name].text and not section.starts_empty)
+    ]
+    signer = (
+        report.signed_by and report.signed_at and queries.format_member(report.room, report.signed_by, report.signed_at)
+    )
+    return {
+        "report": report,
+        "last": last,
+        "shown": shown,
+        "moved": figures.list_highlights(rows),
+        "groups": figures.group_figures(rows),
+        "writer": queries.format_member(report.room, report.written_by, report.written_at),
+        "signer": signer,
+        "severity": dict(SEVERITIES).get(CapSeverity(report.severity))
+        if report.severity != CapSeverity.UNKNOWN
+        else "",
+        "confidence": dict(CONFIDENCES).get(CapCertainty(report.confidence))
+        if report.confidence != CapCertainty.UNKNOWN
+        else "",
+        "formats": EXPORTERS,
+    }
+
+
+def _diff_texts(before: str, after: str) -> list[moderation_engine.DiffChunk]:
+    """Empty if the text is unchanged or entirely new."""
+    return moderation_engine.diff_texts(before, after) if before and before != after else []
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+    """Edit the draft situation report. Every button saves the text; some also do something else."""
+    inside = get_room_context(request, number)
+    report = _get_report_or_404(inside, uid)
+    if report.signed_at is not None and request.method != "POST":
+        return redirect("watch:report", number, uid)
+    form = ReportForm(
+        form_actions.get_post_data(request), report=report, last=queries.find_last_signed(inside.room, report)
+    )
+    conflicts: list[str] = []
+
+    def write() -> None:
+        conflicts.extend(drafts.update_draft(report=report, user=inside.user, draft=form.build_draft(request.POST)))
+        if request.POST.get("do") == "figures":
+            drafts.refresh_figures(report=report, user=inside.user)
+
+    if form_actions.run_form_action(form, write):
+        for name in conflicts:
+            title = sections.BY_NAME[name].title
+            message = _("Somebody wrote in “%(title)s” at the same moment. Both texts are there: keep what is right.")
+            messages.warning(request, message % {"title": title})
+        is_submitted = request.POST.get("do") == "ready" and not conflicts
+        page = reverse("watch:report" if is_submitted else "watch:write_report", args=[number, uid])
+        # Tells the browser to drop its local copy.
+        return redirect(f"{page}?kept" if request.POST.get("kept") else page)
+    context = {
+        "report": report,
+        "form": form,
+        "parts": list(form.list_editors(queries.list_suggested_entries(report))),
+        "groups": figures.group_figures(figures.compare_figures(report, form.last_report)),
+        "has_taken": any(each.is_taken for each in form.current.values()),
+    }
+    return render_room(request, inside, "watch/reports/write.html", context, status=form_actions.get_form_status(form))
+
+
+@require_POST
+@room_view
+def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+    """Sign a situation report and, unless unticked, email it to its readers."""
+    inside = get_room_context(request, number)
+    report, raw_version = _get_report_or_404(inside, uid), request.POST.get("version", "")
+    version = int(raw_version) if raw_version.isdecimal() and len(raw_version) < 9 else 0
+    signed: list[SituationReport] = []
+
+    def sign() -> None:
+        reason = request.POST.get("override_reason", "")
+        signed.append(
+            signatures.sign_report(
+                report=report, user=inside.user, version=version, role=inside.role, override_reason=reason
+            )
+        )
+
+    if form_actions.run_with_message(request, _("The report is signed."), sign) and "send" in request.POST:
+        _flash_queued_count(request, emails.send_report(report=signed[0], user=inside.user))
+    return redirect("watch:report", number, uid)
+
+
+@require_POST
+@room_view
+def send_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+    """Email a signed report to the readers who have not had it yet."""
+    inside = get_room_context(request, number)
+    _flash_queued_count(request, emails.send_report(report=_get_report_or_404(inside, uid), user=inside.user))
+    return redirect("watch:report", number, uid)
+
+
+def _flash_queued_count(request: HttpRequest, count: int) -> None:
+    message = ngettext("One email is queued.", "%(count)d emails are queued.", count) % {"count": count}
+    messages.success(request, message if count else _("No new reader to email."))
+
+
+@require_safe
+@room_view
+def download_report(request: HttpRequest, number: int, uid: UUID, form: str) -> HttpResponseBase:
+    """Download a situation report as PDF, JSON or XML."""
+    return build_file_response(_get_report_or_404(get_room_context(request, number), uid), form)
+
+
+def build_file_response(report: SituationReport, form: str) -> HttpResponse:
+    """Drafts are available as PDF only."""
+    if form not in EXPORTERS or (report.signed_at is None and form != "pdf"):
+        raise Http404
+    write, content_type = EXPORTERS[form]
+    response = HttpResponse(write(report), content_type=content_type)
+    name = f"{report.room.situation.slug}-{report.number or 'draft'}.{form}"
+    return page_cache.mark_private(downloads.as_file(response, name))

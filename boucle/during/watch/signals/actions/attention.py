@@ -1,0 +1,91 @@
+"""Unread messages and urgency. New information reopens a signal and may raise its urgency; only a person lowers it.
+
+Callers hold the lock of the room.
+"""
+
+from datetime import timedelta
+
+from django.db.models import Min, QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.classification.classifier import Classification
+from boucle.during.watch.enums import CLAIM_DURATION, MessageCategory, Origin, Urgency, VerificationLevel
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Check, Message, Signal
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.live import actions as live_actions
+
+# The detector misses some emergencies, so every message has a time by which somebody must have read it.
+READ_WITHIN, READ_WATCHED_WITHIN = timedelta(minutes=15), timedelta(hours=1)
+ANSWER_WITHIN = timedelta(hours=4)  # a request that was read and is not urgent
+MAX_SHOWN = 50  # messages on the page of a signal
+UNREAD_ORDER = ("-is_urgent", "-id")
+FIELDS = ("urgency", "reading", "is_sorted", "ended_at", "rung", "unread_since", "attention_at")
+
+
+def register_new_information(signal: Signal, suggested: Classification, origin: str) -> None:
+    """Update `FIELDS` for a message that says something new. The caller saves them."""
+    now = clock.now()
+    is_waiting = signal.unread_since is not None and signal.attention_at is not None
+    is_raised = suggested.urgency > signal.urgency
+    signal.urgency = max(signal.urgency, suggested.urgency)
+    delay = READ_WATCHED_WITHIN if origin == Origin.WATCHED else READ_WITHIN
+    due_at = now if signal.urgency == Urgency.HIGH else now + delay
+    if is_waiting and signal.attention_at and not (is_raised and signal.urgency == Urgency.HIGH):
+        due_at = min(due_at, signal.attention_at)  # further messages must not postpone the escalation
+    signal.attention_at, signal.unread_since = due_at, signal.unread_since or now
+    if signal.reading == MessageCategory.NOISE or (
+        signal.reading == MessageCategory.OFFER and signal.urgency == Urgency.HIGH
+    ):
+        signal.reading, signal.is_sorted = suggested.reading, False
+    signal.ended_at = None
+    if signal.rung == VerificationLevel.DENIED:
+        reopen_denied(signal)
+
+
+def reopen_denied(signal: Signal) -> None:
+    note = _("New information after the denial.")
+    Check.objects.create(
+        signal=signal, source=signal.rung, target=VerificationLevel.REPORTED, note=note, at=clock.now()
+    )
+    signal.rung = VerificationLevel.REPORTED
+    text = _("To check again, new information after the denial: “%(title)s”.") % {"title": signal.title}
+    entries.create_entry(room=signal.room, draft=entries.EntryDraft(text, signal=signal))
+
+
+def flag_message(message: Message, signal: Signal, suggested: Classification) -> None:
+    """Treat a stored message as new: its author corrected it, or the second detector flagged it."""
+    message.is_unread, message.is_urgent = True, message.is_urgent or suggested.urgency == Urgency.HIGH
+    message.save(update_fields=["is_unread", "is_urgent"])
+    register_new_information(signal, suggested, message.origin)
+    signal.save(update_fields=FIELDS)
+    live_actions.broadcast(signal.room.channel, what="signal", id=signal.pk, count=1)
+
+
+def mark_read(signal: Signal) -> None:
+    """Somebody acted on the signal. Messages that their page could not show stay unread."""
+    Message.objects.filter(pk__in=list(_select_shown(signal).values_list("pk", flat=True))).update(is_unread=False)
+    refresh_unread(signal)
+    if signal.unread_since is None:
+        signal.attention_at = clock.now() + (CLAIM_DURATION if signal.urgency == Urgency.HIGH else ANSWER_WITHIN)
+        signal.save(update_fields=["attention_at"])
+
+
+def check_all_seen(signal: Signal) -> None:
+    """Raise NotPossible rather than dismiss a signal on the strength of a stale page."""
+    if signal.messages.filter(is_unread=True).count() > _select_shown(signal).count():
+        raise NotAllowedError(_("This signal has messages that your page did not show. Read them first."))
+
+
+def refresh_unread(signal: Signal) -> None:
+    oldest = signal.messages.filter(is_unread=True).aggregate(at=Min("received_at"))["at"]
+    signal.unread_since = oldest
+    signal.save(update_fields=["unread_since"])
+
+
+def _select_shown(signal: Signal) -> QuerySet[Message]:
+    unread = signal.messages.filter(is_unread=True).order_by(*UNREAD_ORDER)
+    if signal.last_seen_message is not None:
+        unread = unread.filter(pk__lte=signal.last_seen_message)
+    return unread[:MAX_SHOWN]

@@ -1,0 +1,99 @@
+"""Record phone calls and field reports entered by an agent."""
+
+from datetime import timedelta
+from typing import Any
+from uuid import NAMESPACE_URL, uuid5
+
+from django import forms
+from django.db import transaction
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.during.watch import rules
+from boucle.during.watch.enums import Channel, Direction, Origin, Priority
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
+from boucle.during.watch.models import Message, Room
+from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, ids
+from boucle.foundation.core.fields import LineField, PhoneField, TextField
+from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.models import Contact
+
+CONTACT_RETENTION = timedelta(days=90)  # after the situation's expected end
+
+
+class CallForm(forms.Form):
+    text = TextField(
+        label=gettext_lazy("What do they say?"),
+        max_length=2000,
+        widget=forms.Textarea(attrs={"rows": 2, "autofocus": True}),
+        error_messages={"required": gettext_lazy("Write what they say, in a few words.")},
+    )
+    place = LineField(label=gettext_lazy("Where is it?"), max_length=200, required=False)
+    phone = PhoneField(label=gettext_lazy("Their number"), required=False)
+    name = LineField(label=gettext_lazy("Their name"), max_length=80, required=False)
+    origin = forms.ChoiceField(
+        label=gettext_lazy("Who speaks?"),
+        choices=[(Origin.PHONE, Origin.PHONE.label), (Origin.FIELD, Origin.FIELD.label)],
+        widget=forms.RadioSelect,
+        initial=Origin.PHONE,
+    )
+    is_urgent = forms.BooleanField(label=gettext_lazy("Somebody is, or may be, in danger"), required=False)
+    key = forms.UUIDField(widget=forms.HiddenInput, initial=ids.uuid7, required=False)
+
+
+@transaction.atomic
+def record_call(
+    *, room: Room, user: User, form_data: dict[str, Any], role: str = "", is_logged: bool = False
+) -> Message:
+    """`form_data` is a `CallForm`'s cleaned data. A repeated key returns the existing message."""
+    rules.check_enter(room, user)
+    key = str(form_data.get("key") or ids.uuid7())
+    existing = room.messages.select_related("signal").filter(origin=form_data["origin"], external_id=key).first()
+    if existing is not None:
+        return existing
+    draft = MessageDraft(
+        text=form_data["text"],
+        origin=Origin(form_data["origin"]),
+        external_id=key,
+        author=form_data["phone"] or form_data["name"],
+        place=form_data["place"],
+        contact=_create_caller_contact(room, form_data),
+        is_urgent=form_data["is_urgent"],
+    )
+    message = ingest_messages(room=room, drafts=[draft])[0]
+    if is_logged:
+        log_message(message=message, user=user, role=role, is_urgent=message.is_urgent)
+    return message
+
+
+def _create_caller_contact(room: Room, form_data: dict[str, Any]) -> Contact | None:
+    if not form_data["phone"] and not form_data["name"]:
+        return None
+    until = max(room.situation.end_review_on, clock.today()) + CONTACT_RETENTION
+    return Contact.objects.create(
+        purpose=Purpose.SENDER,
+        name=form_data["name"],
+        phone=form_data["phone"],
+        consent_at=clock.now(),
+        keep_until=until,
+    )
+
+
+def log_message(*, message: Message, user: User, role: str = "", is_urgent: bool = False) -> None:
+    """Copy a message to the log without its author; idempotent."""
+    is_call = message.origin in (Origin.PHONE, Origin.FIELD)
+    place = message.place or message.signal.place
+    draft = EntryDraft(
+        f"{message.text} ({place})" if place and place not in message.text else message.text,
+        uid=uuid5(NAMESPACE_URL, f"boucle:watch:message:{message.pk}"),
+        happened_at=message.said_at,
+        direction=Direction.IN,
+        channel=Channel.PHONE if is_call else Channel.WEB,
+        sender=_("A team in the field") if message.origin == Origin.FIELD else message.get_origin_display(),
+        priority=Priority.URGENT if is_urgent else Priority.NORMAL,
+        signal=message.signal,
+    )
+    entries.create_entry(room=message.room, draft=draft, user=user, role=role)

@@ -1,0 +1,50 @@
+"""Tasks created from a signal: their deadline, who is emailed, and address corrections."""
+
+from datetime import timedelta
+
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.activation.actions.alerts import find_role_contacts
+from boucle.during.watch.enums import Priority, Urgency
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Signal
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.enums import OPEN_STATUSES
+from boucle.foundation.tasks.models import Task
+
+URGENT_DELAY, DELAY = timedelta(minutes=30), timedelta(hours=4)
+
+
+def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
+    """Whoever fills the role in the directory of a plan is emailed a link to answer."""
+    situation = signal.room.situation
+    is_rescue = signal.urgency == Urgency.HIGH
+    due_at = clock.now() + (URGENT_DELAY if is_rescue else DELAY)
+    draft = tasks_actions.TaskDraft(title=title, role=role, detail=signal.place, due_at=due_at, is_rescue=is_rescue)
+    task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
+    signal.tasks.add(task)
+    for contact in find_role_contacts(role, situation.territory):
+        tasks_actions.assign_to_contact(tasks=[task], contact=contact)
+        messages_actions.notify_task_contact(task=task, contact=contact)
+    return task
+
+
+def notify_address_change(*, signal: Signal, former: str) -> None:
+    """Update, log and re-email the open tasks: a team may be on its way to the former address."""
+    if not signal.place or signal.place == former:
+        return
+    text = _("Address corrected: %(new)s (before: %(old)s).") % {"new": signal.place, "old": former or "?"}
+    for task in signal.tasks.filter(standing__in=OPEN_STATUSES):
+        entry = entries.create_entry(
+            room=signal.room,
+            draft=entries.EntryDraft(
+                f"{task.title}. {text}", recipient=task.role, priority=Priority.URGENT, signal=signal
+            ),
+        )
+        task.detail = text
+        task.save(update_fields=["detail"])
+        for entrusted in task.entrusted.select_related("contact"):
+            messages_actions.notify_task_contact(task=task, contact=entrusted.contact, update=str(entry.number))

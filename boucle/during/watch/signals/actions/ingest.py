@@ -1,0 +1,231 @@
+"""Ingest incoming messages from every origin: classify, geocode and group them into signals."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from django.db import transaction
+from django.utils.crypto import salted_hmac
+from django.utils.translation import gettext as _
+
+from boucle.during.watch import actions
+from boucle.during.watch.classification import classifier
+from boucle.during.watch.classification.classifier import GeocodedPlace
+from boucle.during.watch.enums import Origin, Urgency
+from boucle.during.watch.models import Message, Room, Signal, Source
+from boucle.during.watch.signals import similarity_index
+from boucle.during.watch.signals.actions import attention, source_counts
+from boucle.during.watch.signals.engine.grouping import SignalIndex
+from boucle.during.watch.signals.engine.tokenizer import TextFeatures
+from boucle.foundation.core import clock
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.live import actions as live_actions
+
+BATCH_SIZE = 250  # messages per transaction, which bounds how long log writers wait
+# Sent or phoned in by a person: always treated as new, and accepted even after the situation is closed.
+DIRECT_ORIGINS = (Origin.RESIDENT, Origin.PHONE, Origin.FIELD, Origin.LOG)
+
+
+@dataclass(frozen=True)
+class MessageDraft:
+    text: str
+    origin: Origin
+    said_at: datetime | None = None  # None: now
+    external_id: str = ""  # for deduplication
+    author: str = ""  # account or phone number; only a digest is stored
+    address: str = ""  # link to the original
+    place: str = ""
+    lat: float | None = None
+    lon: float | None = None
+    source: Source | None = None
+    contribution: Contribution | None = None
+    contact: Contact | None = None
+    photo: bytes | None = None
+    is_urgent: bool = False  # declared by the sender or the agent
+
+
+@dataclass(frozen=True)
+class AnalysedDraft:
+    """A draft with its classification, features and place, computed before any write."""
+
+    draft: MessageDraft
+    text: str
+    classification: classification.FirstReading
+    features: TextFeatures
+    place: GeocodedPlace | None
+
+
+@dataclass(frozen=True)
+class Placement:
+    """The signal a message is assigned to. Unsaved rows have negative ids."""
+
+    signal: int
+    duplicate_of: int | None  # id of the original message
+    is_news: bool
+
+
+def ingest_messages(*, room: Room, drafts: Sequence[MessageDraft]) -> list[Message]:
+    """Save and return the messages, in order. One already stored under its origin and external id is returned as is.
+
+    Large inputs take several transactions, and are safe to retry. Raises NotAllowedError for feeds and files once the
+    situation is closed.
+    """
+    received: list[Message] = []
+    for at in range(0, len(drafts), BATCH_SIZE):
+        received += _save_batch(room, _analyse_drafts(room, drafts[at : at + BATCH_SIZE]))
+    return received
+
+
+def _analyse_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[AnalysedDraft]:
+    """The slowest step, so it runs before the room is locked."""
+    cleaned_texts = [core_text.clean(draft.text)[:4000] or _("A photo without a word") for draft in drafts]
+    items = []
+    for draft, text, reading in zip(drafts, cleaned_texts, classifier.classify_with_danger(cleaned_texts), strict=True):
+        place_text = core_text.clean_line(draft.place)[:200]
+        if draft.lat is not None and draft.lon is not None:
+            place: GeocodedPlace | None = GeocodedPlace(place_text, draft.lat, draft.lon, is_exact=True)
+        elif place_text:
+            place = classifier.geocode_place_field(place_text, room.situation.territory)
+        else:
+            place = classifier.geocode_text(text, room.situation.territory)
+        lat, lon = (place.lat, place.lon) if place and place.is_exact else (None, None)
+        reading = reading.as_emergency() if draft.is_urgent else reading
+        is_urgent = reading.urgency == Urgency.HIGH
+        features = similarity_index.extract_features(
+            text, draft.origin, place_text, lat, lon, reading.reading, is_urgent=is_urgent
+        )
+        placed = replace(draft, place=place_text, lat=lat, lon=lon)
+        items.append(AnalysedDraft(placed, text, reading, features, place))
+    return items
+
+
+@transaction.atomic
+def _save_batch(room: Room, items: Sequence[AnalysedDraft]) -> list[Message]:
+    locked = actions.lock_room(room)
+    if locked.situation.is_closed and any(item.draft.origin not in DIRECT_ORIGINS for item in items):
+        raise NotAllowedError(_("This situation is closed: it takes no more messages."))
+    existing = _load_existing(locked, [item.draft for item in items])
+    new = {_get_dedupe_key(item.draft) or index: item for index, item in enumerate(items)}
+    new = {name: item for name, item in new.items() if name not in existing}
+    if new:
+        existing |= dict(zip(new, _create_messages(locked, list(new.values())), strict=True))
+    return [existing[_get_dedupe_key(item.draft) or index] for index, item in enumerate(items)]
+
+
+def _get_dedupe_key(draft: MessageDraft) -> tuple[str, str] | None:
+    return (draft.origin, draft.external_id) if draft.external_id else None
+
+
+def _load_existing(room: Room, drafts: Iterable[MessageDraft]) -> dict[tuple[str, str] | int, Message]:
+    external_ids = [draft.external_id for draft in drafts if draft.external_id]
+    candidates = room.messages.filter(external_id__in=external_ids).select_related("signal") if external_ids else ()
+    return {(message.origin, message.external_id): message for message in candidates}
+
+
+def _create_messages(room: Room, items: list[AnalysedDraft]) -> list[Message]:
+    candidates = similarity_index.load_candidates(room, [item.features for item in items])
+    placements = [_assign_signal(candidates, number, item) for number, item in enumerate(items, 1)]
+    signals = _save_signals(room, items, placements)
+    messages = Message.objects.bulk_create(
+        _build_message(room, item, signals[place.signal], place) for item, place in zip(items, placements, strict=True)
+    )
+    duplicates = []
+    for message, place in zip(messages, placements, strict=True):
+        if place.duplicate_of is not None and place.duplicate_of < 0:
+            message.copies = messages[-place.duplicate_of - 1]
+            duplicates.append(message)
+    Message.objects.bulk_update(duplicates, ["copies"])
+    similarity_index.index_signals(
+        room, ((message.signal, item.features) for message, item in zip(messages, items, strict=True))
+    )
+    source_counts.recount_sources({signal.pk: signal for signal in signals.values()})
+    live_actions.broadcast(room.channel, what="signal", id=messages[-1].signal_id, count=len(messages))
+    return messages
+
+
+def _assign_signal(candidates: SignalIndex, number: int, item: AnalysedDraft) -> Placement:
+    found = candidates.find_match(item.features)
+    signal, duplicate_of = (found.signal, found.duplicate_of) if found else (-number, None)
+    # A repost that adds a single word may add the one that matters.
+    is_repost = any(
+        each.message == duplicate_of and item.features.tokens <= each.features.tokens
+        for each in candidates.members[signal]
+    )
+    candidates.add(signal, -number, item.features, is_copy=duplicate_of is not None)
+    is_news = item.draft.origin in DIRECT_ORIGINS or not is_repost
+    if is_news:
+        candidates.denied.discard(signal)
+    return Placement(signal, duplicate_of, is_news)
+
+
+def _save_signals(room: Room, items: list[AnalysedDraft], placements: list[Placement]) -> dict[int, Signal]:
+    """Create or update the signals, keyed by `Placement.signal`."""
+    signals: dict[int, Signal] = Signal.objects.in_bulk({place.signal for place in placements if place.signal > 0})
+    existing = list(signals.values())
+    for place, item in zip(placements, items, strict=True):
+        said_at = min(item.draft.said_at or clock.now(), clock.now())
+        if place.signal not in signals:
+            signals[place.signal] = _build_signal(room, item, said_at)
+        signal = signals[place.signal]
+        signal.room = room
+        signal.first_at, signal.last_at = min(signal.first_at, said_at), max(signal.last_at, said_at)
+        _fill_signal_location(signal, item)
+        if place.is_news:
+            attention.register_new_information(signal, item.classification, item.draft.origin)
+    Signal.objects.bulk_update(existing, ["first_at", "last_at", "place", "lat", "lon", *attention.FIELDS])
+    Signal.objects.bulk_create(signal for number, signal in signals.items() if number < 0)
+    return signals
+
+
+def _build_signal(room: Room, item: AnalysedDraft, said_at: datetime) -> Signal:
+    return Signal(
+        room=room,
+        title=similarity_index.build_title(item.text),
+        topic=item.classification.topic,
+        reading=item.classification.reading,
+        urgency=item.classification.urgency,
+        certainty=item.classification.certainty,
+        first_at=said_at,
+        last_at=said_at,
+    )
+
+
+def _fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
+    """The first message that names a place wins."""
+    signal.place = signal.place or item.draft.place or (item.place.name[:200] if item.place else "")
+    if signal.lat is None and item.place:
+        signal.lat, signal.lon = item.place.lat, item.place.lon
+
+
+def _build_message(room: Room, item: AnalysedDraft, signal: Signal, place: Placement) -> Message:
+    """Return an unsaved Message."""
+    draft, duplicate_of, now = item.draft, place.duplicate_of, clock.now()
+    return Message(
+        room=room,
+        signal=signal,
+        origin=draft.origin,
+        source=draft.source,
+        contribution=draft.contribution,
+        external_id=draft.external_id,
+        text=item.text,
+        author=_hash_author(room, draft.author),
+        contact=draft.contact,
+        address=draft.address,
+        place=draft.place,
+        lat=draft.lat,
+        lon=draft.lon,
+        said_at=min(draft.said_at or now, now),
+        received_at=now,
+        copies_id=duplicate_of if duplicate_of and duplicate_of > 0 else None,
+        photo=draft.photo,
+        is_unread=place.is_news,
+        is_urgent=item.classification.urgency == Urgency.HIGH,
+    )
+
+
+def _hash_author(room: Room, author: str) -> str:
+    """Return a per-room pseudonym, so that a repeat author is recognised but not identified."""
+    normalised = author.strip().lower()
+    return salted_hmac(f"watch.author.{room.pk}", normalised, algorithm="sha256").hexdigest() if normalised else ""

@@ -1,0 +1,133 @@
+"""Triage signals: classify, assign tasks, end and reopen."""
+
+from collections.abc import Mapping
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.classification import classifier
+from boucle.during.watch.enums import MessageCategory, Topic, Urgency
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
+from boucle.during.watch.models import Signal
+from boucle.during.watch.signals.actions import attention, dispatch
+from boucle.during.watch.verification.locks import lock_signal
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.live import actions as live_actions
+from boucle.foundation.territories.engine import points
+
+CHOICE_FIELDS = {
+    "reading": MessageCategory.values,
+    "topic": Topic.values,
+    "urgency": [str(value) for value in Urgency.values],
+}
+TEXT_FIELD_LIMITS = {"title": 160, "place": 200}
+
+
+@transaction.atomic
+def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> Signal:
+    """`changes` may hold reading, topic, urgency, title, place and point."""
+    locked = lock_signal(signal, user)
+    former_urgency, was_open, former_place = locked.urgency, locked.is_open, locked.place
+    for name, values in CHOICE_FIELDS.items():
+        if name in changes:
+            if changes[name] not in values:
+                raise NotAllowedError(_("Choose words of the lists."))
+            setattr(locked, name, int(changes[name]) if name == "urgency" else changes[name])
+    _update_coordinates(locked, changes)
+    for name, max_length in TEXT_FIELD_LIMITS.items():
+        if name in changes:
+            setattr(locked, name, core_text.clean_line(changes[name])[:max_length] or getattr(locked, name))
+    # Correcting a title or a place does not endorse the classifier's "nothing to do".
+    locked.is_sorted = locked.is_sorted or "reading" in changes or locked.reading != MessageCategory.NOISE
+    if locked.urgency < former_urgency or (was_open and not locked.is_open):
+        attention.check_all_seen(locked)
+        if former_urgency == Urgency.HIGH:
+            text = _("No longer treated as an emergency: “%(title)s”.") % {"title": locked.title}
+            entries.create_entry(room=locked.room, draft=EntryDraft(text, signal=locked), user=user)
+    elif locked.urgency == Urgency.HIGH > former_urgency and locked.reading == MessageCategory.NOISE:
+        locked.reading = MessageCategory.REQUEST
+    locked.save(update_fields=[*CHOICE_FIELDS, *TEXT_FIELD_LIMITS, "lat", "lon", "is_sorted"])
+    dispatch.notify_address_change(signal=locked, former=former_place)
+    attention.mark_read(locked)
+    if locked.urgency == Urgency.HIGH > former_urgency:
+        locked.attention_at = clock.now()
+        locked.save(update_fields=["attention_at"])
+    live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk, count=0)
+    return locked
+
+
+@transaction.atomic
+def mark_signal_read(*, signal: Signal, user: User) -> None:
+    locked = lock_signal(signal, user)
+    attention.mark_read(locked)
+    live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk, count=0)
+
+
+def _update_coordinates(signal: Signal, changes: Mapping[str, str]) -> None:
+    """Use the submitted point if it changed; otherwise geocode a changed place, clearing the point if that fails."""
+    raw_point, place = changes.get("point", "").strip(), core_text.clean_line(changes.get("place", ""))
+    point = points.parse_point(raw_point)
+    if raw_point and point is None:
+        raise NotAllowedError(_("We do not find this place. Write its address with the commune, or a point."))
+    if point and point != points.parse_point(format_coordinates(signal)):
+        signal.lat, signal.lon = point
+    elif place and place != signal.place:
+        geocoded = classifier.geocode_place_field(place, signal.room.situation.territory)
+        signal.lat, signal.lon = (geocoded.lat, geocoded.lon) if geocoded else (None, None)
+    elif "point" in changes and not raw_point:
+        signal.lat = signal.lon = None
+
+
+def format_coordinates(signal: Signal) -> str:
+    return "" if signal.lat is None else f"{signal.lat:.5f}, {signal.lon:.5f}"
+
+
+@transaction.atomic
+def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: str) -> None:
+    """Create a task at the signal's place and log it; an identical open task makes this a no-op.
+
+    Only the territory's coordinators may do so.
+    """
+    locked = lock_signal(signal, user)
+    title, to = core_text.clean_line(title), core_text.clean_line(to)
+    if locked.tasks.filter(title=title, role=to, ended_at=None).exists():
+        return
+    task = dispatch.create_task(signal=locked, user=user, title=title, role=to)
+    attention.mark_read(locked)
+    text = _("Task given: %(title)s") % {"title": task.title}
+    entries.create_entry(
+        room=locked.room, draft=EntryDraft(text, recipient=task.role, signal=locked), user=user, role=role
+    )
+
+
+@transaction.atomic
+def end_signal(*, signal: Signal, user: User, role: str = "", outcome: str = "") -> Signal:
+    """Remove the signal from the queue and log its outcome."""
+    locked = lock_signal(signal, user)
+    if locked.ended_at is not None:
+        return locked
+    if locked.is_open and locked.urgency == Urgency.HIGH and not core_text.clean_line(outcome):
+        raise NotAllowedError(_("Say what was done before ending an emergency."))
+    attention.check_all_seen(locked)
+    attention.mark_read(locked)
+    locked.ended_at, locked.outcome = clock.now(), core_text.clean_line(outcome)[:300]
+    locked.save(update_fields=["ended_at", "outcome"])
+    text = _("Nothing is left to do about “%(title)s”.") % {"title": locked.title}
+    draft = EntryDraft(f"{text} {locked.outcome}".strip(), signal=locked)
+    entries.create_entry(room=locked.room, draft=draft, user=user, role=role)
+    live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk, count=0)
+    return locked
+
+
+@transaction.atomic
+def reopen_signal(*, signal: Signal, user: User) -> Signal:
+    locked = lock_signal(signal, user)
+    locked.ended_at = None
+    locked.save(update_fields=["ended_at"])
+    attention.mark_read(locked)
+    live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk, count=0)
+    return locked

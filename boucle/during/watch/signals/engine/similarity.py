@@ -1,0 +1,79 @@
+"""Similarity between two messages.
+
+A Dice coefficient over tokens weighted by inverse document frequency (K. Spärck Jones, 1972), penalised when numbers or
+places differ, or when too little is shared.
+"""
+
+from collections.abc import Mapping
+from math import cos, hypot, log, radians
+
+from boucle.during.watch.signals.engine.tokenizer import TextFeatures
+
+MERGE_THRESHOLD = 0.45
+SUGGEST_THRESHOLD = 0.25
+NUMBER_PENALTY, PLACE_PENALTY = 0.3, 0.4  # below the merge threshold: same text, different place, two signals
+MIN_SHARED_WEIGHT = 1.5  # in units of the weight of a token seen nowhere else
+PRIOR_SIGNALS = 30  # smoothing, so that a room's first tokens are not rarer than later ones
+NEAR_METRES, SAME_HOUSE_METRES = 300, 10
+METRES_PER_DEGREE = 111_195  # of latitude
+DUPLICATE_SHARE = 0.5  # of the shorter message's shingles
+MIN_SHARED_SHINGLES = 3
+
+
+class IdfWeights:
+    """Inverse document frequency over `count` signals. The frequencies may grow after construction."""
+
+    def __init__(self, count: int, frequencies: Mapping[str, int]) -> None:
+        self.frequencies, self.total = frequencies, count + PRIOR_SIGNALS + 1
+        self.highest = log(self.total / 0.5)
+
+    def compute_weight(self, word: str) -> float:
+        return max(0.0, log(self.total / (self.frequencies.get(word, 0) + 0.5)))
+
+
+def compute_similarity(first: TextFeatures, second: TextFeatures, idf: IdfWeights) -> float:
+    """Return a score from 0 to 1."""
+    weigh = idf.compute_weight
+    shared = sum(map(weigh, first.tokens & second.tokens))
+    if not shared:
+        return 0.0
+    score = 2 * shared / (sum(map(weigh, first.tokens)) + sum(map(weigh, second.tokens)))
+    if first.numbers and second.numbers and first.numbers.isdisjoint(second.numbers):
+        score *= NUMBER_PENALTY
+    if _are_different_places(first, second) or _may_be_another_household(first, second):
+        score *= PLACE_PENALTY
+    return score * min(1.0, shared / idf.highest / MIN_SHARED_WEIGHT)
+
+
+def _are_different_places(first: TextFeatures, second: TextFeatures) -> bool:
+    """Two requests for the same thing are distinct needs, unless they name the same place."""
+    near = SAME_HOUSE_METRES if first.is_request or second.is_request else NEAR_METRES
+    if first.point and second.point and _compute_distance(first.point, second.point) > near:
+        return True
+    if first.places and second.places:
+        return not (first.places <= second.places or second.places <= first.places)
+    if not (first.is_request and second.is_request) or is_duplicate(first, second):
+        return False
+    return first.numbers.isdisjoint(second.numbers) and not (first.point and second.point)
+
+
+def _may_be_another_household(first: TextFeatures, second: TextFeatures) -> bool:
+    """People in danger use the same words, and one rescue must not close another: only a full address merges them."""
+    if not (first.is_urgent or second.is_urgent):
+        return False
+    if (
+        first.point and second.point and not (first.places or second.places)
+    ):  # a street without a number has one point too
+        return _compute_distance(first.point, second.point) > SAME_HOUSE_METRES
+    return not (first.numbers and first.numbers == second.numbers and first.places and first.places == second.places)
+
+
+def _compute_distance(first: tuple[float, float], second: tuple[float, float]) -> float:
+    """Return straight-line metres; the approximation is good enough within a territory."""
+    return hypot(first[0] - second[0], (first[1] - second[1]) * cos(radians(first[0]))) * METRES_PER_DEGREE
+
+
+def is_duplicate(first: TextFeatures, second: TextFeatures) -> bool:
+    """Return whether two messages share enough shingles for one to repeat the other, or both a third."""
+    shared, fewest = len(first.shingles & second.shingles), min(len(first.shingles), len(second.shingles))
+    return fewest > 0 and shared >= max(min(MIN_SHARED_SHINGLES, fewest), DUPLICATE_SHARE * fewest)

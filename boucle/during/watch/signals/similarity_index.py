@@ -1,0 +1,81 @@
+"""The stored token index of a room's signals: load candidates for the grouping engine, and index new messages."""
+
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterable
+from dataclasses import replace
+
+from django.db.models import Count, F, Window
+from django.db.models.functions import RowNumber
+
+from boucle.during.watch.enums import MessageCategory, Origin, VerificationLevel
+from boucle.during.watch.models import LikenessKey, Message, Room, Signal
+from boucle.during.watch.signals.engine import grouping, tokenizer
+from boucle.during.watch.signals.engine.tokenizer import TextFeatures
+from boucle.foundation.core import text as core_text
+
+LINK_LINE = re.compile(r"^[^:\n]{1,20}:\s*https?://\S+$", re.MULTILINE)  # "Source: https://…"
+TRANSCRIBED_ORIGINS = (Origin.PHONE, Origin.FIELD, Origin.LOG)
+
+
+def load_candidates(room: Room, all_features: Iterable[TextFeatures]) -> grouping.SignalIndex:
+    """Load the signals that these messages may belong to, in five queries."""
+    by_key = {tokenizer.hash_token(word): word for features in all_features for word in features.tokens}
+    keys = LikenessKey.objects.filter(room=room).order_by()
+    counted = keys.filter(value__in=list(by_key)).values_list("value").annotate(Count("id"))
+    frequencies = {by_key[value]: count for value, count in counted}
+    rare = [value for value, word in by_key.items() if 0 < frequencies.get(word, 0) <= grouping.MAX_TOKEN_FREQUENCY]
+    postings: dict[str, set[int]] = defaultdict(set)
+    for value, signal in keys.filter(value__in=rare).values_list("value", "signal_id"):
+        postings[by_key[value]].add(signal)
+    signals = grouping.SignalIndex(room.signals.count(), frequencies, postings)
+    likely = {signal for features in all_features for signal in signals.list_candidates(features)}
+    _load_members(signals, likely)
+    signals.denied = set(room.signals.filter(pk__in=likely, rung=VerificationLevel.DENIED).values_list("pk", flat=True))
+    return signals
+
+
+def _load_members(signals: grouping.SignalIndex, signal_ids: Collection[int]) -> None:
+    """Load each signal's first non-duplicate messages."""
+    rows = (
+        Message.objects.filter(signal__in=signal_ids, copies=None)
+        .annotate(rank=Window(RowNumber(), partition_by=F("signal"), order_by="id"))
+        .filter(rank__lte=grouping.MAX_MEMBERS)
+        .order_by("id")
+        .values_list("id", "signal", "text", "origin", "place", "lat", "lon", "signal__reading", "is_urgent")
+    )
+    for message, signal, text, origin, place, lat, lon, reading, is_urgent in rows:
+        features = extract_features(text, origin, place, lat, lon, reading, is_urgent=is_urgent)
+        signals.members[signal].append(grouping.Member(message, features))
+
+
+def extract_message_features(message: Message, reading: str = "") -> TextFeatures:
+    return extract_features(message.text, message.origin, message.place, message.lat, message.lon, reading)
+
+
+def extract_features(
+    text: str, origin: str, place: str, lat: float | None, lon: float | None, reading: str, *, is_urgent: bool = False
+) -> TextFeatures:
+    """Transcribed messages get no shingles, so are never duplicates: their wording is the agent's."""
+    point = None if lat is None or lon is None else (lat, lon)
+    features = tokenizer.extract_features(text, point, place=place, is_request=reading == MessageCategory.REQUEST)
+    features = replace(features, is_urgent=is_urgent and origin not in (Origin.WATCHED, Origin.INJECT))
+    return replace(features, shingles=frozenset()) if origin in TRANSCRIBED_ORIGINS else features
+
+
+def build_title(text: str) -> str:
+    """Return the start of a message, without mentions or links."""
+    lines = (
+        core_text.clean_line(line)
+        for line in tokenizer.MENTIONS_AND_LINKS.sub(" ", LINK_LINE.sub("", text)).splitlines()
+    )
+    return (" · ".join(filter(None, lines)) or core_text.clean_line(text))[:160]
+
+
+def index_signals(room: Room, all_features: Iterable[tuple[Signal, TextFeatures]]) -> None:
+    """Add the signals' token keys; existing ones are left as they are."""
+    pairs = {(tokenizer.hash_token(word), signal.pk) for signal, features in all_features for word in features.tokens}
+    LikenessKey.objects.bulk_create(
+        [LikenessKey(room=room, value=value, signal_id=signal) for value, signal in sorted(pairs)],
+        ignore_conflicts=True,
+    )

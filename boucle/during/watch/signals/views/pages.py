@@ -1,0 +1,168 @@
+"""The signal queue, the signal page and the call form."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.during.watch.enums import SHORT_CATEGORY_LABELS, MessageCategory, Origin, Topic, Urgency, VerificationLevel
+from boucle.during.watch.models import Message, Signal
+from boucle.during.watch.signals import queue, suggestions
+from boucle.during.watch.signals.actions import calls, triage
+from boucle.during.watch.signals.actions.calls import CallForm
+from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.tasks import rules as tasks_rules
+
+
+@require_safe
+@room_view
+def signal_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List the room's signals in triage order, with filters. `part` returns the fragment that open pages reload."""
+    inside = get_room_context(request, number)
+    context = _build_queue_context(request, inside)
+    if "part" in request.GET:
+        return render(request, "watch/signals/waiting.html", {"room": inside.room, **context})
+    return render_room(request, inside, "watch/signals/queue.html", context)
+
+
+def _build_queue_context(request: HttpRequest, inside: RoomContext) -> dict[str, Any]:
+    filters = queue.parse_filters(request.GET)
+    last_message = queue.get_last_message_id(inside.room)
+    page = queue.load_queue_page(inside.room, inside.user, filters, parse_page_number(request.GET))
+    query_string = filters.to_query_string()
+    return {
+        "queue": page,
+        "last_message": last_message,
+        "max_unread": queue.MAX_UNREAD_IN_ROW,
+        "filters": filters,
+        "address": query_string,
+        "tabs_of_readings": [
+            (value, label, page.counts.get(value, 0), filters.to_query_string(reading=value))
+            for value, label in MessageCategory.choices
+        ],
+        "all_count": sum(page.counts.values()),
+        "all_address": filters.to_query_string(reading=""),
+        "unheld_address": filters.to_query_string(held="nobody"),
+        "brief": SHORT_CATEGORY_LABELS.items(),
+        "choices": _build_filter_fields(filters),
+        "now": clock.now(),
+    }
+
+
+def parse_page_number(query: QueryDict) -> int:
+    value = query.get("page", "")
+    return int(value) if value.isdecimal() and len(value) < 6 else 1
+
+
+def _build_filter_fields(filters: queue.Filters) -> list[tuple[str, str, list[tuple[Any, Any]], str]]:
+    """Return (name, label, choices, selected value) for each field of the filter form."""
+    return [
+        ("urgency", _("Urgency"), list(Urgency.choices)[::-1], filters.urgency),
+        ("topic", _("About"), list(Topic.choices), filters.topic),
+        ("rung", _("Is it true?"), list(VerificationLevel.choices), filters.rung),
+        ("origin", _("Who says it"), list(Origin.choices), filters.origin),
+        ("held", _("Who checks it"), list(queue.CLAIM_LABELS.items()), filters.held),
+    ]
+
+
+def get_signal_or_404(request: HttpRequest, inside: RoomContext, signal: int) -> Signal:
+    """Also sets `last_seen_message` from the posted form."""
+    found = inside.room.signals.select_related("holder", "merged_into").filter(pk=signal).first()
+    if found is None:
+        raise Http404
+    found.room = inside.room
+    seen = request.POST.get("last_message", "")
+    found.last_seen_message = int(seen) if seen.isdecimal() and len(seen) < 16 else None
+    return found
+
+
+@require_safe
+@room_view
+def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """Show a signal with its messages, tasks and similar signals. A merged signal redirects to its target."""
+    inside = get_room_context(request, number)
+    last_message = queue.get_last_message_id(inside.room)
+    found = get_signal_or_404(request, inside, signal)
+    if found.merged_into is not None:
+        return redirect("watch:signal", number, found.merged_into.pk)
+    message_rows = queue.list_message_rows(found)
+    if "who" in request.GET:
+        lifecycle_actions.log_contact_access(
+            contacts=[each for row in message_rows for each in row.contacts], reader=inside.user
+        )
+    context = {
+        "signal": found,
+        "said": message_rows,
+        "last_message": last_message,
+        "more": found.messages_count - len(message_rows),
+        "shows_who": "who" in request.GET,
+        "has_contacts": any(row.contacts for row in message_rows),
+        "lines": list(found.entries.order_by("-number")[:10]),
+        "point": triage.format_coordinates(found),
+        "tasks": list(found.tasks.all()),
+        "can_give": tasks_rules.can_create(inside.room.situation.territory_id, inside.user),
+        "close": suggestions.list_similar_signals(found),
+        "brief": SHORT_CATEGORY_LABELS.items(),
+        "topics": Topic.choices,
+        "urgencies": list(Urgency.choices)[::-1],
+    }
+    return render_room(request, inside, "watch/signals/signal.html", context)
+
+
+@require_safe
+@room_view
+def message_photo(request: HttpRequest, number: int, message: int) -> HttpResponse:
+    """Serve a message's photo to members of the room."""
+    inside = get_room_context(request, number)
+    rows = Message.objects.filter(room=inside.room, pk=message)
+    own, observed = rows.values_list("photo", "contribution__observation__photo").first() or (None, None)
+    photo = own or observed
+    if not photo:
+        raise Http404
+    return HttpResponse(bytes(photo), content_type="image/webp")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Record a phone call or field report, then show an empty form for the next one."""
+    inside = get_room_context(request, number)
+    form = CallForm(form_actions.get_post_data(request))
+    created: list[Message] = []
+
+    def write() -> None:
+        created.append(
+            calls.record_call(
+                room=inside.room,
+                user=inside.user,
+                form_data=form.cleaned_data,
+                role=inside.role,
+                is_logged="log" in request.POST,
+            )
+        )
+
+    if form_actions.run_form_action(form, write):
+        signal = Signal.objects.get(pk=created[0].signal_id)
+        messages.success(request, _format_call_feedback(signal))
+        return redirect("watch:call", number)
+    latest = inside.room.messages.filter(origin__in=(Origin.PHONE, Origin.FIELD)).select_related("signal")
+    context = {"form": form, "latest": latest.defer("photo").order_by("-id")[:5]}
+    return render_room(request, inside, "watch/signals/call.html", context, status=form_actions.get_form_status(form))
+
+
+def _format_call_feedback(signal: Signal) -> str:
+    """Return what the agent can tell the caller straight away."""
+    if signal.urgency == Urgency.HIGH:
+        return _("Saved as an emergency, at the top of the queue. If a life is in danger, call 112 now.")
+    if signal.messages_count < 2:
+        return _("It is noted: nobody had said it yet.")
+    return _("It is noted. Others say it too: “%(title)s” (%(rung)s).") % {
+        "title": signal.title,
+        "rung": signal.get_rung_display(),
+    }

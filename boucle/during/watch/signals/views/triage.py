@@ -1,0 +1,105 @@
+"""POST views behind the buttons of the queue and signal pages."""
+
+from collections.abc import Callable
+
+from django.http import Http404, HttpRequest, HttpResponseBase, QueryDict
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
+
+from boucle.during.watch.models import Message, Signal
+from boucle.during.watch.signals.actions import calls, membership, triage
+from boucle.during.watch.signals.queue import parse_filters
+from boucle.during.watch.signals.views.pages import get_signal_or_404, parse_page_number
+from boucle.during.watch.views import RoomContext, get_room_context, room_view
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_POST
+@room_view
+def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """Override a signal's automatic classification, or mark it read. From the queue, redirects to the same rows."""
+    inside = get_room_context(request, number)
+    found, submitted = get_signal_or_404(request, inside, signal), request.POST
+    changes = {
+        name: submitted[name]
+        for name in ("reading", "topic", "urgency", "title", "place", "point")
+        if name in submitted
+    }
+    is_done = form_actions.run_with_message(
+        request,
+        "" if "back" in submitted else _("It is noted."),
+        lambda: (
+            triage.triage_signal(signal=found, user=inside.user, changes=changes)
+            if changes
+            else triage.mark_signal_read(signal=found, user=inside.user)
+        ),
+    )
+    if "back" not in submitted:
+        return redirect("watch:signal", number, signal)
+    back = QueryDict(submitted["back"])
+    query = parse_filters(back).to_query_string(page=parse_page_number(back))
+    return redirect(f"{reverse('watch:signals', args=[number])}?{query}{f'#s{signal}' if is_done else ''}")
+
+
+@require_POST
+@room_view
+def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """End, reopen, merge or split a signal, assign a task or log a message, as chosen by `do`."""
+    inside = get_room_context(request, number)
+    found, handler = get_signal_or_404(request, inside, signal), HANDLERS.get(request.POST.get("do", ""))
+    if handler is None:
+        raise Http404
+    shown = [found]
+
+    def do() -> None:
+        shown.append(handler(request, inside, found) or found)
+
+    form_actions.run_with_message(request, _("It is noted."), do)
+    return redirect("watch:signal", number, shown[-1].pk)
+
+
+def _parse_id(request: HttpRequest, name: str) -> int:
+    submitted = request.POST.get(name, "")
+    return int(submitted) if submitted.isdecimal() and len(submitted) < 16 else 0
+
+
+def _get_posted_message(request: HttpRequest, signal: Signal) -> Message:
+    message = signal.messages.filter(pk=_parse_id(request, "message")).first()
+    if message is None:
+        raise NotAllowedError(_("This message is not in this signal any more."))
+    message.signal, message.room = signal, signal.room
+    return message
+
+
+def _handle_merge(request: HttpRequest, inside: RoomContext, signal: Signal) -> Signal:
+    other = inside.room.signals.filter(pk=_parse_id(request, "other")).first()
+    if other is None:
+        raise NotAllowedError(_("Choose another signal of this room."))
+    return membership.merge_signals(signal=signal, other=other, user=inside.user)
+
+
+def _handle_log(request: HttpRequest, inside: RoomContext, signal: Signal) -> None:
+    calls.log_message(message=_get_posted_message(request, signal), user=inside.user, role=inside.role)
+
+
+HANDLERS: dict[str, Callable[[HttpRequest, RoomContext, Signal], Signal | None]] = {
+    "end": lambda request, inside, signal: triage.end_signal(
+        signal=signal, user=inside.user, role=inside.role, outcome=request.POST.get("outcome", "")
+    ),
+    "reopen": lambda request, inside, signal: triage.reopen_signal(signal=signal, user=inside.user),
+    "task": lambda request, inside, signal: triage.assign_task(
+        signal=signal,
+        user=inside.user,
+        role=inside.role,
+        title=request.POST.get("title", ""),
+        to=request.POST.get("to", ""),
+    ),
+    "join": _handle_merge,
+    "take_out": lambda request, inside, signal: membership.split_message(
+        message=_get_posted_message(request, signal), user=inside.user
+    ),
+    "log": _handle_log,
+}

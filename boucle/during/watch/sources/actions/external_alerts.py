@@ -1,0 +1,184 @@
+"""Store, expire and purge external CAP alerts."""
+
+import uuid
+from collections.abc import Collection, Sequence
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.conf import settings
+from django.db import transaction
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.enums import CapSeverity, CapStatus, Channel, Direction, Priority
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import OutsideAlert, Source
+from boucle.during.watch.sources import footprints, queries, rooms
+from boucle.during.watch.sources.engine import areas, cap
+from boucle.foundation.core import clock
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.models import Territory
+
+DEFAULT_DURATION = timedelta(days=1)  # for an alert without expiry: CAP leaves it to the recipient
+RETENTION = timedelta(days=30)  # for ended alerts that concern another place
+LOGGED_SEVERITIES = (CapSeverity.EXTREME, CapSeverity.SEVERE, CapSeverity.MODERATE)
+SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(reversed(CapSeverity.values))}
+
+
+def list_known_urls(sources: Sequence[Source]) -> set[str]:
+    """Return the alert URLs that all of these sources have already fetched."""
+    known = [set(source.alerts.exclude(address="").values_list("address", flat=True)) for source in sources]
+    return set.intersection(*known) if known else set()
+
+
+def save_alerts(*, source: Source, alerts: Sequence[tuple[str, cap.Alert | None]]) -> int:
+    """Save (URL, alert) pairs and return how many are new. Oldest first, so that an update finds what it replaces."""
+    footprint = footprints.load_footprint(source.territory)
+    count = 0
+    for address, alert in sorted(alerts, key=lambda each: (each[1] is not None, each[1] and each[1].sent_at)):
+        if alert is None or alert.scope != "Public" or not alert.identifier:
+            count += bool(address) and _save_placeholder(source, address)
+        else:
+            count += _save_alert(source=source, alert=alert, address=address, footprint=footprint)
+    return count
+
+
+def _save_placeholder(source: Source, address: str) -> bool:
+    """Record a URL that holds no public alert, so that it is not fetched again."""
+    fields = {"address": address, "sent_at": clock.now(), "is_here": False, "is_over": True}
+    OutsideAlert.objects.get_or_create(source=source, identifier=address[:300], defaults=fields)
+    return False
+
+
+@transaction.atomic
+def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: areas.Footprint) -> bool:
+    """Return whether it is new. Some services reuse an alert's identifier for its update; the later one wins."""
+    identifier = alert.identifier[:300]
+    existing = OutsideAlert.objects.select_for_update().filter(source=source, identifier=identifier).first()
+    if existing is not None and existing.texts and existing.sent_at >= alert.sent_at:
+        return False
+    was_replaced = existing is not None and not existing.texts and existing.is_over
+    record = existing or OutsideAlert(source=source, identifier=identifier)
+    for name, value in _build_alert_fields(alert, footprint).items():
+        setattr(record, name, value)
+    record.address = address or record.address
+    record.is_over = record.is_over or was_replaced
+    ended = _end_referenced_alerts(source, alert)
+    if not alert.infos:  # a cancellation may hold only references
+        record.is_here = any(each.is_here for each in ended)
+        record.texts, record.severity, record.area = next(
+            ((each.texts, each.severity, each.area) for each in ended if each.texts), ([], record.severity, "")
+        )
+    record.save()
+    if record.status == CapStatus.ACTUAL and (record.is_here or any(each.is_here for each in ended)):
+        invalidate_pages([source.territory_id])
+        _log_alert(source, record)
+    return True
+
+
+def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[OutsideAlert]:
+    """End the alerts that an update or cancellation references, even those that have not arrived yet."""
+    ended = []
+    for each in alert.references if alert.type in ("Update", "Cancel") else ():
+        if each.identifier == alert.identifier:
+            continue
+        unseen = {"sender": each.sender[:200], "sent_at": each.sent_at or alert.sent_at, "is_here": False}
+        earlier = OutsideAlert.objects.get_or_create(source=source, identifier=each.identifier[:300], defaults=unseen)[
+            0
+        ]
+        earlier.is_over = True
+        earlier.save(update_fields=["is_over"])
+        ended.append(earlier)
+    return ended
+
+
+def _build_alert_fields(alert: cap.Alert, footprint: areas.Footprint) -> dict[str, Any]:
+    """Use the info blocks that concern the territory, or all of them if none does."""
+    relevant = areas.filter_relevant_infos(alert.infos, footprint)
+    infos = relevant or list(alert.infos)
+    ends = [info.expires_at or (info.begins_at or alert.sent_at) + DEFAULT_DURATION for info in infos]
+    expires_at = max(ends, default=alert.sent_at + DEFAULT_DURATION)
+    is_clear = bool(infos) and all("AllClear" in info.responses for info in infos)
+    descriptions = dict.fromkeys(area.description for info in infos for area in info.areas if area.description)
+    severities = [info.severity for info in infos if info.severity in SEVERITY_RANKS]
+    return {
+        "sender": alert.sender[:200],
+        "status": alert.status[:8],
+        "type": alert.type[:8],
+        "sent_at": alert.sent_at,
+        "expires_at": expires_at,
+        "severity": max(severities, key=SEVERITY_RANKS.__getitem__, default=CapSeverity.UNKNOWN),
+        "texts": _merge_texts(infos, alert.sent_at),
+        "area": ", ".join(descriptions)[:500],
+        "shape": areas.build_geojson(infos),
+        "is_here": bool(relevant),
+        "is_over": alert.type not in queries.ACTIVE_TYPES or is_clear or expires_at <= clock.now(),
+    }
+
+
+def _merge_texts(infos: Sequence[cap.Info], sent_at: datetime) -> list[dict[str, str]]:
+    """Merge the info blocks into one text per language."""
+    texts: dict[str, dict[str, str]] = {}
+    for info in infos:
+        content = {
+            "event": info.event,
+            "headline": info.headline or info.event,
+            "description": info.description,
+            "instruction": info.instruction,
+            "sender": info.sender_name,
+            "web": info.web if info.web.startswith(("http://", "https://")) else "",
+        }
+        known = texts.setdefault(info.language.lower(), dict.fromkeys(content, ""))
+        for name, value in content.items():
+            if value and value not in known[name]:
+                separator = "\n" if name in ("description", "instruction") else " · "
+                known[name] = value if not known[name] or name == "web" else f"{known[name]}{separator}{value}"
+        begins = (info.begins_at or sent_at).isoformat()
+        known["begins_at"] = min(known.get("begins_at", begins), begins)
+    return [{"language": language, **content} for language, content in texts.items()]
+
+
+def _log_alert(source: Source, alert: OutsideAlert) -> None:
+    """Write the alert to the log of the current situation, if it is recent and severe enough."""
+    room = rooms.open_current_room(source.territory)
+    is_news = room is not None and alert.sent_at >= room.situation.activated_at and bool(alert.texts)
+    if room is None or not is_news or alert.severity not in LOGGED_SEVERITIES:
+        return
+    with translation.override(settings.LANGUAGE_CODE):
+        content = queries.localize_alert(alert)
+        text = _("End of the alert: %(headline)s. %(area)s") if alert.is_over else _("Alert: %(headline)s. %(area)s")
+        draft = entries.EntryDraft(
+            text=text % {"headline": content.headline.rstrip("."), "area": content.area},
+            uid=uuid.uuid5(
+                uuid.NAMESPACE_URL, f"{source.territory_id} {alert.sender} {alert.identifier} {alert.sent_at}"
+            ),
+            happened_at=alert.sent_at,
+            direction=Direction.IN,
+            channel=Channel.WEB,
+            sender=content.sender,
+            priority=Priority.URGENT if alert.severity in LOGGED_SEVERITIES[:2] else Priority.NORMAL,
+        )
+    entries.create_entry(room=room, draft=draft)
+
+
+def expire_alerts() -> int:
+    """End expired alerts, invalidate the pages that show them, and return the count."""
+    ended = OutsideAlert.objects.filter(is_over=False, expires_at__lte=clock.now())
+    territory_ids = set(ended.filter(is_here=True).values_list("source__territory", flat=True))
+    with transaction.atomic():
+        count = ended.update(is_over=True)
+        if territory_ids:
+            invalidate_pages(territory_ids)
+    return count
+
+
+def invalidate_pages(territory_ids: Collection[int]) -> None:
+    """Invalidate the cached pages of these territories and of those inside them, which show the same alerts."""
+    inside = Territory.objects.filter(is_open=True, outward__outside__in=territory_ids).values_list("pk", flat=True)
+    territories_actions.bump_revisions(territory_ids={*territory_ids, *inside})
+
+
+def purge_alerts() -> int:
+    """Delete old ended alerts for other places: a national feed lists thousands."""
+    old = OutsideAlert.objects.filter(is_over=True, is_here=False, sent_at__lt=clock.now() - RETENTION)
+    return old.delete()[0]

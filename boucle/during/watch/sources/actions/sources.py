@@ -1,0 +1,62 @@
+"""Add, enable, disable and remove sources."""
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.enums import SourceType
+from boucle.during.watch.models import Source
+from boucle.during.watch.sources.actions import external_alerts
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories.models import Territory
+
+MAX_SOURCES = 50  # per territory
+
+
+def check_manage_sources(territory: Territory, user: User) -> None:
+    """Raise PermissionDenied unless the user decides on all themes in the territory."""
+    accounts_rules.check_right(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
+
+
+@transaction.atomic
+def add_source(
+    *, territory: Territory, user: User, variety: SourceType, address: str, query: str = "", name: str = ""
+) -> Source:
+    """Create a source that is polled within seconds. If it already exists, enable and return it."""
+    check_manage_sources(territory, user)
+    existing = Source.objects.filter(territory=territory, address=address, query=query).first()
+    if existing is not None:
+        set_source_enabled(source=existing, user=user, is_on=True)
+        return existing
+    if Source.objects.filter(territory=territory).count() >= MAX_SOURCES:
+        raise NotAllowedError(_("Fifty sources are watched already: remove one first."))
+    external_alerts.invalidate_pages([territory.pk])
+    return Source.objects.create(
+        territory=territory,
+        variety=variety,
+        name=text.clean_line(name)[:120] or address[:120],
+        address=address,
+        query=query,
+        next_at=clock.now(),
+        added_by=user,
+    )
+
+
+@transaction.atomic
+def set_source_enabled(*, source: Source, user: User, is_on: bool) -> None:
+    """A disabled source is not polled and its alerts are hidden; an enabled one is polled at once."""
+    check_manage_sources(source.territory, user)
+    source.is_on, source.next_at, source.failures, source.trouble = is_on, clock.now(), 0, ""
+    source.save(update_fields=["is_on", "next_at", "failures", "trouble"])
+    external_alerts.invalidate_pages([source.territory_id])
+
+
+@transaction.atomic
+def delete_source(*, source: Source, user: User) -> None:
+    """Its alerts are deleted too; its messages stay in their rooms."""
+    check_manage_sources(source.territory, user)
+    source.delete()
+    external_alerts.invalidate_pages([source.territory_id])

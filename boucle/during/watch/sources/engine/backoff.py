@@ -1,0 +1,48 @@
+"""Polling intervals: a base rate per source type, the server's hints, and exponential backoff on failure."""
+
+from collections.abc import Mapping
+from datetime import UTC, datetime, timedelta
+
+from boucle.foundation.files.cells import datetimes
+
+POLL_INTERVALS = {"feed": timedelta(minutes=5), "mastodon": timedelta(minutes=2), "alerts": timedelta(minutes=5)}
+MAX_POLL_INTERVAL = timedelta(minutes=30)  # caps cache hints: many default to a day for hourly content
+MAX_RETRY_AFTER = timedelta(days=1)
+MAX_BACKOFF_BY_TYPE = {"alerts": timedelta(hours=1)}  # a warning must not wait half a day
+DEFAULT_MAX_BACKOFF = timedelta(hours=6)
+MIN_REMAINING_QUOTA = 30  # requests (Mastodon allows 300 per five minutes per IP address)
+
+
+def compute_poll_delay(source_type: str, headers: Mapping[str, str], ttl_minutes: int, now: datetime) -> timedelta:
+    """Return the delay after a successful poll. `ttl_minutes` is the feed's own hint."""
+    hinted = max(timedelta(minutes=ttl_minutes), _parse_max_age(headers))
+    return max(POLL_INTERVALS[source_type], min(hinted, MAX_POLL_INTERVAL), parse_retry_after(headers, now))
+
+
+def compute_backoff(source_type: str, failures: int, headers: Mapping[str, str], now: datetime) -> timedelta:
+    """Double the delay for each of the consecutive `failures`, this one included."""
+    wait: timedelta = POLL_INTERVALS[source_type] * 2 ** min(failures, 10)
+    return max(min(wait, MAX_BACKOFF_BY_TYPE.get(source_type, DEFAULT_MAX_BACKOFF)), parse_retry_after(headers, now))
+
+
+def _parse_max_age(headers: Mapping[str, str]) -> timedelta:
+    """Return the response's freshness lifetime (RFC 9111)."""
+    for part in headers.get("cache-control", "").lower().split(","):
+        name, _, seconds = part.strip().partition("=")
+        if name == "max-age" and seconds.isdecimal():
+            return timedelta(seconds=min(int(seconds), 86400))
+    return timedelta()
+
+
+def parse_retry_after(headers: Mapping[str, str], now: datetime) -> timedelta:
+    """Return the delay from `Retry-After`, in seconds or as a date (RFC 9110), or from a nearly spent
+    `X-RateLimit-*` quota."""
+    value = headers.get("retry-after", "")
+    if not value and headers.get("x-ratelimit-remaining", "").isdecimal():
+        value = (
+            headers.get("x-ratelimit-reset", "") if int(headers["x-ratelimit-remaining"]) < MIN_REMAINING_QUOTA else ""
+        )
+    if value.isdecimal() and len(value) < 8:
+        return min(timedelta(seconds=int(value)), MAX_RETRY_AFTER)
+    until = datetimes.parse_datetime(value, UTC).value if value else None
+    return min(max(until - now, timedelta()), MAX_RETRY_AFTER) if until else timedelta()

@@ -1,0 +1,213 @@
+"""Change a signal's verification level: claim, release, confirm, deny or retract.
+
+Each change creates a `Check` and a log entry. Lock the room first, then the signal.
+"""
+
+from collections.abc import Collection
+from dataclasses import dataclass
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.watch import actions
+from boucle.during.watch.enums import CLAIM_DURATION, FirstHand, Origin, VerificationLevel
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
+from boucle.during.watch.models import Check, Room, Signal
+from boucle.during.watch.signals.actions import attention, source_counts
+from boucle.during.watch.verification import locks, notifications, rules
+from boucle.during.watch.verification.notices import actions as notices_actions
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.live import actions as live_actions
+
+MAX_NOTE_LENGTH = 1000
+
+
+@dataclass(frozen=True)
+class Evidence:
+    """The basis of a decision: message ids, a first-hand source, and a note on how it is known."""
+
+    messages: Collection[int] = ()
+    first_hand: FirstHand | str = ""
+    note: str = ""
+
+    @property
+    def words(self) -> str:
+        """`A team on the spot saw it: patrol 2, at the bridge`."""
+        note = core_text.clean_line(self.note)
+        if self.first_hand:
+            note = _("%(who)s: %(words)s") % {"who": FirstHand(self.first_hand).label, "words": note}
+        return note[:MAX_NOTE_LENGTH]
+
+
+@transaction.atomic
+def claim_signal(*, signal: Signal, user: User, role: str = "", is_taking_over: bool = False) -> Signal:
+    """Claim the signal for `CLAIM_DURATION`, or renew the user's own claim.
+
+    Raise NotAllowedError if somebody else holds it, unless `is_taking_over`.
+    """
+    locked = locks.lock_signal(signal, user)
+    rules.check_undecided(locked)
+    if not is_taking_over:
+        rules.check_not_held_by_other(locked, user)
+    attention.mark_read(locked)
+    was_mine = rules.is_held(locked) and locked.holder_id == user.pk
+    previous_holder = rules.get_holder_name(locked) if rules.is_held(locked) and not was_mine else ""
+    locked.holder, locked.held_until = user, clock.now() + CLAIM_DURATION
+    if was_mine:
+        locked.save(update_fields=["held_until"])
+        live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk)
+        return locked
+    note = _("Takes over from %(name)s.") % {"name": previous_holder} if previous_holder else ""
+    _set_level(locked, VerificationLevel.CHECKING, user=user, role=role, note=note)
+    return locked
+
+
+@transaction.atomic
+def release_signal(*, signal: Signal, user: User, role: str = "") -> Signal:
+    """Release the user's claim; leave anybody else's unchanged."""
+    locked = locks.lock_signal(signal, user)
+    if locked.rung == VerificationLevel.CHECKING and locked.holder_id == user.pk:
+        locked.holder = locked.held_until = None
+        _set_level(locked, VerificationLevel.REPORTED, user=user, role=role)
+    return locked
+
+
+@transaction.atomic
+def confirm_signal(
+    *, signal: Signal, user: User, evidence: Evidence, role: str = "", answer: str = "", seen: int | None = None
+) -> Signal:
+    """Confirm the signal. `answer` is a message to its reporters; `seen` is the last check that the form showed.
+
+    Raise NotAllowedError without two independent sources or a first-hand one.
+    """
+    return _decide_signal(signal, VerificationLevel.CONFIRMED, user, evidence, role=role, answer=answer, seen=seen)
+
+
+@transaction.atomic
+def deny_signal(
+    *, signal: Signal, user: User, evidence: Evidence, role: str = "", answer: str = "", seen: int | None = None
+) -> Signal:
+    """Mark the signal as false. Raise NotAllowedError without a note on how this is known."""
+    return _decide_signal(signal, VerificationLevel.DENIED, user, evidence, role=role, answer=answer, seen=seen)
+
+
+def _decide_signal(
+    signal: Signal,
+    level: VerificationLevel,
+    user: User,
+    evidence: Evidence,
+    *,
+    role: str,
+    answer: str,
+    seen: int | None,
+) -> Signal:
+    locked = locks.lock_signal(signal, user)
+    last = locked.checks.order_by("-id").first()
+    if locked.rung == level and last is not None and last.by_id == user.pk:
+        return locked  # the same form, sent twice
+    rules.check_undecided(locked)
+    rules.check_not_held_by_other(locked, user)
+    if seen is not None and seen != (last.pk if last else 0):
+        raise NotAllowedError(
+            _("Somebody moved this signal since you opened the page. What you wrote is still there: read what changed.")
+        )
+    origin_by_message = dict(locked.messages.filter(pk__in=evidence.messages).values_list("pk", "origin"))
+    _check_evidence(locked, level, evidence, origin_by_message)
+    if level == VerificationLevel.DENIED:
+        attention.check_all_seen(locked)
+    elif locked.notices.filter(is_denial=True).exists():  # it was denied, then reopened by new information
+        notices_actions.retract_notices(signal=locked, user=user, role=role)
+    attention.mark_read(locked)
+    locked.holder = locked.held_until = None
+    _set_level(locked, level, user=user, role=role, note=evidence.words, messages=sorted(origin_by_message))
+    notifications.notify_reporters(signal=locked, answer=answer)
+    return locked
+
+
+def _check_evidence(
+    signal: Signal, level: VerificationLevel, evidence: Evidence, origin_by_message: dict[int, str]
+) -> None:
+    if (evidence.first_hand or level == VerificationLevel.DENIED) and not core_text.clean_line(evidence.note):
+        raise NotAllowedError(_("Say how it is known: who saw it or says so, and when."))
+    if level == VerificationLevel.CONFIRMED:
+        source_counts.mark_duplicates(signal.messages.filter(pk__in=origin_by_message))
+        has_witness = bool(evidence.first_hand) or Origin.FIELD in origin_by_message.values()
+        rules.check_enough_evidence(signal, origin_by_message, has_witness=has_witness)
+
+
+@transaction.atomic
+def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "") -> Signal:
+    """Retract a decision and its notices; the user then holds the signal.
+
+    Raise NotAllowedError without a reason, or if nothing was decided.
+    """
+    locked = locks.lock_signal(signal, user)
+    if locked.rung not in rules.DECIDED_LEVELS:
+        raise NotAllowedError(_("Nothing was decided about this signal: there is nothing to take back."))
+    clean_reason = core_text.clean_line(reason)[:MAX_NOTE_LENGTH]
+    if not clean_reason:
+        raise NotAllowedError(_("Say why it is taken back."))
+    locked.holder, locked.held_until = user, clock.now() + CLAIM_DURATION
+    _set_level(locked, VerificationLevel.CHECKING, user=user, role=role, note=clean_reason)
+    notices_actions.retract_notices(signal=locked, user=user, role=role)
+    return locked
+
+
+def release_expired_claims() -> int:
+    """Release expired claims, each in its own short transaction; return how many."""
+    expired = Signal.objects.filter(rung=VerificationLevel.CHECKING, held_until__lte=clock.now(), merged_into=None)
+    return sum(
+        _release_if_expired(pk, room_id) for pk, room_id in expired.order_by("pk").values_list("pk", "room_id")[:200]
+    )
+
+
+@transaction.atomic
+def _release_if_expired(pk: int, room_id: int) -> bool:
+    """Return False if the claim was renewed or ended meanwhile."""
+    room = actions.lock_room(Room(pk=room_id))
+    locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=pk)
+    locked.room = room
+    if locked.rung != VerificationLevel.CHECKING or rules.is_held(locked):
+        return False
+    note = _("%(name)s did not end the check in time.") % {"name": rules.get_holder_name(locked)}
+    locked.holder = locked.held_until = None
+    _set_level(locked, VerificationLevel.REPORTED, user=None, note=note)
+    return True
+
+
+def _set_level(
+    signal: Signal,
+    level: VerificationLevel,
+    *,
+    user: User | None,
+    role: str = "",
+    note: str = "",
+    messages: Collection[int] = (),
+) -> Check:
+    """Save the new level with its `Check` and log entry, and broadcast it to open pages."""
+    check = Check.objects.create(
+        signal=signal,
+        source=signal.rung,
+        target=level,
+        note=note,
+        messages=list(messages),
+        at=clock.now(),
+        by=user,
+        role=role,
+    )
+    signal.rung = level
+    signal.save(update_fields=["rung", "holder", "held_until"])
+    template = {
+        VerificationLevel.REPORTED: _("Nobody checks it any more: “%(title)s”."),
+        VerificationLevel.CHECKING: _("Is being checked: “%(title)s”."),
+        VerificationLevel.CONFIRMED: _("Confirmed: “%(title)s”."),
+        VerificationLevel.DENIED: _("Denied: “%(title)s”."),
+    }[level]
+    text = f"{template % {'title': signal.title}} {note}".strip()
+    entries.create_entry(room=signal.room, draft=EntryDraft(text, signal=signal), user=user, role=role)
+    live_actions.broadcast(signal.room.channel, what="signal", id=signal.pk)
+    return check

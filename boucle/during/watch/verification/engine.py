@@ -1,0 +1,47 @@
+"""Group messages by independent source, with union-find."""
+
+from collections import Counter
+from collections.abc import Collection, Iterable
+from typing import NamedTuple
+
+
+class MessageRef(NamedTuple):
+    """A message's id and author key, which is empty if the author is unknown."""
+
+    id: int
+    author: str
+    copies: int | None  # id of the message it duplicates
+
+
+def group_by_source(messages: Iterable[MessageRef]) -> dict[int, int]:
+    """Map each message id to its source's lowest id. Messages with the same author or copied text share a source."""
+    parents: dict[int, int] = {}
+    by_author: dict[str, int] = {}
+    for message in messages:
+        for other in (message.copies, by_author.setdefault(message.author, message.id) if message.author else None):
+            _union(parents, message.id, message.id if other is None else other)
+    return {id_: _find_root(parents, id_) for id_ in parents}
+
+
+def _union(parents: dict[int, int], one: int, other: int) -> None:
+    first, second = sorted((_find_root(parents, one), _find_root(parents, other)))
+    parents[second] = parents[first] = first
+
+
+def _find_root(parents: dict[int, int], id_: int) -> int:
+    path = []
+    while parents.setdefault(id_, id_) != id_:
+        path.append(id_)
+        id_ = parents[id_]
+    for node in path:
+        parents[node] = id_
+    return id_
+
+
+def count_sources(sources: dict[int, int], chosen: Collection[int]) -> int:
+    """Count the independent sources among the chosen messages."""
+    return len({sources[id_] for id_ in chosen if id_ in sources})
+
+
+def count_messages_by_source(sources: dict[int, int]) -> Counter[int]:
+    return Counter(sources.values())

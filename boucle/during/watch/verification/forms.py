@@ -1,0 +1,51 @@
+"""Form for the evidence behind a decision on a signal."""
+
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from boucle.during.watch.enums import FirstHand
+from boucle.during.watch.verification import notifications
+from boucle.during.watch.verification.actions import MAX_NOTE_LENGTH, Evidence
+from boucle.during.watch.verification.queries import MessageOption
+from boucle.foundation.core.fields import LineField, TextField
+
+
+class DecisionForm(forms.Form):
+    """`message_options` are the messages that can be ticked as evidence."""
+
+    messages = forms.MultipleChoiceField(required=False, label=_("Which messages does it rest on?"))
+    first_hand = forms.ChoiceField(
+        label=_("Does somebody know it at first hand?"),
+        choices=[("", _("No, only the messages above")), *FirstHand.choices],
+        widget=forms.RadioSelect,
+        required=False,
+    )
+    note = LineField(
+        label=_("How is it known?"),
+        help_text=_("Who saw it or says so, and when: “patrol 2, at the bridge, 18:05”. Stays in this room."),
+        max_length=MAX_NOTE_LENGTH - 100,
+        required=False,
+    )
+    answer = TextField(
+        label=_("A word to those who reported it"),
+        help_text=_("It goes into the letter that tells them what became of it."),
+        max_length=notifications.MAX_ANSWER_LENGTH,
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 2}),
+    )
+    seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
+
+    def __init__(self, *args: Any, said: list[MessageOption], has_reporters: bool, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.said = said
+        messages = self.fields["messages"]
+        assert isinstance(messages, forms.MultipleChoiceField)
+        messages.choices = [(str(option.message.pk), "") for option in said]
+        if not has_reporters:
+            del self.fields["answer"]
+
+    def build_evidence(self) -> Evidence:
+        data = self.cleaned_data
+        return Evidence([int(id_) for id_ in data["messages"]], data["first_hand"], data["note"])

@@ -1,0 +1,1 @@
+"""Notices: verified information, worded by staff for the public."""

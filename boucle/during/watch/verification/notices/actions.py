@@ -1,0 +1,166 @@
+"""Publish, correct, retract and end notices."""
+
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.watch import queries, rules
+from boucle.during.watch.enums import Channel, Direction, VerificationLevel
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.log.actions.entries import EntryDraft
+from boucle.during.watch.models import Notice, Room, Signal
+from boucle.during.watch.verification import locks
+from boucle.during.watch.verification import rules as verification_rules
+from boucle.during.watch.verification.notices import personal_data
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.enums import Origin, Reason, State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.rules import SYSTEM, NotAllowedError, Principal
+from boucle.foundation.live import actions as live_actions
+from boucle.foundation.situations.models import Situation
+
+DECIMALS = 3  # of a degree: about 100 m, a street rather than a house
+
+
+@transaction.atomic
+def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role: str = "") -> Notice:
+    """Publish or correct a signal's notice.
+
+    `content` has `title`, `text`, `territory`, `address`, `lat`, `lon`, `topic`, `said`, `seen`, `since` and `until`.
+    Raise NotAllowedError unless the signal is confirmed or denied, and PermissionDenied if the user may not publish.
+    """
+    locked = locks.lock_signal(signal, user)
+    rules.check_publish(locked.room, user)
+    if locked.rung not in verification_rules.DECIDED_LEVELS:
+        raise NotAllowedError(verification_rules.get_unverified_error())
+    cleaned = _clean_content(locked, content)
+    current = find_current(locked)
+    if current is not None:
+        _correct_notice(current, cleaned, user)
+        notice, template = current, _("Told to everybody, corrected: “%(title)s”.")
+    else:
+        notice, template = (
+            Notice.objects.get(pk=_create_notice(locked, cleaned, user).pk),
+            _("Told to everybody: “%(title)s”."),
+        )
+    _log_and_broadcast(locked.room, locked, template % {"title": cleaned["title"]}, user, role)
+    return notice
+
+
+def _clean_content(signal: Signal, content: dict[str, Any]) -> dict[str, Any]:
+    """Validate the content and blur its location to a street: no house number, rounded coordinates."""
+    is_denial = signal.rung == VerificationLevel.DENIED
+    cleaned = {**content, "is_denial": is_denial, "signal": signal.pk}
+    cleaned["title"] = core_text.clean_line(content.get("title", ""))
+    cleaned["said"] = core_text.clean_line(content.get("said", "")) if is_denial else ""
+    cleaned["seen"] = core_text.clean_line(content.get("seen", "")) if is_denial else ""
+    cleaned["text"] = core_text.clean(content.get("text", ""))
+    cleaned["address"] = personal_data.strip_house_number(core_text.clean_line(content.get("address", "")))
+    cleaned["lat"], cleaned["lon"] = (_round_degrees(content.get(name)) for name in ("lat", "lon"))
+    if not cleaned["title"]:
+        raise NotAllowedError(_("Write what is true, in one sentence."))
+    if is_denial and not cleaned["said"]:
+        raise NotAllowedError(_("Say what is told, and is not true."))
+    return cleaned
+
+
+def _round_degrees(degrees: float | None) -> float | None:
+    return None if degrees is None else round(degrees, DECIMALS)
+
+
+def find_current(signal: Signal) -> Notice | None:
+    """Return the notice that a correction applies to: published, or merely expired.
+
+    A retracted notice stays retracted, and links to its successor.
+    """
+    notice = signal.notices.select_related("contribution__territory").order_by("-pk").first()
+    if notice is None or notice.contribution.state == State.PUBLISHED:
+        return notice
+    last = notice.contribution.transitions.order_by("-number").first()
+    is_over = notice.contribution.state == State.ARCHIVED and last is not None and last.reason == Reason.OUTDATED
+    return notice if is_over else None
+
+
+def _create_notice(signal: Signal, content: dict[str, Any], user: User) -> Contribution:
+    situation = signal.room.situation
+    result = lifecycle_actions.propose(
+        kind="notice",
+        territory=situation.territory,
+        situation=situation,
+        content={"territory": situation.territory.code, **content},
+        by=Principal(user=user),
+        origin=Origin.STAFF,
+    )
+    return lifecycle_actions.publish(contribution=result.contribution, by=Principal(user=user))
+
+
+def _correct_notice(notice: Notice, content: dict[str, Any], user: User) -> None:
+    """Anybody who may publish corrects a colleague's notice as if they were its author."""
+    row = notice.contribution
+    if row.state == State.ARCHIVED:
+        row = lifecycle_actions.restore(contribution=row, by=Principal(user=user))
+    row = lifecycle_actions.revise(contribution=row, content=content, by=Principal(user=user, author_of=row.uid))
+    if row.has_waiting_revision:
+        lifecycle_actions.publish(contribution=row, by=Principal(user=user))
+    notice.refresh_from_db()
+
+
+@transaction.atomic
+def end_notice(*, notice: Notice, user: User, role: str = "") -> Notice:
+    """Mark the notice as over and archive it. Raise NotAllowedError if it is not published."""
+    assert notice.signal is not None, "a notice comes from a signal"
+    locked = locks.lock_signal(notice.signal, user)
+    rules.check_publish(locked.room, user)
+    row = Contribution.objects.get(pk=notice.pk)
+    if row.state != State.PUBLISHED:
+        raise NotAllowedError(_("Nobody reads this any more: it is over, or was taken back."))
+    _correct_notice(notice, {"until": clock.now().isoformat()}, user)
+    lifecycle_actions.archive(contribution=row, by=Principal(user=user), reason=Reason.OUTDATED)
+    _log_and_broadcast(
+        locked.room, locked, _("Told to everybody: it is over, “%(title)s”.") % {"title": row.title}, user, role
+    )
+    return notice
+
+
+def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
+    """Archive the signal's published notices as unverifiable; return how many.
+
+    Runs in the caller's transaction. Raise NotAllowedError if there are any and the user may not publish.
+    """
+    public = Contribution.objects.filter(notice__signal=signal, state=State.PUBLISHED)
+    rows = list(public.select_related("territory", "situation"))
+    if rows and not rules.can_publish(signal.room, user):
+        raise NotAllowedError(_("The public reads a notice about it: ask somebody who may publish to take it back."))
+    for row in rows:
+        lifecycle_actions.archive(contribution=row, by=Principal(user=user), reason=Reason.UNVERIFIABLE)
+        _log_and_broadcast(
+            signal.room, signal, _("Taken back in public: “%(title)s”.") % {"title": row.title}, user, role
+        )
+    return len(rows)
+
+
+def archive_expired_notices() -> int:
+    """Archive the notices past their end; return how many."""
+    expired = Contribution.objects.filter(kind="notice", state=State.PUBLISHED, notice__until__lte=clock.now())
+    rows = list(expired.select_related("territory", "situation").order_by("pk")[:200])
+    for row in rows:
+        lifecycle_actions.archive(contribution=row, by=SYSTEM, reason=Reason.OUTDATED)
+    return len(rows)
+
+
+def archive_denials(*, situation: Situation) -> None:
+    """When a situation closes. Nobody rechecks "the dam is holding" afterwards, so it must not stay public."""
+    for row in Contribution.objects.filter(situation=situation, state=State.PUBLISHED, notice__is_denial=True):
+        lifecycle_actions.archive(contribution=row, by=SYSTEM, note=_("The situation is closed."))
+
+
+def _log_and_broadcast(room: Room, signal: Signal, text: str, user: User, role: str) -> None:
+    """Log the text as outgoing (internal in an exercise) and broadcast it to open pages."""
+    direction = Direction.INSIDE if queries.is_exercise(room) else Direction.OUT
+    draft = EntryDraft(text, signal=signal, direction=direction, channel=Channel.WEB, recipient=_("everybody"))
+    entries.create_entry(room=room, draft=draft, user=user, role=role)
+    live_actions.broadcast(room.channel, what="notice", id=signal.pk)

@@ -1,0 +1,101 @@
+"""Serialize and save a notice's own fields; its search text, labels and filters."""
+
+from collections.abc import Callable
+from datetime import datetime
+from typing import Any
+
+from django.db.models import QuerySet
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.during.watch.enums import Topic, VerificationLevel
+from boucle.during.watch.models import Notice
+from boucle.during.watch.verification import rules
+from boucle.foundation.lifecycle.enums import Verb
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+PLAIN_FIELDS = ("topic", "is_denial", "said", "seen")
+DATETIME_FIELDS = ("since", "until")
+LABELS = {
+    "title": gettext_lazy("What is true"),
+    "text": gettext_lazy("What else to know"),
+    "territory": gettext_lazy("Commune"),
+    "address": gettext_lazy("Street or place"),
+    "topic": gettext_lazy("It is about"),
+    "is_denial": gettext_lazy("Denies something"),
+    "said": gettext_lazy("What is said, and false"),
+    "seen": gettext_lazy("Where it was seen"),
+    "since": gettext_lazy("Since"),
+    "until": gettext_lazy("Until"),
+    "signal": gettext_lazy("Signal"),
+}
+
+
+def serialize_notice(contribution: Contribution) -> dict[str, Any]:
+    notice = Notice.objects.filter(pk=contribution.pk).first()
+    if notice is None:
+        return {}
+    datetimes = {name: getattr(notice, name) for name in DATETIME_FIELDS}
+    return {
+        **{name: getattr(notice, name) for name in PLAIN_FIELDS},
+        **{name: value.isoformat() if value else "" for name, value in datetimes.items()},
+        "signal": notice.signal_id or 0,
+    }
+
+
+def save_notice(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Save the fields in `content`. The signal is set at creation and never changes."""
+    notice = Notice.objects.filter(pk=contribution.pk).first() or Notice(contribution=contribution)
+    for name in PLAIN_FIELDS:
+        if name in content:
+            setattr(notice, name, content[name])
+    for name in DATETIME_FIELDS:
+        if name in content:
+            setattr(notice, name, datetime.fromisoformat(content[name]) if content[name] else None)
+    if notice._state.adding:
+        notice.signal_id = content.get("signal") or None
+    notice.save(force_insert=notice._state.adding)
+
+
+def get_search_text(contribution: Contribution) -> str:
+    """Index the rumour too, so that searching for it finds the denial."""
+    notice = Notice.objects.filter(pk=contribution.pk).first()
+    return f"{notice.said} {notice.get_topic_display()}" if notice else ""
+
+
+def build_full_text(contribution: Contribution) -> str:
+    notice = contribution.notice
+    rumour = _("What is said, and false: “%(said)s”.") % {"said": notice.said} if notice.is_denial else ""
+    return "\n\n".join(part for part in (rumour, contribution.text) if part)
+
+
+def format_field(name: str, value: Any) -> str | None:
+    if name == "topic" and value in Topic.values:
+        return str(Topic(value).label)
+    if name == "signal":
+        return str(value or "")
+    return None
+
+
+def check_verb(contribution: Contribution, verb: str) -> None:
+    """Raise NotAllowedError on publishing or restoring, from any page, unless the signal's level matches the notice."""
+    if verb not in (Verb.PUBLISH, Verb.RESTORE):
+        return
+    notice = Notice.objects.select_related("signal").filter(pk=contribution.pk).first()
+    expected = VerificationLevel.DENIED if notice is not None and notice.is_denial else VerificationLevel.CONFIRMED
+    if notice is None or notice.signal is None or notice.signal.rung != expected:
+        raise NotAllowedError(rules.get_unverified_error())
+
+
+def _filter_by_truth(rows: QuerySet[Any], value: str) -> QuerySet[Any]:
+    """`dit=faux`: denials; `dit=vrai`: the others."""
+    return rows.filter(notice__is_denial=value == "faux") if value in ("faux", "vrai") else rows
+
+
+def _filter_by_topic(rows: QuerySet[Any], value: str) -> QuerySet[Any]:
+    """`sujet=road`."""
+    return rows.filter(notice__topic=value) if value in Topic.values else rows
+
+
+FILTERS: dict[str, Callable[[QuerySet[Any], str], QuerySet[Any]]] = {"dit": _filter_by_truth, "sujet": _filter_by_topic}

@@ -1,0 +1,140 @@
+"""The notice form, which warns about personal data."""
+
+from datetime import datetime
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.during.watch.enums import Topic, VerificationLevel
+from boucle.during.watch.models import Notice, Signal
+from boucle.during.watch.verification.notices import personal_data
+from boucle.during.watch.verification.notices.actions import DECIMALS
+from boucle.foundation.core import clock
+from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.forms import AddressChoiceForm, PlaceForm
+from boucle.foundation.territories.models import Territory
+
+DATETIME_FORMAT = "%Y-%m-%dT%H:%M"
+PUBLIC_TEXT_FIELDS = ("title", "said", "seen", "text")
+
+
+def _build_datetime_field(label: Any, help_text: Any = "") -> forms.DateTimeField:
+    return forms.DateTimeField(
+        label=label,
+        help_text=help_text,
+        required=False,
+        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format=DATETIME_FORMAT),
+        error_messages={"invalid": gettext_lazy("Write a day and an hour, such as 28/11/2026 18:00.")},
+    )
+
+
+class NoticeForm(AddressChoiceForm, PlaceForm):
+    """Never prefilled with reporters' text: the publisher words the notice."""
+
+    said = LineField(
+        label=gettext_lazy("What is said, and false"),
+        help_text=gettext_lazy("In one sentence, as people hear it: “The tap water is poisoned”."),
+        max_length=500,
+        error_messages={"required": gettext_lazy("Say what is told, and is not true.")},
+    )
+    title = LineField(
+        label=gettext_lazy("What is true"),
+        max_length=120,
+        error_messages={"required": gettext_lazy("Write what is true, in one sentence.")},
+    )
+    text = TextField(
+        label=gettext_lazy("What else to know"),
+        help_text=gettext_lazy("What to do, which way round, whom to ask."),
+        max_length=2000,
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 3}),
+    )
+    seen = LineField(
+        label=gettext_lazy("Where it was seen"),
+        help_text=gettext_lazy("“Facebook groups of the valley”, “text messages”: never an account."),
+        max_length=300,
+        required=False,
+    )
+    topic = forms.ChoiceField(label=gettext_lazy("It is about"), choices=Topic.choices)
+    since = _build_datetime_field(gettext_lazy("Since"))
+    until = _build_datetime_field(
+        gettext_lazy("Until"), gettext_lazy("Then it leaves the lists by itself. Leave it empty when nobody knows.")
+    )
+    is_clean = forms.BooleanField(
+        label=gettext_lazy("I have looked: this is no private person, number or home"), required=False
+    )
+
+    def __init__(self, *args: Any, signal: Signal, notice: Notice | None, **options: Any) -> None:
+        options["initial"] = _build_initial(signal, notice)
+        super().__init__(*args, **options)
+        self.home = self.place = signal.room.situation.territory
+        self.is_denial = signal.rung == VerificationLevel.DENIED
+        self.personal: list[str] = []  # possible personal data in the input
+        self.fields["address"].label = _("Street or place")
+        self.fields["address"].help_text = _("Without its number.")
+        self.fields["title"].help_text = (
+            _("In one sentence: “The tap water is good to drink”.")
+            if self.is_denial
+            else _("In one sentence: “Rue de la Gare is closed between the bridge and the church”.")
+        )
+        if not self.is_denial:
+            del self.fields["said"], self.fields["seen"]
+
+    def clean(self) -> dict[str, Any]:
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        data["lat"], data["lon"] = self.resolve_place()
+        since, until = data.get("since"), data.get("until")
+        if since and until and until <= since:
+            self.add_error("until", _("It ends after it begins."))
+        elif until and until <= clock.now():
+            self.add_error("until", _("This hour is past. If it is over, say so with the button of the signal’s page."))
+        public_texts = [data.get(name) or "" for name in PUBLIC_TEXT_FIELDS]
+        self.personal = personal_data.find_personal_data(
+            "\n".join([*public_texts, personal_data.strip_house_number(data.get("address") or "")])
+        )
+        if self.personal and not data.get("is_clean"):
+            self.add_error(
+                "is_clean",
+                _("Everybody will read this: %(found)s. Take it out, or tick this box if it is public.")
+                % {"found": ", ".join(_("“%(words)s”") % {"words": each} for each in self.personal)},
+            )
+        return data
+
+    def content(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        return {
+            **{name: data.get(name, "") for name in (*PUBLIC_TEXT_FIELDS, "topic", "address")},
+            **{name: _format_datetime(data[name]) for name in ("since", "until")},
+            "territory": self.place.code,
+            "lat": data["lat"],
+            "lon": data["lon"],
+        }
+
+
+def _format_datetime(value: datetime | None) -> str:
+    return value.isoformat() if value else ""
+
+
+def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
+    """Prefill from the notice to correct, else from the signal's topic, time and location only."""
+    if notice is None:
+        named = Territory.objects.filter(level=Level.COMMUNE, lat__isnull=False, lat=signal.lat, lon=signal.lon).first()
+        # If only a commune was named, its centre is not a point for the public map.
+        where = {"commune": named.name} if named else {"point": _format_point(signal.lat, signal.lon)}
+        initial = {"topic": signal.topic, "since": signal.first_at, **where}
+        return initial if signal.rung == VerificationLevel.CONFIRMED else {**initial, "since": None}
+    row, place = notice.contribution, notice.contribution.territory
+    own = {name: getattr(notice, name) for name in ("said", "seen", "topic", "since", "until")}
+    shared = {"title": row.title, "text": row.text, "address": row.address, "point": _format_point(row.lat, row.lon)}
+    return {**own, **shared, "commune": _get_commune_name(place, signal.room.situation.territory)}
+
+
+def _get_commune_name(place: Territory, home: Territory) -> str:
+    return "" if place.pk == home.pk else place.name
+
+
+def _format_point(lat: float | None, lon: float | None) -> str:
+    return "" if lat is None or lon is None else f"{lat:.{DECIMALS}f}, {lon:.{DECIMALS}f}"

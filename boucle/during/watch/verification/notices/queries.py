@@ -1,0 +1,144 @@
+"""Queries and labels for the public pages of notices, and their shareable text."""
+
+import itertools
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from django.db.models import QuerySet
+from django.utils import formats, timezone
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.commons.maps.queries import static_map
+from boucle.during.watch.models import Notice
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.enums import Reason, State, Verb
+from boucle.foundation.lifecycle.models import Transition
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+RECENT_CHANGE_PERIOD = timedelta(days=1)  # how long ended and retracted notices stay listed
+MAX_CHANGES = 20
+
+
+def _format_pin_label(number: int, title: str) -> str:
+    return _("Number %(number)s: %(title)s") % {"number": number, "title": title}
+
+
+def _format_cluster_label(count: int) -> str:
+    return ngettext("%(count)s notice: zoom in", "%(count)s notices: zoom in", count) % {"count": count}
+
+
+MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
+
+
+def list_latest(territory: Territory, limit: int) -> list[Notice]:
+    """Return the latest published notices, excluding exercises, in one query."""
+    here = Notice.objects.filter(
+        territories_queries.match_within([territory.pk], "contribution__territory"),
+        contribution__kind="notice",  # uses the index
+        contribution__state=State.PUBLISHED,
+        contribution__nature__in=PUBLIC_NATURES,
+    )
+    latest = here.select_related("contribution__territory").order_by("-contribution__verified_at", "-pk")
+    return list(latest[:limit])
+
+
+@dataclass(frozen=True)
+class Change:
+    """A published notice that has since been archived."""
+
+    title: str
+    reference: str
+    at: datetime
+    is_wrong: bool
+    is_over: bool  # if neither, it was only unlisted and may still be true
+
+
+def select_in_force() -> QuerySet[Notice]:
+    """Published notices of something that lasts until staff end it, such as a closed road; no denials."""
+    notices = Notice.objects.filter(contribution__state=State.PUBLISHED, is_denial=False, signal__isnull=False)
+    return notices.select_related("contribution__situation__territory").order_by("pk")
+
+
+def is_over(notice: Notice) -> bool:
+    """Return whether the notice's end has passed. Archiving alone does not mean that a road has reopened."""
+    return notice.until is not None and notice.until <= clock.now()
+
+
+def list_changes(territory: Territory, situation: Situation | None) -> list[Change]:
+    """Return the last day's archived notices, latest first, in one query: those of `situation`, else the real ones."""
+    archivals = Transition.objects.filter(
+        territories_queries.match_within([territory.pk], "contribution__territory"),
+        verb=Verb.ARCHIVE,
+        at__gte=clock.now() - RECENT_CHANGE_PERIOD,
+        contribution__kind="notice",
+        contribution__state=State.ARCHIVED,
+        contribution__published_at__isnull=False,
+        contribution__erased_at=None,
+    )
+    if situation is None:
+        archivals = archivals.filter(contribution__nature__in=PUBLIC_NATURES)
+    else:
+        archivals = archivals.filter(contribution__situation=situation)
+    last = {
+        each.contribution_id: each for each in archivals.select_related("contribution__notice").order_by("at")[:200]
+    }
+    changes = [
+        Change(
+            each.contribution.title,
+            each.contribution.reference,
+            each.at,
+            is_wrong=each.reason == Reason.UNVERIFIABLE,
+            is_over=is_over(each.contribution.notice),
+        )
+        for each in last.values()
+    ]
+    return sorted(changes, key=lambda change: change.at, reverse=True)[:MAX_CHANGES]
+
+
+@dataclass(frozen=True)
+class Correction:
+    """What the notice said until `at`."""
+
+    at: datetime
+    title: str
+    said: str
+
+
+def list_corrections(notice: Notice) -> list[Correction]:
+    """Return the earlier versions of the title or the rumour, latest first."""
+    versions = list(notice.contribution.revisions.order_by("number").values_list("created_at", "content"))
+    found = [
+        Correction(at, before["title"], before.get("said", ""))
+        for (_made, before), (at, after) in itertools.pairwise(versions)
+        if (before["title"], before.get("said")) != (after["title"], after.get("said"))
+    ]
+    return found[::-1]
+
+
+def find_replacement(notice: Notice) -> Notice | None:
+    """Return the published notice of the same signal that replaces this one."""
+    if notice.signal_id is None:
+        return None
+    later = Notice.objects.filter(signal=notice.signal_id, contribution__state=State.PUBLISHED).exclude(pk=notice.pk)
+    return later.select_related("contribution").order_by("-pk").first()
+
+
+def build_share_text(notice: Notice, url: str, *, is_trial: bool) -> str:
+    """Return a text to paste into a chat that stands without its link. An exercise is marked at both ends."""
+    row = notice.contribution
+    assert row.verified_at is not None, "a public notice was checked"
+    checked = timezone.localtime(row.verified_at)
+    lines = [
+        _("FALSE: “%(said)s”") % {"said": notice.said} if notice.is_denial else "",
+        _("TRUE: %(title)s") % {"title": row.title},
+        _("Checked on %(day)s, %(place)s.")
+        % {"place": row.territory.name, "day": formats.date_format(checked, "j F Y, H:i")},
+        url,
+    ]
+    parts = [line for line in lines if line]
+    banner = _("EXERCISE, EXERCISE, EXERCISE")
+    return "\n".join([banner, *parts, banner] if is_trial else parts)

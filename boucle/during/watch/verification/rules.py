@@ -1,0 +1,90 @@
+"""Preconditions for claiming and deciding a signal."""
+
+from collections.abc import Collection, Iterator
+
+from django.db.models import QuerySet
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.enums import VerificationLevel
+from boucle.during.watch.models import Message, Signal
+from boucle.during.watch.verification import engine
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+MIN_INDEPENDENT_SOURCES = 2
+DECIDED_LEVELS = (VerificationLevel.CONFIRMED, VerificationLevel.DENIED)
+
+
+def is_held(signal: Signal) -> bool:
+    """Return whether somebody holds an unexpired claim on the signal."""
+    return signal.holder_id is not None and signal.held_until is not None and signal.held_until > clock.now()
+
+
+def _format_claim(signal: Signal) -> str:
+    assert signal.held_until is not None, "the database refuses a claim without an end"
+    return _("%(name)s is checking this until %(time)s.") % {
+        "name": get_holder_name(signal),
+        "time": f"{timezone.localtime(signal.held_until):%H:%M}",
+    }
+
+
+def get_holder_name(signal: Signal) -> str:
+    return (signal.holder.name if signal.holder else "") or _("A colleague")
+
+
+def check_not_held_by_other(signal: Signal, user: User) -> None:
+    if is_held(signal) and signal.holder_id != user.pk:
+        raise NotAllowedError(
+            _("%(held)s Take over from them first, if you know more.") % {"held": _format_claim(signal)}
+        )
+
+
+def check_not_merged(signal: Signal) -> None:
+    """Raise NotAllowedError for a merged signal. Closing a situation leaves its signals open."""
+    if signal.merged_into_id is not None:
+        raise NotAllowedError(_("This signal was joined to another one: open that one."))
+
+
+def check_undecided(signal: Signal) -> None:
+    if signal.rung in DECIDED_LEVELS:
+        raise NotAllowedError(
+            _("This signal is %(rung)s. If that was wrong, take the decision back first, and say why.")
+            % {"rung": signal.get_rung_display()}
+        )
+
+
+def get_unverified_error() -> str:
+    return _("Only what was checked becomes public: confirm or deny the signal first.")
+
+
+def get_sources(signal: Signal) -> dict[int, int]:
+    """Map each message to its independent source, see `engine`. The articles of one feed are one source."""
+    return engine.group_by_source(ref for _signal, ref in iter_message_refs(signal.messages.all()))
+
+
+def iter_message_refs(messages: QuerySet[Message]) -> Iterator[tuple[int, engine.MessageRef]]:
+    """Yield (signal id, message) in order of arrival."""
+    rows = messages.order_by("id").values_list("signal_id", "id", "author", "copies_id", "source_id")
+    for signal, id_, author, copies, source in rows.iterator():
+        yield signal, engine.MessageRef(id_, author or (f"source {source}" if source else ""), copies)
+
+
+def _format_missing_evidence(source_count: int, *, has_witness: bool) -> str:
+    """Return what is missing to confirm, or "". `has_witness`: there is a first-hand source."""
+    if has_witness or source_count >= MIN_INDEPENDENT_SOURCES:
+        return ""
+    if source_count == 1:
+        return _(
+            "One voice is missing. These messages come from one source, or copy one another: tick one from somewhere"
+            " else, or say who knows it at first hand."
+        )
+    return _("Tick two messages that do not copy one another, or say who knows it at first hand.")
+
+
+def check_enough_evidence(signal: Signal, messages: Collection[int], *, has_witness: bool) -> None:
+    """Raise NotAllowedError saying what is missing."""
+    missing = _format_missing_evidence(engine.count_sources(get_sources(signal), messages), has_witness=has_witness)
+    if missing:
+        raise NotAllowedError(missing)

@@ -1,0 +1,142 @@
+"""Staff views to claim and decide a signal, and to publish its notice."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.during.watch import rules as watch_rules
+from boucle.during.watch.enums import VerificationLevel
+from boucle.during.watch.signals import queue
+from boucle.during.watch.signals.views.pages import get_signal_or_404
+from boucle.during.watch.verification import actions, notifications, queries, rules
+from boucle.during.watch.verification.forms import DecisionForm
+from boucle.during.watch.verification.notices import actions as notices_actions
+from boucle.during.watch.verification.notices.forms import NoticeForm
+from boucle.during.watch.views import get_room_context, render_room, room_view
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_POST
+@room_view
+def claim_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """Claim a signal for verification. With `over`, take over somebody else's claim."""
+    ctx = get_room_context(request, number)
+    found = get_signal_or_404(request, ctx, signal)
+    form_actions.run_with_message(
+        request,
+        _("You check it: everybody in the room sees it."),
+        lambda: actions.claim_signal(signal=found, user=ctx.user, role=ctx.role, is_taking_over="over" in request.POST),
+    )
+    return redirect("watch:signal", number, signal)
+
+
+@require_POST
+@room_view
+def release_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """Release one's claim on a signal."""
+    ctx = get_room_context(request, number)
+    found = get_signal_or_404(request, ctx, signal)
+    form_actions.run_with_message(
+        request, "", lambda: actions.release_signal(signal=found, user=ctx.user, role=ctx.role)
+    )
+    return redirect("watch:signal", number, signal)
+
+
+@require_POST
+@room_view
+def retract_decision(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """Retract the decision on a signal, giving a reason."""
+    ctx = get_room_context(request, number)
+    found, reason = get_signal_or_404(request, ctx, signal), request.POST.get("reason", "")
+    form_actions.run_with_message(
+        request,
+        _("It is taken back. You check it now."),
+        lambda: actions.retract_decision(signal=found, user=ctx.user, role=ctx.role, reason=reason),
+    )
+    return redirect("watch:signal", number, signal)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> HttpResponseBase:
+    """Confirm or deny a signal, giving the evidence."""
+    ctx = get_room_context(request, number)
+    found = get_signal_or_404(request, ctx, signal)
+    last_message = found.last_seen_message or queue.get_last_message_id(ctx.room)
+    message_options = queries.list_message_options(found)
+    last = found.checks.order_by("-id").values_list("id", flat=True).first() or 0
+    form = DecisionForm(
+        form_actions.get_post_data(request),
+        said=message_options,
+        has_reporters=notifications.has_reporters(found),
+        initial={"seen": last},
+    )
+    action = actions.confirm_signal if rung == VerificationLevel.CONFIRMED else actions.deny_signal
+
+    def save() -> None:
+        data = form.cleaned_data
+        action(
+            signal=found,
+            user=ctx.user,
+            role=ctx.role,
+            evidence=form.build_evidence(),
+            answer=data.get("answer", ""),
+            seen=data["seen"],
+        )
+
+    if form_actions.run_form_action(form, save):
+        can_publish_denial = rung == VerificationLevel.DENIED and watch_rules.can_publish(ctx.room, ctx.user)
+        return redirect("watch:write_notice" if can_publish_denial else "watch:signal", number, signal)
+    context: dict[str, Any] = {
+        "signal": found,
+        "form": form,
+        "said": message_options,
+        "last_message": last_message,
+        "is_true": rung == VerificationLevel.CONFIRMED,
+        "is_held": rules.is_held(found) and found.holder_id != ctx.user.pk,
+        "ticked": set(form["messages"].value() or ()),
+    }
+    return render_room(request, ctx, "watch/checking/decide.html", context, status=form_actions.get_form_status(form))
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """Publish or correct the public notice of a confirmed or denied signal."""
+    ctx = get_room_context(request, number)
+    watch_rules.check_publish(ctx.room, ctx.user)
+    found = get_signal_or_404(request, ctx, signal)
+    if found.rung not in rules.DECIDED_LEVELS:
+        messages.error(request, rules.get_unverified_error())
+        return redirect("watch:signal", number, signal)
+    notice = notices_actions.find_current(found)
+    form = NoticeForm(form_actions.get_post_data(request), signal=found, notice=notice)
+
+    def save() -> None:
+        notices_actions.publish_notice(signal=found, user=ctx.user, role=ctx.role, content=form.content())
+
+    if form_actions.run_form_action(form, save):
+        messages.success(request, _("Everybody can read it now."))
+        return redirect("watch:signal", number, signal)
+    context = {"signal": found, "form": form, "notice": notice}
+    return render_room(request, ctx, "watch/notices/form.html", context, status=form_actions.get_form_status(form))
+
+
+@require_POST
+@room_view
+def end_notice(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """End a signal's public notice, for instance when a road reopens."""
+    ctx = get_room_context(request, number)
+    notice = notices_actions.find_current(get_signal_or_404(request, ctx, signal))
+    if notice is None:
+        raise Http404
+    form_actions.run_with_message(
+        request,
+        _("Everybody reads that it is over."),
+        lambda: notices_actions.end_notice(notice=notice, user=ctx.user, role=ctx.role),
+    )
+    return redirect("watch:signal", number, signal)

@@ -1,0 +1,103 @@
+"""Coordinators' views of members, scopes and pending invitations."""
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.paginator import Paginator
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.foundation.accounts import actions, forms, queries, rules
+from boucle.foundation.accounts.models import Invitation, Scope
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.profile import get_form_status
+from boucle.foundation.core import clock
+
+PAGE_SIZE = 100
+
+
+@never_cache
+@require_safe
+@login_required
+def member_list(request: HttpRequest) -> HttpResponse:
+    """List the members and pending invitations of the coordinator's territories."""
+    user = current_user.get_member(request)
+    slug = request.GET.get("territoire", "")
+    place = queries.list_coordinated_territories(user).filter(slug=slug).first() if slug else None
+    if not place and (slug or not queries.list_coordinated_territories(user).exists()):
+        raise PermissionDenied(_("This page is for the coordinators of this territory."))
+    scopes = queries.list_territory_scopes(place.pk) if place else queries.list_coordinated_scopes(user)
+    context = {
+        "place": place,
+        "rows": Paginator(scopes, PAGE_SIZE).get_page(request.GET.get("page")),
+        "invitations": queries.list_pending_invitations(user, place),
+        "today": clock.today(),
+    }
+    return render(request, "accounts/people.html", context)
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@login_required
+def edit_scope(request: HttpRequest, number: int) -> HttpResponse:
+    """Change a scope's rights, or remove it."""
+    user = current_user.get_member(request)
+    scope = _get_scope_or_404(number)
+    rules.check_coordinate(user, scope.territory_id)
+    if "remove" in request.POST:
+        actions.remove_scope(by=user, scope=scope)
+        messages.success(request, _("The scope has been taken back."))
+        return redirect("accounts:people")
+    form = forms.RightsForm(request.POST or None, initial=forms.RightsForm.build_initial(scope))
+    if form.is_valid() and _submit_rights(request, scope, form):
+        messages.success(request, _("The rights have changed."))
+        return redirect("accounts:people")
+    context = {"form": form, "scope": scope, "may_remove": rules.can_remove_scope(user, scope)}
+    return render(request, "accounts/scope.html", context, status=get_form_status(form))
+
+
+def _get_scope_or_404(number: int) -> Scope:
+    scope = Scope.objects.select_related("user", "territory", "theme").filter(pk=number).first()
+    if scope is None:
+        raise Http404(_("This scope does not exist any more."))
+    return scope
+
+
+def _submit_rights(request: HttpRequest, scope: Scope, form: forms.RightsForm) -> bool:
+    rights, is_deputy = frozenset(form.cleaned_data["rights"]), form.cleaned_data["is_deputy"]
+    try:
+        actions.update_scope(by=current_user.get_member(request), scope=scope, rights=rights, is_deputy=is_deputy)
+    except (PermissionDenied, ValidationError) as error:
+        form.add_error("rights", forms.list_error_messages(error))
+        return False
+    return True
+
+
+@require_POST
+@login_required
+def withdraw_invitation(request: HttpRequest, number: int) -> HttpResponse:
+    """Withdraw an invitation."""
+    actions.withdraw_invitation(
+        by=current_user.get_member(request), invitation=get_object_or_404(Invitation, pk=number)
+    )
+    messages.success(request, _("The invitation has been withdrawn: its link no longer works."))
+    return redirect("accounts:people")
+
+
+@require_POST
+@login_required
+def resend_invitation(request: HttpRequest, number: int) -> HttpResponse:
+    """Replace an invitation with a new one and email it."""
+    old = get_object_or_404(Invitation, pk=number, accepted_at=None)
+    try:
+        actions.invite(
+            by=current_user.get_member(request), email=old.email, offer=actions.build_offer(old), phone=old.phone
+        )
+    except ValidationError as error:
+        messages.error(request, " ".join(error.messages))
+    else:
+        messages.success(request, _("The invitation is renewed: its previous link no longer works."))
+    return redirect("accounts:people")

@@ -1,0 +1,84 @@
+"""The user's own account: profile, scopes, absence and deletion."""
+
+from allauth.mfa.utils import is_mfa_enabled
+from django.contrib import messages
+from django.contrib.auth import logout
+from django.contrib.auth.decorators import login_required
+from django.forms import BaseForm
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.foundation.accounts import actions, forms, queries
+from boucle.foundation.accounts.views import current_user, sign_in
+from boucle.foundation.core import clock
+
+
+@never_cache
+@require_safe
+@login_required
+def account_detail(request: HttpRequest) -> HttpResponse:
+    """Show the user's scopes, absence and security settings."""
+    user = current_user.get_member(request)
+    scopes = list(queries.list_scopes(user))
+    away = max((scope.absent_until for scope in scopes if scope.absent_until), default=None)
+    context = {
+        "scopes": scopes,
+        "coordinates": any(scope.post == "coordinator" for scope in scopes),
+        "away": away if away and away >= clock.today() else None,
+        "second_factor": is_mfa_enabled(user),
+        "has_password": user.has_usable_password(),
+    }
+    return render(request, "accounts/space.html", context)
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@login_required
+def edit_profile(request: HttpRequest) -> HttpResponse:
+    """Edit the user's name and phone number."""
+    user = current_user.get_member(request)
+    form = forms.ProfileForm(request.POST or None, initial={"name": user.name, "phone": user.phone})
+    if form.is_valid():
+        actions.update_profile(user=user, **form.cleaned_data)
+        messages.success(request, _("Your name and phone number are saved."))
+        return redirect("accounts:space")
+    return render(request, "accounts/name.html", {"form": form}, status=get_form_status(form))
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@login_required
+def edit_absence(request: HttpRequest) -> HttpResponse:
+    """Set or end the user's absence."""
+    user = current_user.get_member(request)
+    held = queries.list_scopes(user).filter(absent_until__gte=clock.today()).first()
+    form_data = request.POST if request.method == "POST" else None
+    form = forms.AbsenceForm(form_data, initial={"until": held and held.absent_until})
+    if form.is_valid():
+        actions.set_absence(user=user, until=form.cleaned_data["until"])
+        messages.success(request, _("Your absence is noted.") if form.cleaned_data["until"] else _("You are back."))
+        return redirect("accounts:space")
+    return render(request, "accounts/absence.html", {"form": form}, status=get_form_status(form))
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@login_required
+def delete_account(request: HttpRequest) -> HttpResponse:
+    """Erase the user's account after confirmation."""
+    user = current_user.get_member(request)
+    form_data = request.POST if request.method == "POST" else None
+    form = forms.DeleteAccountForm(form_data)
+    if form.is_valid():
+        actions.erase_account(user=user)
+        logout(request)
+        return sign_in.clear_site_data(render(request, "accounts/deleted.html"))
+    context = {"form": form, "orphans": queries.list_solely_coordinated(user)}
+    return render(request, "accounts/delete.html", context, status=get_form_status(form))
+
+
+def get_form_status(form: BaseForm) -> int:
+    return 422 if form.is_bound else 200

@@ -1,0 +1,80 @@
+"""Introduction requests: email addresses are exchanged only once both actors agree."""
+
+from uuid import UUID
+
+from django.db import IntegrityError, transaction
+from django.utils.translation import gettext as _
+
+from boucle.foundation.actors import rules
+from boucle.foundation.actors.actions import requests
+from boucle.foundation.actors.actions.requests import PathBuilder
+from boucle.foundation.actors.enums import RequestStatus
+from boucle.foundation.actors.models import Actor, Meeting
+from boucle.foundation.actors.queries import lookups
+from boucle.foundation.core import clock, ids
+from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
+from boucle.foundation.messages.enums import Template
+
+
+def request_meeting(
+    *, asker: Actor, asked: Actor, words: str, by: Principal, form_key: UUID, answer: PathBuilder
+) -> Meeting:
+    """Email a request without disclosing any address; sending it counts as consent. Idempotent on `form_key`.
+
+    `answer` builds the response page's path from a secret. Rejected while a request between the two is pending, or
+    until the asker's previous one is purged.
+    """
+    existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()
+    if existing is not None:
+        return existing
+    rules.check_request(asker, asked, by, Meeting)
+    if Meeting.objects.filter(asker=asker, asked=asked).exists():
+        raise NotAllowedError(
+            _("You have written to %(name)s already: once is enough.") % {"name": asked.contribution.title}
+        )
+    try:
+        return _create_meeting(asker, asked, words, form_key, answer)
+    except IntegrityError:
+        existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()  # concurrent double submission
+        if existing is not None:
+            return existing
+        raise NotAllowedError(_("They wrote to you meanwhile: their message is in your mail.")) from None
+
+
+@transaction.atomic
+def _create_meeting(asker: Actor, asked: Actor, words: str, form_key: UUID, path: PathBuilder) -> Meeting:
+    secret = ids.generate_secret()
+    meeting = Meeting.objects.create(
+        asker=asker,
+        asked=asked,
+        words=words,
+        asked_at=clock.now(),
+        expires_on=requests.compute_expiry_date(),
+        secret_hash=ids.hash_secret(secret),
+        form_key=form_key,
+    )
+    once = {"private_path": path(secret), "message": words}
+    requests.email_actor(asked, Template.MEETING_ASKED, f"meeting:{meeting.pk}", once=once, about=asker)
+    return meeting
+
+
+@transaction.atomic
+def accept_meeting(*, meeting: Meeting) -> Meeting:
+    """Email each actor the other's address."""
+    locked = requests.lock_open_request(meeting)
+    addresses = {actor.pk: lookups.find_actor_email(actor) for actor in (locked.asker, locked.asked)}
+    if not (locked.asker.contribution.is_public and locked.asked.contribution.is_public and all(addresses.values())):
+        raise NotAllowedError(_("One of the two has left the directory: no address can pass."))
+    for to, other in ((locked.asker, locked.asked), (locked.asked, locked.asker)):
+        once = {"address": addresses[other.pk]}
+        requests.email_actor(to, Template.MEETING_MADE, f"meeting-made:{locked.pk}:{to.pk}", once=once, about=other)
+    locked.words = ""
+    return requests.set_request_status(locked, RequestStatus.ACCEPTED)
+
+
+@transaction.atomic
+def decline_meeting(*, meeting: Meeting) -> Meeting:
+    """Decline without notifying the asker."""
+    locked = requests.lock_open_request(meeting)
+    locked.words = ""
+    return requests.set_request_status(locked, RequestStatus.DECLINED)

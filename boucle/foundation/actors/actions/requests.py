@@ -1,0 +1,57 @@
+"""Steps shared by tie and meeting requests."""
+
+from collections.abc import Callable
+from datetime import date, timedelta
+from typing import Any, TypeVar
+
+from django.conf import settings
+
+from boucle.foundation.actors import rules
+from boucle.foundation.actors.enums import RequestStatus
+from boucle.foundation.actors.models import Actor, Meeting, Tie
+from boucle.foundation.actors.queries import lookups, requests
+from boucle.foundation.core import clock
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+
+PathBuilder = Callable[[str], str]  # secret → path of the response page
+REQUEST_LIFETIME = timedelta(days=30)
+Request = TypeVar("Request", Tie, Meeting)
+
+
+def compute_expiry_date() -> date:
+    return clock.today() + REQUEST_LIFETIME
+
+
+def lock_request(request: Request) -> Request:
+    """Lock the request and reload it."""
+    rows = type(request)._default_manager.select_for_update().filter(pk=request.pk).values_list("pk")
+    list(rows)
+    return requests.select_related_actors(type(request)._default_manager.filter(pk=request.pk)).get()
+
+
+def lock_open_request(request: Request) -> Request:
+    """Lock and reload the request; raise if it is no longer open."""
+    found = lock_request(request)
+    rules.check_request_open(found)
+    return found
+
+
+def set_request_status(request: Request, answer: RequestStatus) -> Request:
+    request.answer, request.answered_at = answer, clock.now()
+    request.save()
+    return request
+
+
+def email_actor(to: Actor, template: Template, dedupe: str, *, once: dict[str, Any], about: Actor) -> None:
+    """Email an actor about another; the `once` values are deleted when the email is sent."""
+    contact = lookups.find_actor_contact(to)
+    messages_actions.enqueue_email(
+        template=template,
+        dedupe=dedupe,
+        contact=contact,
+        user=None if contact is not None else to.contribution.author,
+        context={"name": to.contribution.title, **messages_actions.build_contribution_context(about.contribution)},
+        once=once,
+        language=to.contribution.language or settings.LANGUAGE_CODE,
+    )

@@ -1,0 +1,23 @@
+"""Expire unanswered requests and purge old ones: who asked to meet whom is personal data."""
+
+from datetime import timedelta
+
+from django.db import transaction
+
+from boucle.foundation.actors.enums import RequestStatus
+from boucle.foundation.actors.models import Meeting, Tie
+from boucle.foundation.core import clock
+
+RETENTION = timedelta(days=90)  # after the answer; accepted ties are never purged
+
+
+@transaction.atomic
+def expire_and_purge_requests() -> int:
+    """Return the number of rows expired or deleted."""
+    today, now = clock.today(), clock.now()
+    expired = {"answer": RequestStatus.ASKED, "expires_on__lt": today}
+    changed = Meeting.objects.filter(**expired).update(answer=RequestStatus.EXPIRED, answered_at=now, words="")
+    changed += Tie.objects.filter(**expired).update(answer=RequestStatus.EXPIRED, answered_at=now)
+    old = {"answered_at__lt": now - RETENTION}
+    changed += Meeting.objects.filter(**old).delete()[0]
+    return changed + Tie.objects.filter(**old).exclude(answer=RequestStatus.ACCEPTED).delete()[0]

@@ -1,0 +1,63 @@
+"""Look up actors and their contact details."""
+
+from django.db.models import QuerySet
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.actors.models import Actor
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.enums import Purpose, State
+from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+
+def list_actors() -> QuerySet[Actor]:
+    return Actor.objects.select_related(
+        "contribution__territory", "contribution__theme", "contribution__situation", "contribution__merged_into"
+    )
+
+
+def list_public_actors() -> QuerySet[Actor]:
+    return list_actors().filter(contribution__state=State.PUBLISHED, contribution__nature__in=PUBLIC_NATURES)
+
+
+def find_by_reference(reference: str) -> Actor | None:
+    """Find an actor by reference, tolerating case and confusable characters."""
+    return find_by_contribution(lifecycle_queries.find_by_reference(reference))
+
+
+def find_by_contribution(contribution: Contribution | None) -> Actor | None:
+    """Return the contribution's actor; None for another kind or an erased one."""
+    if contribution is None or contribution.kind != "actor":
+        return None
+    return list_actors().filter(pk=contribution.pk).first()
+
+
+def list_user_actors(user: User | None) -> QuerySet[Actor]:
+    """Return the public actors that a user submitted while signed in."""
+    return (
+        list_public_actors().filter(contribution__author=user).order_by("pk")
+        if user is not None
+        else Actor.objects.none()
+    )
+
+
+def find_home_territory(contribution: Contribution) -> Territory:
+    """Return the closest open territory containing the actor, else its own."""
+    return territories_queries.find_nearest_open(contribution.territory)
+
+
+def find_actor_contact(actor: Actor) -> Contact | None:
+    """Return the author's Contact that has an email, or None."""
+    contacts = actor.contribution.contacts.filter(purpose=Purpose.AUTHOR).exclude(email="")
+    return contacts.order_by("id").first()
+
+
+def find_actor_email(actor: Actor) -> str:
+    """Return the actor's email or ""; use it only for emails that they consented to."""
+    found = find_actor_contact(actor)
+    if found is not None:
+        return found.email
+    user = actor.contribution.author
+    return user.email if user is not None and user.is_active else ""

@@ -1,0 +1,42 @@
+"""Queries on tie and meeting requests."""
+
+from collections.abc import Iterable
+from typing import TypeVar
+
+from django.db.models import Q, QuerySet
+
+from boucle.foundation.actors.enums import RequestStatus
+from boucle.foundation.actors.models import Actor, Meeting, Tie
+from boucle.foundation.core import ids
+
+Request = TypeVar("Request", Tie, Meeting)
+
+
+def find_by_secret(model: type[Request], secret: str) -> Request | None:
+    rows = select_related_actors(model._default_manager.all())
+    return rows.filter(secret_hash=ids.hash_secret(secret)).first() if secret else None
+
+
+def select_related_actors(rows: QuerySet[Request]) -> QuerySet[Request]:
+    return rows.select_related("asker__contribution__territory", "asked__contribution__territory")
+
+
+def list_requests(model: type[Request], actor: Actor) -> list[Request]:
+    """Return the requests that an actor sent or received, newest first."""
+    return list(select_related_actors(model._default_manager.filter(Q(asker=actor) | Q(asked=actor))))
+
+
+def count_pending_requests(model: type[Tie] | type[Meeting], actor: Actor) -> int:
+    """Count the pending requests that an actor sent."""
+    return model._default_manager.filter(asker=actor, answer=RequestStatus.ASKED).count()
+
+
+def list_contacted_ids(actor: Actor, others: Iterable[int]) -> set[int]:
+    """Return the ids among `others` that have exchanged a request with the actor."""
+    known: set[int] = set()
+    for model in (Tie, Meeting):
+        rows = model._default_manager.filter(
+            Q(asker=actor, asked__in=others) | Q(asked=actor, asker__in=others)
+        ).values_list("asker_id", "asked_id")
+        known |= {pk for pair in rows for pk in pair}
+    return known - {actor.pk}

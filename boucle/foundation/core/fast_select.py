@@ -1,0 +1,78 @@
+"""Load model instances with cached SQL on hot paths, where ORM compilation costs ten times the query."""
+
+import functools
+from collections.abc import Callable
+from datetime import UTC, datetime
+from typing import Any, TypeVar
+from uuid import UUID
+
+from django.db import connection
+from django.db.models import BooleanField, DateField, DateTimeField, Field, Model, UUIDField
+from django.db.models.expressions import Col
+
+M = TypeVar("M", bound=Model)
+Converter = Callable[[Any], Any]
+
+
+def get_by_unique_field(model: type[M], name: str, value: str | int) -> M | None:
+    key = model._meta.get_field(name).column  # type: ignore[union-attr]  # a concrete field
+    return next(iter(select(model, f'WHERE "{key}" = %s', value)), None)
+
+
+def select(model: type[M], sql_suffix: str, *parameters: Any) -> list[M]:
+    """Return full instances; `sql_suffix` follows the table name and must never contain user input."""
+    statement, names, converters = _prepare_select(model, connection.vendor)
+    with connection.cursor() as cursor:
+        cursor.execute(f"{statement} {sql_suffix}", parameters)
+        rows = cursor.fetchall()
+    return [
+        model.from_db(
+            connection.alias,
+            names,
+            [cell if convert is None else convert(cell) for cell, convert in zip(row, converters, strict=True)],
+        )
+        for row in rows
+    ]
+
+
+@functools.cache
+def _prepare_select(model: type[Model], vendor: str) -> tuple[str, list[str], list[Converter | None]]:
+    fields = list(model._meta.concrete_fields)
+    columns = ", ".join(f'"{field.column}"' for field in fields)
+    statement = f'SELECT {columns} FROM "{model._meta.db_table}"'
+    return statement, [field.attname for field in fields], [get_converter(field) for field in fields]
+
+
+def get_converter(field: "Field[Any, Any]") -> Converter | None:
+    """Return the field's database-to-Python converter, or None if it needs none."""
+    if connection.vendor == "sqlite" and type(field) in SQLITE_CONVERTERS:
+        return SQLITE_CONVERTERS[type(field)]
+    column = Col(field.model._meta.db_table, field)
+    steps = [*connection.ops.get_db_converters(column), *field.get_db_converters(connection)]
+    if not steps:
+        return None
+
+    def convert(value: Any) -> Any:
+        for step in steps:
+            value = step(value, column, connection)
+        return value
+
+    return convert
+
+
+def _convert_datetime(value: datetime | None) -> datetime | None:
+    return None if value is None else value.replace(tzinfo=UTC)
+
+
+def _convert_uuid(value: str | None) -> UUID | None:
+    return None if value is None else UUID(int=int(value, 16))
+
+
+# One-step equivalents of Django's SQLite converters: exporting a million rows converts eight million values. The driver
+# already returns dates, naive datetimes and booleans.
+SQLITE_CONVERTERS: dict[type, Converter | None] = {
+    DateTimeField: _convert_datetime,
+    DateField: None,
+    BooleanField: None,
+    UUIDField: _convert_uuid,
+}

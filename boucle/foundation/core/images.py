@@ -1,0 +1,73 @@
+"""Re-encode uploaded images as small WebP files without metadata."""
+
+import hashlib
+import io
+import warnings
+from dataclasses import dataclass
+
+from PIL import Image, ImageOps, UnidentifiedImageError
+
+MAX_SIDE_PIXELS = 1600
+MAX_BYTES = 10 * 1024 * 1024
+MAX_PIXELS = 50_000_000  # guards against decompression bombs
+ENCODING_QUALITY = 78
+FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
+
+
+class ImageError(ValueError):
+    """`code` is heavy, large or unreadable."""
+
+    def __init__(self, code: str) -> None:
+        super().__init__(code)
+        self.code = code
+
+
+@dataclass(frozen=True)
+class EncodedImage:
+    """WebP bytes with their dimensions; `key` is their SHA-256."""
+
+    image: bytes
+    width: int
+    height: int
+
+    @property
+    def key(self) -> str:
+        return hashlib.sha256(self.image).hexdigest()
+
+
+def reencode(data: bytes) -> EncodedImage:
+    """Apply the EXIF rotation, downscale and encode as WebP (first frame only); raise ImageError."""
+    if len(data) > MAX_BYTES:
+        raise ImageError("heavy")
+    try:
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore", Image.DecompressionBombWarning)  # size is checked below
+            opened = Image.open(io.BytesIO(data), formats=FORMATS)
+        if opened.width * opened.height > MAX_PIXELS:
+            raise ImageError("large")
+        upright = ImageOps.exif_transpose(opened).convert("RGB")
+    except Image.DecompressionBombError as error:
+        raise ImageError("large") from error
+    except (UnidentifiedImageError, OSError, SyntaxError, ValueError) as error:
+        if isinstance(error, ImageError):
+            raise
+        raise ImageError("unreadable") from error
+    upright.thumbnail((MAX_SIDE_PIXELS, MAX_SIDE_PIXELS))
+    buffer = io.BytesIO()
+    upright.save(buffer, "WEBP", quality=ENCODING_QUALITY, method=4)
+    return EncodedImage(buffer.getvalue(), upright.width, upright.height)
+
+
+def convert_to_jpeg(image: bytes) -> bytes:
+    """Convert a stored WebP image, for document formats whose readers may lack WebP."""
+    buffer = io.BytesIO()
+    Image.open(io.BytesIO(image), formats=("WEBP",)).convert("RGB").save(
+        buffer, "JPEG", quality=ENCODING_QUALITY, optimize=True
+    )
+    return buffer.getvalue()
+
+
+def load_image(image: bytes) -> EncodedImage:
+    """Load WebP bytes produced by `reencode`."""
+    opened = Image.open(io.BytesIO(image), formats=("WEBP",))
+    return EncodedImage(image, opened.width, opened.height)

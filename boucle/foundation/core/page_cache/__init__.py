@@ -1,0 +1,21 @@
+"""In-memory cache of public pages, keyed by URL and language and invalidated by the territory's revision.
+
+A view opts in with `mark_public(response, territory)`. `PageCache` wraps Django, serves cached pages and 304s, and
+reads the revision at most every 50 ms. Signed-in users and visitors with a pending message bypass it.
+"""
+
+from boucle.foundation.core.page_cache.cache_control import mark_private, mark_public, mark_public_if_anonymous
+from boucle.foundation.core.page_cache.fast_path import register_fast_route
+from boucle.foundation.core.page_cache.middleware import Application, PageCache, register_revision_getter
+from boucle.foundation.core.page_cache.pages import VISITS_COUNTER
+
+__all__ = [
+    "VISITS_COUNTER",
+    "Application",
+    "PageCache",
+    "mark_private",
+    "mark_public",
+    "mark_public_if_anonymous",
+    "register_fast_route",
+    "register_revision_getter",
+]

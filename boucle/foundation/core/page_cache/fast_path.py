@@ -1,0 +1,72 @@
+"""Call public data views directly, without Django's middleware."""
+
+import re
+from collections.abc import Callable
+from typing import NamedTuple
+
+from django.core.handlers.wsgi import WSGIRequest
+from django.db import DatabaseError, connection
+from django.http import HttpResponse
+from django.http.response import HttpResponseBase
+from django.utils import translation
+
+from boucle.foundation.core.page_cache import cache_control, pages
+from boucle.foundation.core.page_cache.keys import CacheKey
+
+SECURITY_HEADERS = (
+    ("X-Content-Type-Options", "nosniff"),
+    ("Referrer-Policy", "same-origin"),
+    ("X-Frame-Options", "DENY"),
+)
+
+
+class FastRoute(NamedTuple):
+    """A public data URL that needs no session, CSRF token or messages."""
+
+    path: re.Pattern[str]  # groups become view arguments
+    parameter: str  # query parameter, such as `format=json`
+    view: Callable[..., HttpResponseBase]
+
+
+routes: list[FastRoute] = []
+
+
+def register_fast_route(path: str, parameter: str, view: Callable[..., HttpResponseBase]) -> None:
+    """Serve a view without middleware, which halves the time of a list.
+
+    The view must mark its response public; anything else, errors included, is run again through Django.
+    """
+    routes.append(FastRoute(re.compile(path), parameter, view))
+
+
+def try_fast_path(environ: pages.Environ, key: CacheKey) -> pages.CachedPage | None:
+    """Return the matching view's page, or None to fall back to Django."""
+    path, query = environ.get("PATH_INFO", ""), environ.get("QUERY_STRING", "")
+    for route in routes:
+        match = route.path.fullmatch(path) if route.parameter in query else None
+        if match is None:
+            continue
+        try:
+            request = WSGIRequest(environ)
+            request.get_host()  # enforces ALLOWED_HOSTS
+            with translation.override(key.language):
+                response = route.view(request, **match.groupdict())
+        except DatabaseError:
+            connection.close()
+            return None
+        except Exception:  # Django will hit the same error and respond properly
+            return None
+        if not isinstance(response, HttpResponse) or _is_personal(request, response):
+            return None
+        headers = [*response.items(), *SECURITY_HEADERS]
+        return (
+            pages.build_page(headers, response.content)
+            if cache_control.is_cacheable(str(response.status_code), headers)
+            else None
+        )
+    return None
+
+
+def _is_personal(request: WSGIRequest, response: HttpResponse) -> bool:
+    """Return whether the response sets a cookie or uses a CSRF token."""
+    return bool(response.cookies) or "CSRF_COOKIE" in request.META

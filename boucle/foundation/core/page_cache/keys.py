@@ -1,0 +1,62 @@
+"""Cache keys of public pages."""
+
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+from django.conf import settings
+from django.http.cookie import parse_cookie
+from django.utils import translation
+from django.utils.translation.trans_real import parse_accept_lang_header
+
+MAX_URL_LENGTH = 2000
+PERSONAL_COOKIES = frozenset({settings.SESSION_COOKIE_NAME, "messages"})
+
+
+class CacheKey(NamedTuple):
+    scheme: str
+    host: str
+    forwarded: str
+    path: str
+    query: str  # sorted parameters
+    language: str
+    accepted: str
+    fragment: str  # htmx headers
+
+
+def build_cache_key(environ: dict[str, Any]) -> CacheKey | None:
+    """Return the request's cache key, or None if it must bypass the cache."""
+    if environ["REQUEST_METHOD"] not in {"GET", "HEAD"} or "HTTP_AUTHORIZATION" in environ:
+        return None
+    cookies = environ.get("HTTP_COOKIE", "")
+    cookie_language = ""
+    if cookies:
+        parsed = parse_cookie(cookies)
+        if not PERSONAL_COOKIES.isdisjoint(parsed):
+            return None
+        cookie_language = parsed.get(settings.LANGUAGE_COOKIE_NAME, "")
+    path, query = environ.get("PATH_INFO", ""), environ.get("QUERY_STRING", "")
+    if len(path) + len(query) > MAX_URL_LENGTH:
+        return None
+    return CacheKey(
+        environ.get("wsgi.url_scheme", ""),
+        environ.get("HTTP_HOST", ""),
+        environ.get("HTTP_X_FORWARDED_PROTO", ""),
+        path,
+        "&".join(sorted(query.split("&"))) if "&" in query else query,
+        _negotiate_language(cookie_language, environ.get("HTTP_ACCEPT_LANGUAGE", "")[:200]),
+        environ.get("HTTP_ACCEPT", "")[:200],
+        environ.get("HTTP_HX_REQUEST", "") + environ.get("HTTP_HX_TARGET", "")[:40],
+    )
+
+
+@lru_cache(maxsize=4096)
+def _negotiate_language(cookie: str, accepted: str) -> str:
+    """Return the language Django will choose: the cookie's, else the first accepted one, else the default."""
+    for code in [cookie, *(code for code, _ in parse_accept_lang_header(accepted))]:
+        if code == "*":
+            break
+        try:
+            return translation.get_supported_language_variant(code)
+        except LookupError:
+            continue
+    return str(settings.LANGUAGE_CODE)

@@ -1,0 +1,124 @@
+"""WSGI middleware that serves public pages from memory."""
+
+import threading
+import time
+from collections import OrderedDict
+from collections.abc import Callable, Iterable
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.db import DatabaseError, connection
+
+from boucle.foundation.core.page_cache import cache_control, fast_path, keys, pages
+from boucle.foundation.core.page_cache.cache_control import Headers, StartResponse
+from boucle.foundation.core.page_cache.keys import CacheKey
+from boucle.foundation.core.page_cache.pages import CachedPage, Environ
+
+RECHECK_SECONDS = 0.05
+MAX_PAGE_BYTES = 512 * 1024
+
+Application = Callable[[Environ, StartResponse], Iterable[bytes]]
+
+revision_getters: list[Callable[[int], int | None]] = []
+
+
+def register_revision_getter(revision: Callable[[int], int | None]) -> None:
+    revision_getters[:] = [revision]
+
+
+class PageCache:
+    """LRU page cache in front of Django; one per process, shared by its threads."""
+
+    def __init__(self, application: Application, *, most_bytes: int | None = None) -> None:
+        self.application = application
+        self.max_bytes = int(str(settings.BOUCLE["READY_BYTES"])) if most_bytes is None else most_bytes
+        self.pages: OrderedDict[CacheKey, CachedPage] = OrderedDict()
+        self.bytes = 0
+        self.lock = threading.Lock()
+        self.revisions: dict[int, tuple[float, int | None]] = {}
+        self.maintenance = Path(str(settings.BOUCLE["MAINTENANCE"]))
+        self.closed = (0.0, False)
+
+    def __call__(self, environ: Environ, start: StartResponse) -> Iterable[bytes]:
+        key = keys.build_cache_key(environ)
+        if key is None or self.is_under_maintenance():
+            return self.application(environ, cache_control.force_private(start))
+        page = self.pages.get(key)
+        if page is None or not self.is_fresh(page):
+            page = fast_path.try_fast_path(environ, key)
+            if page is None:
+                page, response = self.call_application(environ, start)
+                if page is None:
+                    return response
+            self.store(key, page)
+        else:
+            self.touch(key)
+        return pages.serve(page, environ, start)
+
+    def is_under_maintenance(self) -> bool:
+        """Check the maintenance file, but not on every request: each disk access would stall other threads."""
+        now = time.monotonic()
+        if now - self.closed[0] > RECHECK_SECONDS:
+            self.closed = (now, self.maintenance.exists())
+        return self.closed[1]
+
+    def is_fresh(self, page: CachedPage) -> bool:
+        if page.expires <= time.time():
+            return False
+        return not page.territory or self.get_revision(page.territory) == page.revision
+
+    def get_revision(self, territory: int) -> int | None:
+        now = time.monotonic()
+        read_at, known = self.revisions.get(territory, (0.0, None))
+        if now - read_at > RECHECK_SECONDS or known is None:
+            try:
+                known = revision_getters[0](territory)
+            except DatabaseError:
+                connection.close()  # Django reconnects for the page itself, or reports the error
+                known = None
+            self.revisions[territory] = (now, known)
+        return known
+
+    def call_application(self, environ: Environ, start: StartResponse) -> tuple[CachedPage | None, Iterable[bytes]]:
+        """Call Django; return a page if the response is cacheable, else the response itself."""
+        captured: list[Any] = []
+
+        def look(status: str, headers: Headers, exc_info: Any = None) -> Callable[[bytes], object]:
+            captured[:] = [status, headers]
+            return (
+                start(status, cache_control.strip_cache_header(headers), exc_info)
+                if not cache_control.is_cacheable(status, headers)
+                else _ignore_write
+            )
+
+        response = self.application(environ, look)
+        status, headers = captured
+        if not cache_control.is_cacheable(status, headers):
+            return None, response
+        body = b"".join(response)
+        close = getattr(response, "close", None)
+        if close is not None:
+            close()
+        return pages.build_page(headers, body), ()
+
+    def touch(self, key: CacheKey) -> None:
+        """Mark a page as the most recently used."""
+        with self.lock:
+            if key in self.pages:
+                self.pages.move_to_end(key)
+
+    def store(self, key: CacheKey, page: CachedPage) -> None:
+        if len(page.body) > MAX_PAGE_BYTES:
+            return
+        with self.lock:
+            previous = self.pages.pop(key, None)
+            self.bytes += page.size - (previous.size if previous else 0)
+            self.pages[key] = page
+            while self.bytes > self.max_bytes and self.pages:
+                _, oldest = self.pages.popitem(last=False)
+                self.bytes -= oldest.size
+
+
+def _ignore_write(data: bytes) -> None:
+    """Stand-in for WSGI's legacy `write` callable, which Django does not use."""

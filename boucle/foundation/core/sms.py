@@ -1,0 +1,86 @@
+"""Compose short messages and measure them as SMS and as cell broadcasts.
+
+An SMS holds 140 octets, a cell broadcast up to 15 pages of 82 (3GPP TS 23.040 and 23.041). A character takes 7 bits in
+the GSM alphabet (3GPP TS 23.038); one character outside it makes them all take 16.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+GSM_BASIC = frozenset(
+    "@£$¥èéùìòÇ\nØø\rÅåΔ_ΦΓΛΩΠΨΣΘΞÆæßÉ !\"#¤%&'()*+,-./0123456789:;<=>?¡"
+    "ABCDEFGHIJKLMNOPQRSTUVWXYZÄÖÑÜ§¿abcdefghijklmnopqrstuvwxyzäöñüà"
+)
+GSM_EXTENDED = frozenset("^{}\\[~]|€")  # each counts as two
+GSM_SINGLE, GSM_SEGMENT = 160, 153  # characters in a single SMS, and per segment of a longer one
+UCS2_SINGLE, UCS2_SEGMENT = 70, 67
+GSM_BROADCAST, UCS2_BROADCAST = 15 * 93, 15 * 41
+SENTENCE_ENDINGS = frozenset(".!?:…")
+GSM_REPLACEMENTS = str.maketrans(
+    {**dict.fromkeys("’‘ʼ", "'"), **dict.fromkeys("“”«»", '"'), **dict.fromkeys("–—−", "-")}
+)
+GSM_REPLACEMENTS |= str.maketrans({"…": "...", "œ": "oe", "\u00a0": " ", "\u202f": " ", "\u2009": " "})
+
+
+@dataclass(frozen=True)
+class MessageSize:
+    """Size of a message; any of the `non_gsm` characters cuts a segment from 160 characters to 70."""
+
+    characters: int
+    texts: int
+    non_gsm: tuple[str, ...]
+    broadcast_limit: int  # characters, in this message's encoding
+
+    @property
+    def fits_broadcast(self) -> bool:
+        return self.characters <= self.broadcast_limit
+
+
+def compose_message(parts: Iterable[str]) -> str:
+    """Join sentences; add no full stop after a URL, which it would break."""
+    return " ".join(_add_full_stop(part.strip()) for part in parts if part.strip())
+
+
+def _add_full_stop(part: str) -> str:
+    last = part.split()[-1]
+    is_url = "/" in last or last.startswith("www.")
+    return part if part[-1] in SENTENCE_ENDINGS or is_url or last.isdigit() else part + "."
+
+
+def measure_message(text: str) -> MessageSize:
+    non_gsm = tuple(dict.fromkeys(char for char in text if char not in GSM_BASIC and char not in GSM_EXTENDED))
+    is_ucs2 = bool(non_gsm)
+    widths = [_count_code_units(char, is_ucs2) for char in text]
+    return MessageSize(
+        len(text),
+        _count_segments(widths, *((UCS2_SINGLE, UCS2_SEGMENT) if is_ucs2 else (GSM_SINGLE, GSM_SEGMENT))),
+        non_gsm,
+        _get_broadcast_limit(is_ucs2),
+    )
+
+
+def _count_code_units(char: str, is_ucs2: bool) -> int:
+    if is_ucs2:
+        return 2 if ord(char) > 0xFFFF else 1  # UTF-16
+    return 2 if char in GSM_EXTENDED else 1
+
+
+def _count_segments(widths: list[int], single: int, part: int) -> int:
+    """Count SMS segments; a two-unit character is never split."""
+    if sum(widths) <= single:
+        return 1 if widths else 0
+    count, remaining = 1, part
+    for width in widths:
+        if width > remaining:
+            count, remaining = count + 1, part
+        remaining -= width
+    return count
+
+
+def _get_broadcast_limit(is_ucs2: bool) -> int:
+    return UCS2_BROADCAST if is_ucs2 else GSM_BROADCAST
+
+
+def simplify_typography(text: str) -> str:
+    """Replace typographic characters with GSM equivalents: a single ’ halves an SMS's capacity."""
+    return text.translate(GSM_REPLACEMENTS)

@@ -1,0 +1,68 @@
+"""Throttle streaming exports while pages are being rendered.
+
+Threads share the GIL: a page releases it at each row it reads, and a CPU-bound export takes it each time. Exports
+therefore pause while requests are active, but only briefly, so that they finish under sustained load.
+"""
+
+import threading
+from collections.abc import Iterable, Iterator
+from typing import Any, TypeVar
+
+MAX_PAUSE_SECONDS = 0.005
+ROWS_PER_CHECK = 8  # well under a millisecond of work
+
+Item = TypeVar("Item")
+
+
+class RequestCountMiddleware:
+    """WSGI middleware that counts a request as active until the application returns; streaming is not counted."""
+
+    def __init__(self, application: Any) -> None:
+        self.application = application
+
+    def __call__(self, environ: Any, start: Any) -> Any:
+        ACTIVE_REQUESTS.enter()
+        try:
+            return self.application(environ, start)
+        finally:
+            ACTIVE_REQUESTS.leave()
+
+
+class ActiveRequests:
+    """Thread-safe count of the requests being handled by this process."""
+
+    def __init__(self) -> None:
+        self.count = 0
+        self.lock = threading.Lock()
+        self.idle = threading.Event()
+        self.idle.set()
+        self.local = threading.local()
+
+    def enter(self) -> None:
+        self.local.is_page = True
+        with self.lock:
+            self.count += 1
+            self.idle.clear()
+
+    def leave(self) -> None:
+        self.local.is_page = False
+        with self.lock:
+            self.count -= 1
+            if not self.count:
+                self.idle.set()
+
+    def wait_until_idle(self) -> None:
+        """Wait briefly for other threads' requests; never wait inside a request."""
+        if not self.idle.is_set() and not getattr(self.local, "is_page", False):
+            self.idle.wait(MAX_PAUSE_SECONDS)
+
+
+ACTIVE_REQUESTS = ActiveRequests()
+
+
+def throttle(items: Iterable[Item]) -> Iterator[Item]:
+    """Yield the items, pausing for active requests every `ROWS_PER_CHECK` items."""
+    for number, item in enumerate(items):
+        if number % ROWS_PER_CHECK == 0:
+            ACTIVE_REQUESTS.wait_until_idle()
+        yield item

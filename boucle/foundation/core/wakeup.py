@@ -1,0 +1,79 @@
+"""Wake the worker on commit, so that it need not poll the database.
+
+SQLite: poll the mtime and size of the `-wal` file, which every commit of any process changes (microseconds, five times
+a second). PostgreSQL: `NOTIFY` after commit and `LISTEN` on a dedicated connection, so the worker can run on another
+machine. A missed notification (some poolers drop them) is caught by the worker's next periodic check.
+"""
+
+import time
+from contextlib import suppress
+from pathlib import Path
+
+from django.db import connection, transaction
+from django.db.backends.base.base import BaseDatabaseWrapper
+
+CHANNEL = "boucle_work"
+POLL_INTERVAL_SECONDS = 0.2
+
+
+def wake_workers() -> None:
+    """Wake the workers on commit, or at once outside a transaction."""
+    if connection.vendor == "postgresql":
+        transaction.on_commit(_notify, robust=True)
+
+
+def _notify() -> None:
+    """Send NOTIFY, never inside a transaction: PostgreSQL serializes the commits of those that notify."""
+    with connection.cursor() as cursor:
+        cursor.execute(f"NOTIFY {CHANNEL}")
+
+
+def get_data_version() -> tuple[int, int]:
+    """Return a value that changes when another connection commits (https://sqlite.org/pragma.html, data_version).
+
+    On PostgreSQL it always changes: notifications are only sent when there is work.
+    """
+    if connection.vendor == "postgresql":
+        return time.monotonic_ns(), 0
+    with connection.cursor() as cursor:
+        cursor.execute("PRAGMA data_version")
+        return id(connection.connection), cursor.fetchone()[0]
+
+
+class CommitListener:
+    """Wait for commits made after this object's creation."""
+
+    def __init__(self) -> None:
+        self.listener: BaseDatabaseWrapper | None = None
+        self.wal_path = Path(f"{connection.settings_dict['NAME']}-wal")
+        if connection.vendor == "postgresql":
+            self.listener = connection.copy()
+            with self.listener.cursor() as cursor:
+                cursor.execute(f"LISTEN {CHANNEL}")
+        self.last_stat = self.stat_wal()
+
+    def stat_wal(self) -> tuple[int, int]:
+        with suppress(OSError):
+            now = self.wal_path.stat()
+            return now.st_mtime_ns, now.st_size
+        return 0, 0
+
+    def wait(self, seconds: float) -> bool:
+        """Wait up to `seconds` and return whether a commit occurred. Raise DatabaseError if the server is down."""
+        if self.listener is not None:
+            return self.listen(self.listener, seconds)
+        end = time.monotonic() + seconds
+        while (now := self.stat_wal()) == self.last_stat:
+            if time.monotonic() >= end:
+                return False
+            time.sleep(POLL_INTERVAL_SECONDS)
+        self.last_stat = now
+        return True
+
+    def listen(self, listener: BaseDatabaseWrapper, seconds: float) -> bool:
+        with listener.wrap_database_errors:
+            return any(True for _ in listener.connection.notifies(timeout=seconds, stop_after=1))
+
+    def close(self) -> None:
+        if self.listener is not None:
+            self.listener.close()

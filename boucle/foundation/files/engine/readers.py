@@ -1,0 +1,187 @@
+"""Read any supported file as a table, detecting its format from its content."""
+
+import io
+import os
+import zipfile
+from collections.abc import Container
+from typing import BinaryIO
+
+import orjson
+
+from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.engine import delimited, encodings, geojson, json_records, layout, markup, workbooks
+from boucle.foundation.files.engine.table import Note, Row, Table, UnreadableFileError
+
+MAX_FILE_BYTES = 256 * 1024 * 1024
+ZIP_MAGIC, OLE_MAGIC = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
+STRAY_BYTE_NOTE = _(
+    "%(count)s letter of another encoding, the first on line %(line)s: read as in “%(word)s”. Check it."
+)
+STRAY_BYTES_NOTE = _(
+    "%(count)s letters of another encoding, the first on line %(line)s: read as in “%(word)s”. Check them."
+)
+UNPUBLISHED_NOTE = _("%(count)s things of the list are not published where it comes from, and are left out.")
+FORMULAS_NOTE = _(
+    "Some formulas have no result yet: open the workbook in your spreadsheet, save it, and bring it again."
+)
+MAX_LISTED_WORKSHEETS = 5
+WORKSHEET_NOTE = _("The sheet “%(sheet)s” was read. The workbook has others: %(others)s.")
+
+
+def read_table(file: BinaryIO, *, name: str = "", sheet: str = "", known: Container[str] = ()) -> Table:
+    """Return a file's table, or raise UnreadableFileError. The file must stay open while rows are read.
+
+    `sheet` defaults to the most list-like worksheet. `known` holds likely column names, normalized by
+    `normalize_header`, and helps to find the header.
+    """
+    if file.seek(0, os.SEEK_END) > MAX_FILE_BYTES:
+        raise UnreadableFileError("heavy", most=MAX_FILE_BYTES // 1024 // 1024)
+    file.seek(0)
+    head = file.read(2048)
+    if head.startswith(ZIP_MAGIC) and not isinstance(file, ExtractedFile) and (extracted := _extract_single_file(file)):
+        return read_table(extracted, name=extracted.name, sheet=sheet, known=known)
+    if head.startswith((ZIP_MAGIC, OLE_MAGIC)):
+        return _read_workbook(file, sheet, known)
+    start = head.removeprefix(b"\xef\xbb\xbf").replace(b"\x00", b"").removeprefix(b"\xff\xfe").lstrip()
+    is_lines = name.lower().endswith((".jsonl", ".ndjson"))
+    if is_lines and not start.startswith(b"["):
+        return _build_json_lines_table(_decode_file(file))
+    if is_lines or start.startswith((b"{", b"[{")) or (start.startswith(b"[") and name.lower().endswith("json")):
+        return _read_json(file)
+    if start.startswith(b"<"):
+        return _read_markup(file, known)
+    return _read_csv(file, known)
+
+
+def _read_workbook(file: BinaryIO, wanted: str, known: Container[str]) -> Table:
+    if _is_text_document(file):
+        raise UnreadableFileError("document")
+    sheet = workbooks.read_worksheet(file, wanted)
+    others = [name for name in sheet.others if name != sheet.name]
+    other_names = ", ".join(others[:MAX_LISTED_WORKSHEETS]) + (
+        f" (+{len(others) - MAX_LISTED_WORKSHEETS})" if len(others) > MAX_LISTED_WORKSHEETS else ""
+    )
+    notes = [Note("sheet", WORKSHEET_NOTE, {"sheet": sheet.name, "others": other_names})] if others else []
+    notes += [Note("formulas", FORMULAS_NOTE)] if workbooks.has_uncomputed_formulas(file) else []
+    columns, rows = layout.extract_table(sheet.lines, known, notes)
+    return Table(columns, rows, notes, worksheet=sheet.name, worksheets=sheet.others)
+
+
+def _is_text_document(file: BinaryIO) -> bool:
+    """Return whether a ZIP archive is a docx or odt file."""
+    file.seek(0)
+    if not zipfile.is_zipfile(file):
+        return False
+    with zipfile.ZipFile(file) as archive:
+        names = archive.namelist()
+        return "word/document.xml" in names or ("mimetype" in names and archive.read("mimetype").endswith(b".text"))
+
+
+def _read_csv(file: BinaryIO, known: Container[str]) -> Table:
+    encoding = encodings.detect(file)
+    if not encoding.name.startswith("utf-") and b"\x00" in file.read(4096):
+        raise UnreadableFileError("binary")
+    notes = []
+    if encoding.strays:
+        values = {"count": encoding.strays, "line": encoding.line, "word": encoding.word}
+        notes.append(Note("letters", STRAY_BYTE_NOTE if encoding.strays == 1 else STRAY_BYTES_NOTE, values))
+    delimiter = delimited.detect_delimiter(file, encoding.name)
+    lines = delimited.read_lines(file, encoding.name, delimiter)
+    columns, rows = layout.extract_table(lines, known, notes)
+    return Table(columns, rows, notes, encoding.name, delimiter)
+
+
+def _read_json(file: BinaryIO) -> Table:
+    text = _decode_file(file).strip()
+    try:
+        content = orjson.loads(text)
+    except ValueError:
+        return _build_json_lines_table(text)
+    records = json_records.find_records(content)
+    if not records:
+        is_empty = not content or (isinstance(content, dict) and [] in content.values())
+        raise UnreadableFileError("empty" if is_empty else "json")
+    published = [json_records.parse_record(record) for record in records if json_records.is_published(record)]
+    notes = (
+        [Note("unpublished", UNPUBLISHED_NOTE, {"count": len(records) - len(published)})]
+        if len(published) < len(records)
+        else []
+    )
+    metadata = content if isinstance(content, dict) else {}
+    licence = next((str(metadata[name]) for name in ("license", "licence", "copyright") if metadata.get(name)), "")
+    return Table(
+        geojson.list_columns(published), geojson.build_rows(published), notes, encoding="utf-8", licence=licence
+    )
+
+
+def _build_json_lines_table(text: str) -> Table:
+    rows = _parse_json_lines(text)
+    if not any(row.cells for row in rows[:2]):
+        raise UnreadableFileError("json" if rows else "empty")
+    return Table(geojson.list_columns(row.cells for row in rows), iter(rows), encoding="utf-8")
+
+
+def _parse_json_lines(text: str) -> list[Row]:
+    """Parse JSON Lines; a truncated line affects only its own row."""
+    rows = []
+    for number, line in enumerate(text.split("\n"), start=1):
+        if not line.strip():
+            continue
+        try:
+            record = orjson.loads(line)
+        except ValueError:
+            record = None
+        cells = json_records.parse_record(record) if isinstance(record, dict) else {}
+        rows.append(Row(number, cells, "" if cells else "json" if record is None else "empty"))
+    return rows
+
+
+def _read_markup(file: BinaryIO, known: Container[str]) -> Table:
+    """Read KML or an HTML table."""
+    text = _decode_file(file)
+    if "<kml" in text[:4096]:
+        file.seek(0)
+        return _read_kml(file.read())
+    if "<table" not in text.lower():
+        raise UnreadableFileError("binary")
+    notes: list[Note] = []
+    columns, rows = layout.extract_table(markup.parse_html_table(text), known, notes)
+    return Table(columns, rows, notes)
+
+
+def _read_kml(content: bytes) -> Table:
+    places = markup.parse_kml(content)
+    if not places:
+        raise UnreadableFileError("empty")
+    return Table(geojson.list_columns(places), geojson.build_rows(places), encoding="utf-8")
+
+
+def _extract_single_file(file: BinaryIO) -> BinaryIO | None:
+    """Extract a KMZ's KML or an archive's only file; None for other archives, such as workbooks."""
+    if not zipfile.is_zipfile(file):
+        return None
+    with zipfile.ZipFile(file) as archive:
+        members = [
+            each for each in archive.infolist() if not each.is_dir() and not each.filename.startswith("__MACOSX")
+        ]
+        extracted = [each for each in members if each.filename.lower().endswith(".kml")] or members
+        if not members or (len(members) > 1 and extracted == members):
+            return None
+        if extracted[0].file_size > MAX_FILE_BYTES:
+            raise UnreadableFileError("heavy", most=MAX_FILE_BYTES // 1024 // 1024)
+        try:
+            content = ExtractedFile(archive.read(extracted[0]))
+        except RuntimeError as error:
+            raise UnreadableFileError("password") from error
+    content.name = extracted[0].filename
+    return content
+
+
+class ExtractedFile(io.BytesIO):
+    """Marks extracted content, so that nested archives are not opened."""
+
+    name = ""
+
+
+def _decode_file(file: BinaryIO) -> str:
+    return "".join(encodings.decode_lines(file, encodings.detect(file).name)).removeprefix("\ufeff")

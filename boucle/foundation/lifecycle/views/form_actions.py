@@ -1,0 +1,50 @@
+"""Run an action from a view, turning its errors into form errors or flash messages."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import HttpRequest, QueryDict
+
+from boucle.foundation.lifecycle.rules import NotAllowedError, StaleError
+
+STATUS_INVALID, STATUS_CONFLICT = 422, 409
+
+
+def get_post_data(request: HttpRequest) -> QueryDict | None:
+    """Return `request.POST` on POST, even if empty, else None."""
+    return request.POST if request.method == "POST" else None
+
+
+def run_form_action(form: Any, action: Callable[[], object]) -> bool:
+    """Run the action if the form is valid and return whether it succeeded; its errors go on the form."""
+    if not form.is_valid():
+        return False
+    try:
+        action()
+    except NotAllowedError as error:
+        form.status = STATUS_CONFLICT if isinstance(error, StaleError) else STATUS_INVALID
+        form.add_error(None, str(error))
+        return False
+    except ValidationError as error:
+        form.add_error(None, error.messages)
+        return False
+    return True
+
+
+def run_with_message(request: HttpRequest, success_message: str, action: Callable[[], object]) -> bool:
+    """Run an action without a form, flashing its success or error message."""
+    try:
+        action()
+    except NotAllowedError as error:
+        messages.error(request, str(error))
+        return False
+    if success_message:
+        messages.success(request, success_message)
+    return True
+
+
+def get_form_status(form: Any) -> int:
+    """Return 200 for an unbound form, else its error status."""
+    return int(getattr(form, "status", STATUS_INVALID)) if form.is_bound else 200

@@ -1,0 +1,207 @@
+"""Queue emails in the caller's transaction; the worker sends them."""
+
+from collections.abc import Mapping
+from datetime import date, timedelta
+from typing import Any
+
+from django.conf import settings
+from django.db import transaction
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils import translation
+
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, wakeup
+from boucle.foundation.lifecycle import queries, registry, rules
+from boucle.foundation.lifecycle.enums import Origin, Purpose, Verb
+from boucle.foundation.lifecycle.models import Contact, Contribution, Transition
+from boucle.foundation.messages.actions import sms
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import Letter
+
+PRERENDERED_RETENTION = timedelta(days=7)
+UNNOTIFIED_ORIGINS = {Origin.IMPORT, Origin.STAFF}  # importing 10,000 rows must not send 10,000 emails
+
+
+@transaction.atomic
+def enqueue_email(
+    *,
+    template: str,
+    dedupe: str,
+    contact: Contact | None = None,
+    user: User | None = None,
+    context: Mapping[str, Any] | None = None,
+    once: Mapping[str, Any] | None = None,
+    reply_to: Contact | None = None,
+    language: str = "",
+) -> Letter:
+    """Queue an email to a contact or a user; idempotent on `dedupe`.
+
+    `context` holds public values. `once` holds private ones (links, user text) and is cleared after sending.
+    """
+    email, _ = Letter.objects.get_or_create(
+        dedupe=dedupe,
+        defaults={
+            "template": Template(template),
+            "contact": contact,
+            "user": user,
+            "reply_to": reply_to,
+            "language": language or translation.get_language() or settings.LANGUAGE_CODE,
+            "context": dict(context or {}),
+            "once": dict(once or {}),
+            "created_at": clock.now(),
+            "next_at": clock.now(),
+        },
+    )
+    wakeup.wake_workers()
+    return email
+
+
+@transaction.atomic
+def enqueue_prerendered(*, recipient: str, subject: str, text: str) -> Letter:
+    """Queue a rendered email to any address; both are purged after a week."""
+    contact = Contact.objects.create(
+        purpose=Purpose.SENDER,
+        email=recipient,
+        consent_at=clock.now(),
+        keep_until=clock.today() + PRERENDERED_RETENTION,
+    )
+    content = {"subject": subject, "text": text}
+    return enqueue_email(template=Template.PRERENDERED, contact=contact, dedupe=f"ready:{contact.pk}", once=content)
+
+
+@transaction.atomic
+def delete_emails(*, template: str, contacts: QuerySet[Contact]) -> int:
+    """Delete one template's emails to these contacts, sent or not, since they are personal data; return how many."""
+    return Letter.objects.filter(template=Template(template), contact__in=contacts).delete()[0]
+
+
+def cancel_unsent(*, prefix: str) -> int:
+    """Delete queued emails that events have overtaken, by the start of their `dedupe`; returns how many."""
+    return cancel_emails(Letter.objects.filter(dedupe__startswith=prefix))
+
+
+def cancel_emails(emails: QuerySet[Letter]) -> int:
+    """Delete those that are still queued. One that a worker is sending at this moment is left alone."""
+    return emails.filter(sent_at=None, taken_by="").delete()[0]
+
+
+def _get_author_recipient(contribution: Contribution, template: str = "") -> tuple[Contact | None, User | None]:
+    """Return `(contact, user)`: the author's contact, else their account, else neither.
+
+    For mutual aid, a phone number is enough.
+    """
+    contacts = contribution.contacts.filter(purpose=Purpose.AUTHOR).order_by("id")
+    contact = contacts.exclude(email="").first()
+    if contact is None and template == Template.HELP and sms.has_sms_gateway():
+        contact = contacts.exclude(phone="").first()
+    return contact, contribution.author if contact is None and contribution.origin not in UNNOTIFIED_ORIGINS else None
+
+
+def can_notify_author(contribution: Contribution) -> bool:
+    """Return whether the author is reachable and the contribution was not imported."""
+    return contribution.origin != Origin.IMPORT and _get_author_recipient(contribution) != (None, None)
+
+
+def build_contribution_context(contribution: Contribution) -> dict[str, Any]:
+    """Return a contribution's public values for email templates."""
+    kind = registry.get_kind(contribution.kind)
+    return {
+        "title": contribution.title,
+        "reference": contribution.reference,
+        "territory": contribution.territory.name,
+        "path": reverse(kind.url_name, args=[contribution.reference]) if kind.url_name else "",
+        "is_private": not kind.is_moderated and not kind.url_name,
+        "is_silent": kind.is_silent(contribution),
+    }
+
+
+def _enqueue_to_author(
+    contribution: Contribution,
+    template: Template,
+    dedupe: str,
+    *,
+    context: Mapping[str, Any] | None = None,
+    once: Mapping[str, Any] | None = None,
+) -> Letter | None:
+    """Queue an email in the contribution's language, with the private link by default; None if unreachable."""
+    contact, user = _get_author_recipient(contribution, template)
+    if contact is None and user is None:
+        return None
+    return enqueue_email(
+        template=template,
+        dedupe=dedupe,
+        contact=contact,
+        user=user,
+        context={**build_contribution_context(contribution), **(context or {})},
+        once={"private_path": queries.build_private_path(contribution), **(once or {})},
+        language=contribution.language,
+    )
+
+
+def notify_author(
+    *,
+    contribution: Contribution,
+    template: Template,
+    dedupe: str,
+    context: Mapping[str, Any] | None = None,
+    once: Mapping[str, Any] | None = None,
+) -> Letter | None:
+    """Email the author about their contribution; None if they are unreachable."""
+    return _enqueue_to_author(contribution, template, dedupe, context=context, once=once)
+
+
+def send_receipt(*, contribution: Contribution, path: str) -> Letter | None:
+    """Queue the receipt with its private `path`; None if the author is unreachable."""
+    return _enqueue_to_author(
+        contribution, Template.RECEIPT, f"receipt:{contribution.uid}", once={"private_path": path}
+    )
+
+
+def send_review_request(*, contribution: Contribution, path: str, leaves_on: date) -> Letter | None:
+    """Ask the author to confirm a contribution, once per review date.
+
+    `path` is the confirmation link; without an answer, the contribution is unlisted on `leaves_on`.
+    """
+    return _enqueue_to_author(
+        contribution,
+        Template.STILL_TRUE,
+        f"still-true:{contribution.uid}:{contribution.review_on}",
+        context={"leaves_on": leaves_on.isoformat()},
+        once={"private_path": path},
+    )
+
+
+def notify_decision(*, transition: Transition, template: Template) -> Letter | None:
+    """Email the author a decision, once per transition."""
+    contribution = transition.contribution
+    if contribution.origin == Origin.IMPORT:
+        return None  # its author submitted nothing
+    context = {
+        "note": transition.note,
+        "reason": str(transition.reason),
+        "comes_back": contribution.published_at is not None
+        and rules.can_move(contribution, Verb.RESTORE, rules.Principal(author_of=contribution.uid)),
+    }
+    context["is_correctable"] = registry.get_kind(contribution.kind).is_correctable
+    if contribution.merged_into is not None:
+        context["merged_path"] = build_contribution_context(contribution.merged_into)["path"]
+    return _enqueue_to_author(contribution, template, f"{template}:{transition.pk}", context=context)
+
+
+@transaction.atomic
+def notify_assignees(*, contribution: Contribution) -> list[Letter]:
+    """Email a contribution's assignees, once per escalation level."""
+    if contribution.asked_territory_id is None:
+        return []
+    people = accounts_queries.list_assignees(contribution.asked_territory_id, contribution.asked_theme_id)
+    return [
+        enqueue_email(
+            template=Template.ESCALATION,
+            dedupe=f"escalation:{contribution.uid}:{contribution.climbs}:{person.pk}",
+            user=person,
+            context={**build_contribution_context(contribution), "path": "/moderation/" + contribution.reference + "/"},
+        )
+        for person in people
+    ]

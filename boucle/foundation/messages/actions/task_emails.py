@@ -1,0 +1,73 @@
+"""Email the assignees of a task, with or without an account."""
+
+from typing import Any
+
+from django.conf import settings
+from django.urls import reverse
+from django.utils import formats, timezone, translation
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.messages.actions.enqueue import cancel_unsent, enqueue_email
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import Letter
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.tasks import engine, queries
+from boucle.foundation.tasks.enums import TaskStatus
+from boucle.foundation.tasks.models import Task
+
+
+def notify_task_owner(task: Task, by: User | None, step: int) -> Letter:
+    """Notify the owner, once per assignment `step`, so that a later reassignment notifies again."""
+    path = reverse("tasks:task", args=[task.uid])
+    return _enqueue_task_email(task, f"given:{task.uid}:{step}", {"private_path": path}, user=task.owner)
+
+
+def notify_task_contact(*, task: Task, contact: Contact, update: str = "") -> Letter | None:
+    """Notify an assignee without an account; None if they have no email. A new `update` key sends another."""
+    if not contact.email:
+        return None
+    context = {"private_path": queries.build_contact_path(contact), "is_link": True}
+    return _enqueue_task_email(
+        task, f"given:{task.uid}:to:{contact.pk}{update and f':{update}'}", context, contact=contact
+    )
+
+
+def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
+    """Cancel unsent assignment emails and, if the task was dropped, notify its assignees."""
+    cancel_unsent(prefix=f"given:{task.uid}:")
+    if task.standing != TaskStatus.DROPPED or task.ended_at is None:
+        return
+    key, once = f"dropped:{task.uid}:{task.ended_at.timestamp()}", {"is_dropped": True, "reason_given": task.reason}
+    for entrusted in task.entrusted.exclude(contact__email="").select_related("contact"):
+        link = {"private_path": queries.build_contact_path(entrusted.contact)}
+        _enqueue_task_email(task, f"{key}:{entrusted.contact_id}", once | link, contact=entrusted.contact)
+    if task.owner is not None and task.owner != user:
+        link = {"private_path": reverse("tasks:task", args=[task.uid])}
+        _enqueue_task_email(task, key, once | link, user=task.owner)
+
+
+def _enqueue_task_email(task: Task, dedupe: str, extra: dict[str, Any], **to: Any) -> Letter:
+    """The task's text may be confidential, so it goes in `once` and is cleared after sending."""
+    once = {
+        **build_task_context(task),
+        "place": task.territory.name,
+        "detail": task.detail,
+        "means": task.means,
+        **extra,
+    }
+    return enqueue_email(template=Template.TASK_GIVEN, dedupe=dedupe, once=once, language=settings.LANGUAGE_CODE, **to)
+
+
+def build_task_context(task: Task) -> dict[str, Any]:
+    is_exercise = task.situation is not None and task.situation.nature not in PUBLIC_NATURES
+    with translation.override(settings.LANGUAGE_CODE):
+        due_at = timezone.localtime(task.due_at) if task.due_at else None
+        due = f"{formats.date_format(due_at, 'j F')}, {formats.date_format(due_at, 'H:i')}" if due_at else ""
+    return {
+        "title": task.title,
+        "role": task.role,
+        "due": due,
+        "is_at_once": engine.is_immediate(task),
+        "is_trial": is_exercise,
+    }

@@ -1,0 +1,53 @@
+"""First-run setup: tables, territories, themes and the first coordinator."""
+
+from django.db import connection, transaction
+
+from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.accounts import rules
+from boucle.foundation.accounts.enums import Post, Right
+from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.running.actions.schema import create_tables
+from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.situations.models import Theme
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories import data
+from boucle.foundation.territories.models import Territory
+
+
+def has_tables() -> bool:
+    """If true, schema changes must go through `boucle upgrade`."""
+    return bool(connection.introspection.table_names())
+
+
+def initialize_database() -> None:
+    """Create the tables and load communes, themes and templates, each only if missing."""
+    if not has_tables():
+        create_tables()
+    if not Territory.objects.exists():
+        territories_actions.load_territories(places=data.list_places(countries=list(data.COUNTRIES)))
+    if not Theme.objects.exists():
+        situations_actions.load_themes()
+        situations_actions.load_templates()
+
+
+def is_site_configured() -> bool:
+    """Return whether there is an open territory and an active coordinator."""
+    return (
+        Territory.objects.filter(is_open=True).exists()
+        and Scope.objects.filter(post=Post.COORDINATOR, user__is_active=True).exists()
+    )
+
+
+@transaction.atomic
+def configure_site(*, territory: Territory, email: str) -> User:
+    """Open the territory and create its first coordinator, with every right."""
+    territories_actions.open_territory(territory=territory)
+    user = User.objects.filter(email=email.lower()).first() or accounts_actions.create_member(email=email)
+    accounts_actions.grant_scope(user=user, offer=rules.ScopeOffer(territory, None, Post.COORDINATOR, frozenset(Right)))
+    return user
+
+
+def find_new_coordinator() -> User | None:
+    """Return the first coordinator if they have never signed in."""
+    first = User.objects.filter(scopes__post=Post.COORDINATOR, is_active=True).order_by("pk").first()
+    return first if first and first.last_login is None else None

@@ -1,0 +1,35 @@
+"""Load the application before forking, so that processes share its memory."""
+
+import gc
+import logging
+from urllib.parse import urlsplit
+from wsgiref.util import setup_testing_defaults
+
+from django.conf import settings
+from django.core.wsgi import get_wsgi_application
+from django.db import connections
+from django.urls import get_resolver, reverse
+
+
+def load_urlconf() -> None:
+    """Import all views now; otherwise the first `reverse` would, holding SQLite's write lock for seconds."""
+    for route in get_resolver().url_patterns:
+        getattr(route, "url_patterns", None)
+
+
+def warm_up() -> None:
+    """Load views, templates and catalogues by requesting a page per language, then close connections."""
+    gc.disable()  # nothing loaded here is garbage, and collecting takes a fifth of the time
+    application = get_wsgi_application()
+    logging.getLogger("boucle.requests").disabled = True  # synthetic requests
+    for code, _name in settings.LANGUAGES:
+        environ = {"PATH_INFO": reverse("account_login"), "HTTP_ACCEPT_LANGUAGE": code}
+        environ["HTTP_HOST"] = urlsplit(settings.ORIGIN).netloc
+        setup_testing_defaults(environ)
+        response = application(environ, lambda status, headers, failure=None: lambda part: None)
+        response.close()
+    logging.getLogger("boucle.requests").disabled = False
+    connections.close_all()
+    gc.enable()
+    gc.collect()
+    gc.freeze()  # the collector writes to what it scans, which defeats copy-on-write

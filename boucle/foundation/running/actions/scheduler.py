@@ -1,0 +1,115 @@
+"""One cycle of the worker: the outbox, then the periodic tasks that are due."""
+
+import logging
+import time
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from django.db import InterfaceError, OperationalError
+
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import jobs, registry
+from boucle.foundation.running.actions import clock_guard
+from boucle.foundation.running.models import Heartbeat
+from boucle.foundation.running.queries import health
+
+logger = logging.getLogger("boucle.work")
+WORKER_HEARTBEAT = "worker"
+HEARTBEAT_INTERVAL = timedelta(seconds=60)
+MAX_SLEEP_SECONDS = 30.0  # if nothing wakes the worker
+# Tasks more frequent than POLL_THRESHOLD_SECONDS only poll for requests. Each worker times them in memory: recording
+# each poll in the database would cost more than the poll.
+MIN_SLEEP_SECONDS = 0.5  # for work that is due but claimed by another worker
+POLL_THRESHOLD_SECONDS = 30
+INTERACTIVE_SECONDS = 5  # polls this frequent have a user waiting on a page
+RETRY_DELAY_SECONDS = 600
+
+not_before: dict[str, float] = {}  # poll name → next allowed run, in monotonic time
+pending_polls: set[str] = set()  # polls that found work or were woken too early
+
+
+def run_cycle() -> int:
+    """Run what is due; return how many deliveries and tasks did work."""
+    return jobs.process_outbox() + _run_due_tasks(registry.PERIODIC_TASKS.values())
+
+
+def run_main_cycle() -> int:
+    """Like `run_cycle`, without the tasks that have their own threads."""
+    return jobs.process_outbox() + _run_due_tasks(
+        periodic for periodic in registry.PERIODIC_TASKS.values() if not periodic.threads
+    )
+
+
+def _run_due_tasks(tasks: Iterable[registry.PeriodicTask]) -> int:
+    """Return how many tasks did work; irreversible ones are skipped while the clock is suspect."""
+    heartbeats = dict(Heartbeat.objects.values_list("name", "at"))
+    is_clock_trusted = clock_guard.verify_clock(heartbeats.get(health.CLOCK_HEARTBEAT))
+    _claim_run(WORKER_HEARTBEAT, HEARTBEAT_INTERVAL, heartbeats.get(WORKER_HEARTBEAT))
+    done = 0
+    for periodic in list(tasks):
+        if periodic.is_irreversible and not is_clock_trusted:
+            pending_polls.discard(periodic.name)  # otherwise the worker would spin until the clock is confirmed
+            continue
+        if _claim_if_due(periodic, heartbeats.get(periodic.name)) and run_task(periodic):
+            done += 1
+            if periodic.seconds < POLL_THRESHOLD_SECONDS:
+                pending_polls.add(periodic.name)
+    return done
+
+
+def run_threaded_task(periodic: registry.PeriodicTask) -> int:
+    """Run a task once, if due, on one of its dedicated threads."""
+    if periodic.seconds >= POLL_THRESHOLD_SECONDS:
+        last = Heartbeat.objects.filter(name=periodic.name).values_list("at", flat=True).first()
+        if not _claim_run(periodic.name, timedelta(seconds=periodic.seconds), last):
+            return 0
+    return run_task(periodic)
+
+
+def _claim_if_due(periodic: registry.PeriodicTask, last: datetime | None) -> bool:
+    if periodic.seconds >= POLL_THRESHOLD_SECONDS:
+        return _claim_run(periodic.name, timedelta(seconds=periodic.seconds), last)
+    if time.monotonic() < not_before.get(periodic.name, 0):
+        pending_polls.add(periodic.name)
+        return False
+    pending_polls.discard(periodic.name)
+    not_before[periodic.name] = time.monotonic() + periodic.seconds
+    return True
+
+
+def compute_sleep() -> float:
+    """Return the seconds until the next cycle, unless woken earlier."""
+    now = time.monotonic()
+    remaining = {name: not_before[name] - now for name in list(pending_polls)}
+    interactive = [
+        seconds for name, seconds in remaining.items() if registry.PERIODIC_TASKS[name].seconds <= INTERACTIVE_SECONDS
+    ]
+    others = [max(remaining.values())] if remaining else []  # one wake-up for all of them
+    return max(MIN_SLEEP_SECONDS, min([MAX_SLEEP_SECONDS, jobs.seconds_until_next(), *interactive, *others]))
+
+
+def _claim_run(name: str, interval: timedelta, last: datetime | None) -> bool:
+    """Claim a due run by compare-and-swap, so that only one worker gets it.
+
+    A last run in the future came from a wrong clock and counts as due.
+    """
+    now = clock.now()
+    if last is None:
+        return Heartbeat.objects.get_or_create(name=name, defaults={"at": now})[1]
+    if now - interval < last <= now + interval:
+        return False
+    return Heartbeat.objects.filter(name=name, at=last).update(at=now) == 1
+
+
+def run_task(periodic: registry.PeriodicTask) -> int:
+    """Return 1 if the task did work. A failed task is retried soon and does not stop the others."""
+    try:
+        return int(bool(periodic.run()))
+    except (OperationalError, InterfaceError):
+        raise  # no task can write: wait for the database
+    except Exception as error:
+        logger.warning("round failed", extra={"round": periodic.name, "error": type(error).__name__})
+    if periodic.seconds > RETRY_DELAY_SECONDS:
+        soon = clock.now() - timedelta(seconds=periodic.seconds - RETRY_DELAY_SECONDS)
+        Heartbeat.objects.filter(name=periodic.name).update(at=soon)
+    return 0

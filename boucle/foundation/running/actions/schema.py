@@ -1,0 +1,80 @@
+"""Create the schema of an empty database: from a script on SQLite, else by migrations."""
+
+import re
+import sqlite3
+from collections.abc import Collection
+from pathlib import Path
+
+from django.core.management.sql import emit_post_migrate_signal
+from django.db import connection
+from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.state import ModelState, ProjectState
+
+# Output of the SQLite migrations, which take ten seconds. Regenerate with `python -m tests.tables`.
+SCHEMA_SCRIPT = Path(__file__).resolve().parents[1] / "data" / "tables.sql"
+RECORD_MIGRATION_SQL = "INSERT INTO django_migrations (app, name, applied) VALUES ('{}', '{}', CURRENT_TIMESTAMP)"
+Migration = tuple[str, str]  # (app label, name)
+
+
+class IncrementalState(ProjectState):
+    """Faster migration state for a database without rows.
+
+    Django re-renders all related models for each new one. They only need it for deletes and joins, so here it is
+    rendered alone.
+    """
+
+    def add_model(self, model_state: ModelState) -> None:
+        key = model_state.app_label, model_state.name_lower
+        if key in self.models or "apps" not in self.__dict__:
+            super().add_model(model_state)
+            return
+        self.models[key] = model_state
+        if self._relations is not None:  # type: ignore[attr-defined]  # missing from the stubs
+            self.resolve_model_relations(key)
+        self.apps.render_multiple([model_state])
+        self.apps.clear_cache()
+
+    def clone(self) -> "IncrementalState":
+        copy = super().clone()
+        copy.__class__ = IncrementalState
+        return copy  # type: ignore[return-value]  # Django hard-codes its own class
+
+
+def create_tables(only: Collection[Migration] | None = None) -> None:
+    """Create the schema; `only` restricts it to an earlier version's migrations."""
+    executor = MigrationExecutor(connection)
+    wanted = set(executor.loader.graph.nodes if only is None else only)
+    script = SCHEMA_SCRIPT.read_text(encoding="utf-8") if connection.vendor == "sqlite" else ""
+    if wanted == set(re.findall(r"^INSERT INTO django_migrations .*\('(\w+)', '(\w+)'", script, re.M)):
+        with connection.cursor() as cursor:
+            cursor.executescript(f"BEGIN; {script} COMMIT;")
+    else:  # our migrations, or a library's, differ from the script
+        run_migrations(executor, wanted)
+    if only is None:
+        emit_post_migrate_signal(verbosity=0, interactive=False, db=connection.alias)
+
+
+def run_migrations(executor: MigrationExecutor, wanted: Collection[Migration]) -> None:
+    """Apply migrations in half the time of Django's `migrate`."""
+    leaves = executor.loader.graph.leaf_nodes()
+    plan = [step for step in executor.migration_plan(leaves) if (step[0].app_label, step[0].name) in wanted]
+    executor.migrate(leaves, plan=plan, state=IncrementalState(real_apps=executor.loader.unmigrated_apps))
+
+
+def build_schema_script(database: sqlite3.Connection) -> str:
+    """Return the SQL that recreates this migrated database, empty."""
+    applied = database.execute("SELECT app, name FROM django_migrations ORDER BY id").fetchall()
+    return "".join(
+        f"{line};\n" for line in (*list_definitions(database), *(RECORD_MIGRATION_SQL.format(*row) for row in applied))
+    )
+
+
+def list_definitions(database: sqlite3.Connection) -> list[str]:
+    """Return the CREATE statements: tables first, then indexes and triggers."""
+    definitions = database.execute(
+        "SELECT name, sql FROM sqlite_master WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite_%'"
+        " ORDER BY type <> 'table', rowid"
+    ).fetchall()
+    virtual = tuple(f"{name}_" for name, sql in definitions if sql.startswith("CREATE VIRTUAL"))
+    # Virtual tables create their own shadow tables.
+    return [sql for name, sql in definitions if not (sql.startswith("CREATE TABLE") and name.startswith(virtual))]

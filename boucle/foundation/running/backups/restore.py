@@ -1,0 +1,117 @@
+"""Restore a backup made on either database, by this or an earlier version."""
+
+import os
+import secrets
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.contrib.contenttypes.models import ContentType
+from django.db import connection
+from django.db.models import F
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.running.backups import archive, postgresql, retention, sqlite, staging, tables
+from boucle.foundation.running.backups.archive import BackupError
+from boucle.foundation.running.models import Heartbeat
+from boucle.foundation.territories.models import Territory
+
+LOCAL_SETTINGS = ("DATABASE_URL", "BOUCLE_DATA", "BOUCLE_COPIES")
+
+
+@dataclass(frozen=True)
+class RestoreResult:
+    """`key` describes the secret key: same, taken, lacking (not in the backup) or elsewhere (overridden by the
+    environment)."""
+
+    manifest: dict[str, Any]
+    histories: int
+    broken: list[str]  # references of broken histories
+    key: str
+    safety_backup: Path | None  # of the replaced data
+
+
+def restore_backup(*, source: Path, on_table: Callable[[str], object] = lambda table: None) -> RestoreResult:
+    """Verify, migrate and restore a backup. On BackupError nothing has changed."""
+    with archive.temporary_folder(Path(settings.DATA)) as folder:
+        manifest = archive.extract_and_verify(source, folder)
+        _stage(folder, manifest)
+        safety_backup = retention.create_pre_restore_backup()
+        if connection.vendor == "sqlite":
+            sqlite.replace_database(folder / archive.DATABASE_FILE)
+        else:
+            postgresql.replace_database(folder, manifest, on_table)
+        key = restore_secret_key(folder / archive.KEY_FILE)
+        _restore_settings(folder / archive.SETTINGS_FILE)
+        _restore_basemap(folder / archive.BASEMAP_FILE)
+    _reset_after_restore(datetime.fromisoformat(manifest["made_at"]))
+    contributions = Contribution.objects.all()
+    broken = [reference for reference, _ in lifecycle_queries.iter_broken_histories(contributions)]
+    return RestoreResult(manifest, contributions.count(), broken, key, safety_backup)
+
+
+def _stage(folder: Path, manifest: dict[str, Any]) -> None:
+    applied = staging.read_applied_migrations(folder, manifest)
+    later = tables.find_unknown_migrations(applied)
+    if later:
+        params = {
+            "version": manifest.get("version", "?"),
+            "names": ", ".join(f"{app} {name}" for app, name in sorted(later)[:3]),
+        }
+        raise BackupError(
+            _("This copy was made by a later version of Boucle: install it first (%(version)s, with %(names)s).")
+            % params
+        )
+    is_earlier = not tables.is_current_version(applied)
+    if manifest["engine"] == "postgresql" and (is_earlier or connection.vendor == "sqlite"):
+        staging.convert_to_sqlite(folder, manifest, applied)
+    if is_earlier:
+        staging.migrate(folder / archive.DATABASE_FILE)
+
+
+def restore_secret_key(backed_up: Path) -> str:
+    """Restore the key that signed emailed links, keeping the previous one beside it."""
+    if not backed_up.exists():
+        return "lacking"
+    key = backed_up.read_text(encoding="utf-8")
+    if secrets.compare_digest(key.encode(), settings.SECRET_KEY.encode()):
+        return "same"
+    current = Path(settings.DATA) / archive.KEY_FILE
+    if current.exists():
+        current.replace(current.with_name(f"{archive.KEY_FILE}.before"))
+    current.touch(mode=0o600)
+    current.write_text(key, encoding="utf-8")
+    return "elsewhere" if os.environ.get("BOUCLE_SECRET_KEY", "").strip() else "taken"
+
+
+def _restore_settings(backed_up: Path) -> None:
+    """Restore the settings file if there is none, without the settings that locate data."""
+    current = Path(settings.DATA) / archive.SETTINGS_FILE
+    if backed_up.exists() and not current.exists():
+        lines = backed_up.read_text(encoding="utf-8").splitlines(keepends=True)
+        current.touch(mode=0o600)
+        current.write_text(
+            "".join(line for line in lines if not line.lstrip().startswith(LOCAL_SETTINGS)), encoding="utf-8"
+        )
+
+
+def _restore_basemap(backed_up: Path) -> None:
+    """Replace the basemap if the backup has one."""
+    if backed_up.exists():
+        backed_up.chmod(0o600)
+        backed_up.replace(Path(settings.DATA) / archive.BASEMAP_FILE)
+
+
+def _reset_after_restore(made_at: datetime) -> None:
+    """Reset heartbeats to now, and move revisions past any served since the backup, so no cached page stays valid."""
+    ContentType.objects.clear_cache()
+    now = clock.now()
+    Heartbeat.objects.exclude(name="worker").update(at=now)
+    seconds = max(0, int((now - made_at).total_seconds()))
+    Territory.objects.update(revision=F("revision") + seconds + 1)

@@ -1,0 +1,140 @@
+"""Nightly backups and their retention: 7 daily, 4 weekly, 12 monthly."""
+
+import logging
+import re
+import shutil
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from pathlib import Path
+
+from django.conf import settings
+from django.db import DatabaseError
+from django.utils import timezone
+
+from boucle.foundation.core import background, clock
+from boucle.foundation.running.backups import archive, dump, tables
+from boucle.foundation.running.backups.archive import BackupError
+
+logger = logging.getLogger("boucle.copies")
+THREAD_NAME = "copies"
+BACKUP_HOUR = 3  # in the site's time zone
+CHECK_INTERVAL_SECONDS = 900
+NIGHTLY, UPGRADE, RESTORE = "boucle", "before-upgrade", "before-restore"
+FILE_NAME = re.compile(rf"({NIGHTLY}|{UPGRADE}|{RESTORE})-(\d{{4}}-\d\d-\d\d-\d{{6}})\.tar\.gz")
+TIMESTAMP_FORMAT = "%Y-%m-%d-%H%M%S"
+STALE_TEMP_AGE = timedelta(days=1)  # older temporary folders were left by a killed process
+
+Bucket = Callable[[datetime], str]
+RETENTION_RULES: tuple[tuple[int, Bucket], ...] = (
+    (7, lambda at: at.strftime("%Y-%m-%d")),
+    (4, lambda at: at.strftime("%G-%V")),
+    (12, lambda at: at.strftime("%Y-%m")),
+)
+MAX_SAFETY_BACKUPS = 3  # each for pre-upgrade and pre-restore
+
+
+@dataclass(frozen=True)
+class Backup:
+    path: Path
+    reason: str
+    made_at: datetime
+
+
+def get_backup_folder() -> Path | None:
+    """Return None if backups are disabled."""
+    return Path(str(settings.BOUCLE["COPIES"])) if settings.BOUCLE["COPIES"] else None
+
+
+def list_backups() -> list[Backup]:
+    """Return the backups, newest first."""
+    directory = get_backup_folder()
+    if directory is None or not directory.is_dir():
+        return []
+    found = [(path, FILE_NAME.fullmatch(path.name)) for path in directory.iterdir()]
+    backups = [Backup(path, name[1], _parse_timestamp(name[2])) for path, name in found if name]
+    return sorted(backups, key=lambda backup: backup.made_at, reverse=True)
+
+
+def _parse_timestamp(text: str) -> datetime:
+    return datetime.strptime(text, TIMESTAMP_FORMAT).replace(tzinfo=timezone.get_default_timezone())
+
+
+def build_backup_path(reason: str) -> Path:
+    directory = get_backup_folder() or Path(settings.DATA) / "copies"
+    return directory / f"{reason}-{timezone.localtime(clock.now()).strftime(TIMESTAMP_FORMAT)}.tar.gz"
+
+
+def start_if_due() -> bool:
+    """Periodic task: start the nightly backup in a background thread."""
+    if get_backup_folder() is None or background.is_running(THREAD_NAME) or not is_due():
+        return False
+    background.start(THREAD_NAME, create_nightly_backup)
+    return True
+
+
+def is_due() -> bool:
+    """Return whether last night's backup is missing; backups dated in the future (wrong clock) are ignored."""
+    now = timezone.localtime(clock.now())
+    night = now.replace(hour=BACKUP_HOUR, minute=0, second=0, microsecond=0)
+    if night > now:
+        night -= timedelta(days=1)
+    return not any(night <= backup.made_at <= now for backup in list_backups() if backup.reason == NIGHTLY)
+
+
+def create_nightly_backup() -> Path | None:
+    """Back up, then prune. On failure return None and prune nothing; `boucle doctor` reports the age."""
+    path = build_backup_path(NIGHTLY)
+    try:
+        dump.create_backup(target=path)
+        _prune_backups()
+    except Exception as error:
+        logger.warning("no copy was made", extra={"error": type(error).__name__})
+        return None
+    return path
+
+
+def create_pre_restore_backup() -> Path | None:
+    """Return None if backups are disabled or the database is unused or unreadable."""
+    if get_backup_folder() is None:
+        return None
+    path = build_backup_path(RESTORE)
+    try:
+        if not tables.has_user_data():
+            return None
+        dump.create_backup(target=path)
+    except (BackupError, DatabaseError) as error:
+        logger.warning("what was there before cannot be copied", extra={"error": type(error).__name__})
+        return None
+    return path
+
+
+def _prune_backups() -> None:
+    """Call only after a successful backup. Future-dated ones are left alone, since the clock may be wrong."""
+    now = clock.now()
+    backups = [backup for backup in list_backups() if backup.made_at <= now]
+    retained = _select_retained([backup for backup in backups if backup.reason == NIGHTLY])
+    for reason in (UPGRADE, RESTORE):
+        retained |= {
+            backup.path for backup in [backup for backup in backups if backup.reason == reason][:MAX_SAFETY_BACKUPS]
+        }
+    for backup in backups:
+        if backup.path not in retained:
+            backup.path.unlink(missing_ok=True)
+    directory = get_backup_folder()
+    for leftover in directory.glob(f"{archive.TEMP_PREFIX}*") if directory else ():
+        if leftover.stat().st_mtime < (now - STALE_TEMP_AGE).timestamp():
+            shutil.rmtree(leftover, ignore_errors=True)
+
+
+def _select_retained(backups: Iterable[Backup]) -> set[Path]:
+    """Given backups newest first, select the latest of each recent day, week and month."""
+    retained = set()
+    for limit, bucket in RETENTION_RULES:
+        seen: set[str] = set()
+        for backup in backups:
+            name = bucket(backup.made_at)
+            if name not in seen and len(seen) < limit:
+                seen.add(name)
+                retained.add(backup.path)
+    return retained

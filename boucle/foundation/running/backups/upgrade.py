@@ -1,0 +1,52 @@
+"""Upgrade the database: back up, then apply all migrations or none."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+from django.conf import settings
+
+from boucle.foundation.running.backups import atomic_migrate, dump, retention, tables
+from boucle.foundation.running.queries import diagnostics
+
+
+class UpgradeError(Exception):
+    """A migration failed; the database is unchanged."""
+
+
+@dataclass(frozen=True)
+class UpgradeResult:
+    migrations: int
+    copy: Path | None  # None for a new database
+
+
+def upgrade_database() -> UpgradeResult:
+    """Raise BackupError if the backup fails, UpgradeError if a migration does; either way nothing changes."""
+    missing = diagnostics.list_missing_migrations()
+    if not missing:
+        return UpgradeResult(0, None)
+    with _maintenance_mode():
+        backup = None
+        if tables.list_content_tables():
+            backup = retention.build_backup_path(retention.UPGRADE)
+            dump.create_backup(target=backup)
+        try:
+            atomic_migrate.migrate_atomically()
+        except Exception as error:
+            first_line = (str(error).splitlines() or [""])[0]
+            raise UpgradeError(f"{type(error).__name__}: {first_line}") from error
+    return UpgradeResult(len(missing), backup)
+
+
+@contextmanager
+def _maintenance_mode() -> Iterator[None]:
+    """Show the maintenance page, since writes would block until the end."""
+    flag_file = Path(str(settings.BOUCLE["MAINTENANCE"]))
+    was_closed = flag_file.exists()
+    flag_file.touch()
+    try:
+        yield
+    finally:
+        if not was_closed:
+            flag_file.unlink(missing_ok=True)

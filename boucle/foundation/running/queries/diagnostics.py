@@ -1,0 +1,417 @@
+"""The checks of `boucle doctor`; each returns a `Finding` rather than raising."""
+
+import shutil
+import sys
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from importlib import metadata
+from importlib.util import find_spec
+from pathlib import Path
+from pkgutil import iter_modules
+from threading import Thread
+
+from django.apps import apps
+from django.conf import settings
+from django.db import DatabaseError, connection
+from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.loader import MigrationLoader
+from django.db.migrations.recorder import MigrationRecorder
+from django.utils import formats, timezone
+from django.utils.translation import get_language, ngettext, override
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+
+from boucle.foundation.accounts.enums import Post
+from boucle.foundation.accounts.models import Scope
+from boucle.foundation.core import clock
+from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.lifecycle.models import Delivery
+from boucle.foundation.messages import queries as messages_queries
+from boucle.foundation.messages.enums import ErrorType
+from boucle.foundation.running.backups import archive, retention
+from boucle.foundation.running.queries import failures, health, mail_server
+from boucle.foundation.situations.models import Theme
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.basemap.tile_source import get_tile_config
+from boucle.foundation.territories.models import Territory
+
+MAX_LISTED_NAMES = 5  # per finding
+MIN_FREE_BYTES = 512 * 1024 * 1024
+MAIL_TIMEOUT_SECONDS = 4
+MAX_BACKUP_AGE_HOURS = 30
+EMAIL_REMEDIES = {
+    ErrorType.CONNECTION: lazy(
+        "Check the mail server, its password and BOUCLE_MAIL_FROM: they leave by themselves then."
+    ),
+    ErrorType.SERVER: lazy(
+        "Run: boucle letter EMAIL, which shows what the mail server answers. Once it is mended:"
+        " boucle undelivered --again"
+    ),
+    ErrorType.MESSAGE: lazy("Run: boucle undelivered, and tell the makers of Boucle what it says."),
+    ErrorType.MAILBOX: lazy("Run: boucle undelivered, which names the fiches; then: boucle undelivered --drop"),
+}
+
+
+@dataclass(frozen=True)
+class Finding:
+    """`level` is ok, advice or problem; `mend` is the remedy, empty when ok."""
+
+    level: str
+    what: str
+    mend: str = ""
+
+
+def run_diagnostics() -> Iterator[Finding]:
+    """Run every check, skipping those that read rows unless the schema is current."""
+    yield _diagnose_versions()
+    database_finding = _diagnose_database()
+    yield database_finding
+    checks: list[Callable[[], Finding]] = [
+        _diagnose_secret_key,
+        _diagnose_hosts,
+        _diagnose_debug,
+        _diagnose_data_folder,
+        _diagnose_disk,
+        _diagnose_static_files,
+        _diagnose_translations,
+        diagnose_mail,
+        diagnose_backups,
+    ]
+    if database_finding.level == "ok":
+        tables = diagnose_migrations()
+        yield tables
+        checks += [diagnose_integrity]
+        if tables.level == "ok":
+            checks += [
+                diagnose_proxy,
+                diagnose_territories,
+                diagnose_addresses,
+                _diagnose_themes,
+                _diagnose_coordinators,
+                diagnose_worker,
+                diagnose_clock,
+                _diagnose_outbox,
+                diagnose_email_queue,
+                diagnose_server_errors,
+            ]
+            checks += [_diagnose_basemap]
+    for check in checks:
+        yield check()
+
+
+def format_settings_hint(remedy: str) -> str:
+    """Return where settings are stored if the remedy names one, else ""."""
+    if "BOUCLE_" not in remedy and "DATABASE_URL" not in remedy:
+        return ""
+    file = {"file": settings.DATA / archive.SETTINGS_FILE}
+    return _("Settings are lines NAME=value of %(file)s. Start the site again after a change.") % file
+
+
+def _diagnose_versions() -> Finding:
+    python = ".".join(map(str, sys.version_info[:3]))
+    return Finding("ok", f"Boucle {metadata.version('boucle')}, Python {python}")
+
+
+def _diagnose_database() -> Finding:
+    name = {"name": "PostgreSQL" if connection.vendor == "postgresql" else "SQLite"}
+    try:
+        connection.ensure_connection()
+    except DatabaseError:
+        remedy = (
+            _("Check DATABASE_URL, and that the server runs.")
+            if connection.vendor == "postgresql"
+            else _("Check that the folder BOUCLE_DATA exists, and that this account may write in it (else: sudo -u).")
+        )
+        return Finding("problem", _("%(name)s does not answer") % name, remedy)
+    return Finding("ok", _("%(name)s answers") % name)
+
+
+def _has_all_migrations() -> bool:
+    """Compare file names only, so that startup need not import every migration."""
+    applied = set(MigrationRecorder(connection).applied_migrations())
+    for app in apps.get_app_configs():
+        package = find_spec(str(MigrationLoader.migrations_module(app.label)[0]))
+        folders = package.submodule_search_locations if package else None
+        if any((app.label, module.name) not in applied for module in iter_modules(folders or [])):
+            return False
+    return True
+
+
+def list_missing_migrations() -> list[str]:
+    if _has_all_migrations():
+        return []
+    executor = MigrationExecutor(connection)
+    plan = executor.migration_plan(executor.loader.graph.leaf_nodes())
+    return [str(migration) for migration, _ in plan]
+
+
+def diagnose_migrations() -> Finding:
+    if not connection.introspection.table_names():
+        return Finding(
+            "problem",
+            _("There is no site in this database yet"),
+            _("If yours exists, type this from the account that runs it (sudo -u). Otherwise run: boucle start"),
+        )
+    missing = list_missing_migrations()
+    if missing:
+        return Finding(
+            "problem", _("%(count)d migrations are missing") % {"count": len(missing)}, _("Run: boucle upgrade")
+        )
+    return Finding("ok", _("The tables are up to date"))
+
+
+def diagnose_integrity() -> Finding:
+    if connection.vendor != "sqlite":
+        return Finding("ok", _("The server checks its own files"))
+    with connection.cursor() as cursor:
+        cursor.execute("PRAGMA quick_check(1)")
+        result = cursor.fetchone()[0]
+    if result != "ok":
+        return Finding(
+            "problem", _("The database file is damaged"), _("Stop the server and run: boucle restore BACKUP")
+        )
+    return Finding("ok", _("The database file is whole"))
+
+
+def _diagnose_secret_key() -> Finding:
+    if len(settings.SECRET_KEY) < 32:
+        return Finding("problem", _("The secret key is too short"), _("Set BOUCLE_SECRET_KEY to 50 random signs."))
+    return Finding("ok", _("The secret key is long enough"))
+
+
+def _diagnose_hosts() -> Finding:
+    if not settings.SECURE:
+        return Finding(
+            "advice",
+            _("The address is %(origin)s, without encryption") % {"origin": settings.ORIGIN},
+            _("Set BOUCLE_ORIGIN to your https address."),
+        )
+    host = settings.ORIGIN.split("//", 1)[1].split("/")[0].split(":")[0]
+    if host not in settings.ALLOWED_HOSTS and "*" not in settings.ALLOWED_HOSTS:
+        return Finding("problem", _("%(host)s is not allowed") % {"host": host}, _("Add it to BOUCLE_HOSTS."))
+    return Finding("ok", _("The address is %(origin)s") % {"origin": settings.ORIGIN})
+
+
+def _diagnose_debug() -> Finding:
+    if settings.DEBUG:
+        return Finding("problem", _("Debugging shows the code to visitors"), _("Unset BOUCLE_DEBUG."))
+    return Finding("ok", _("Debugging is off"))
+
+
+def _diagnose_disk() -> Finding:
+    free = shutil.disk_usage(settings.DATA).free
+    if free < MIN_FREE_BYTES:
+        return Finding(
+            "problem", _("%(size)d MB are free") % {"size": free // 2**20}, _("Make room on the disk of BOUCLE_DATA.")
+        )
+    return Finding("ok", _("%(size)d GB are free") % {"size": free // 2**30})
+
+
+def _diagnose_static_files() -> Finding:
+    if not (Path(settings.STATIC_ROOT) / "staticfiles.json").exists():
+        return Finding(
+            "advice", _("Static files are not collected yet"), _("`boucle serve` does it, or: boucle collectstatic")
+        )
+    return Finding("ok", _("Static files are collected"))
+
+
+def _diagnose_translations() -> Finding:
+    sources = list((settings.ROOT / "boucle").rglob("locale/*/LC_MESSAGES/django.po"))
+    missing = [source for source in sources if not source.with_suffix(".mo").exists()]
+    if missing:
+        return Finding(
+            "problem", _("%(count)d translations are not compiled") % {"count": len(missing)}, _("Run: make install")
+        )
+    return Finding("ok", _("The translations are compiled"))
+
+
+def diagnose_mail() -> Finding:
+    """Use a thread to bound the wait whatever the network does, since a page calls this."""
+    if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):
+        return Finding("ok", _("Mail stays on this machine"))
+    findings: list[Finding] = []
+    language = get_language()
+
+    def ask() -> None:
+        with override(language):
+            findings.append(_probe_mail_server())
+
+    thread = Thread(target=ask, daemon=True)
+    thread.start()
+    thread.join(MAIL_TIMEOUT_SECONDS)
+    where = {"where": f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"}
+    silent = _("The mail server %(where)s does not answer") % where
+    return findings[0] if findings else Finding("problem", silent, _("Set BOUCLE_SMTP_HOST and BOUCLE_SMTP_PORT."))
+
+
+def _probe_mail_server() -> Finding:
+    try:
+        with mail_server.smtp_session(timeout=MAIL_TIMEOUT_SECONDS) as server:
+            mail_server.check_sender(server)
+    except mail_server.MailServerError as error:
+        return Finding("problem", error.what, error.mend)
+    return Finding("ok", _("The mail server answers"))
+
+
+def _diagnose_data_folder() -> Finding:
+    """Data inside the installed package may be deleted by an update."""
+    folder = {"folder": settings.DATA, "target": settings.SYSTEM_PLACE}
+    if settings.DATA.is_relative_to(settings.ROOT) and "site-packages" in settings.ROOT.parts:
+        return Finding(
+            "problem",
+            _("The data are in %(folder)s, where an update may delete them") % folder,
+            _("Stop the server, then move them: mv %(folder)s %(target)s") % folder,
+        )
+    return Finding("ok", _("The data are in %(folder)s") % folder)
+
+
+def diagnose_proxy() -> Finding:
+    """The web server has no TLS, so an https origin implies a proxy."""
+    if settings.BOUCLE["BEHIND_PROXY"]:
+        return Finding("ok", _("Visitors are told apart behind the proxy"))
+    if settings.SECURE or guard_rules.has_undeclared_proxy():
+        return Finding(
+            "problem",
+            _("All visitors share one limit: a proxy stands in front, and this site does not know it"),
+            _("Set BOUCLE_BEHIND_PROXY=1, and start again."),
+        )
+    return Finding("ok", _("Visitors come without a proxy"))
+
+
+def diagnose_backups() -> Finding:
+    """Check the latest nightly backup's age, and that it is stored outside the data folder."""
+    folder = retention.get_backup_folder()
+    if folder is None:
+        return Finding("ok", _("No copies are kept here"))
+    backups = [
+        backup
+        for backup in retention.list_backups()
+        if backup.reason == retention.NIGHTLY and backup.made_at <= clock.now()
+    ]
+    if not backups:
+        return Finding("advice", _("There is no copy yet"), _("The worker makes one each night. Now: boucle backup"))
+    params = {"made_at": format_datetime(backups[0].made_at), "count": len(backups), "folder": folder}
+    what = _("Last copy: %(made_at)s; copies kept in %(folder)s: %(count)d") % params
+    if clock.now() - backups[0].made_at > timedelta(hours=MAX_BACKUP_AGE_HOURS):
+        return Finding("problem", what, _("Run boucle backup: it makes one, or says why it cannot."))
+    if folder.resolve().is_relative_to(settings.DATA):
+        return Finding(
+            "advice",
+            what,
+            _("A lost disk takes them along: set BOUCLE_COPIES to a folder of another one, or fetch them."),
+        )
+    return Finding("ok", what)
+
+
+def _diagnose_basemap() -> Finding:
+    ground = get_tile_config()
+    if settings.BOUCLE["MAP"] and not settings.BOUCLE["TILES_URL"]:
+        return Finding(
+            "problem",
+            _("BOUCLE_MAP is “%(value)s”, which names no map") % {"value": settings.BOUCLE["MAP"]},
+            _("Set BOUCLE_MAP to ign, to osm, or to an address with {z}, {x} and {y}."),
+        )
+    if ground["tiles"]:
+        return Finding("ok", _("Maps show streets"))
+    return Finding(
+        "advice",
+        _("Maps show the borders of communes, without their streets"),
+        _("Download the extract of your département (.osm.pbf) from openstreetmap.fr, then: boucle basemap load FILE"),
+    )
+
+
+def diagnose_territories() -> Finding:
+    if not Territory.objects.filter(is_open=True).exists():
+        return Finding(
+            "problem", _("No territory is open"), _("Run: boucle territories load, then boucle territories open CODE")
+        )
+    return Finding(
+        "ok", _("%(count)d territories are open") % {"count": Territory.objects.filter(is_open=True).count()}
+    )
+
+
+def diagnose_addresses() -> Finding:
+    """Open territories need an address database for geocoding."""
+    lacking = [
+        territory.name for territory in Territory.objects.filter(is_open=True) if not geocoder.has_addresses(territory)
+    ]
+    if not lacking:
+        return Finding("ok", _("Addresses that people type become points"))
+    return Finding(
+        "advice",
+        _("No address is known in: %(names)s. What people type there gets no point on the map")
+        % {"names": ", ".join(lacking[:MAX_LISTED_NAMES])},
+        _(
+            "Download the file of your département (adresse.data.gouv.fr) or region (opendata.bosa.be), then run:"
+            " boucle addresses load FILE"
+        ),
+    )
+
+
+def _diagnose_themes() -> Finding:
+    if not Theme.objects.exists():
+        return Finding("problem", _("There is no theme"), _("Run: boucle themes load"))
+    return Finding("ok", _("%(count)d themes") % {"count": Theme.objects.count()})
+
+
+def _diagnose_coordinators() -> Finding:
+    if not Scope.objects.filter(post=Post.COORDINATOR, user__is_active=True).exists():
+        return Finding(
+            "problem", _("Nobody coordinates"), _("Run: boucle member EMAIL --territory CODE --post coordinator")
+        )
+    return Finding("ok", _("Somebody coordinates"))
+
+
+def diagnose_worker() -> Finding:
+    if not health.is_worker_alive():
+        return Finding("problem", _("No worker is running"), _("Run: boucle serve, or boucle work"))
+    return Finding("ok", _("A worker is running"))
+
+
+def diagnose_clock() -> Finding:
+    trusted = health.find_clock_jump()
+    if trusted is None:
+        return Finding("ok", _("The clock goes on from where it was"))
+    params = {"before": format_datetime(trusted), "now": format_datetime(clock.now())}
+    return Finding(
+        "problem",
+        _("The date leapt from %(before)s to %(now)s: nothing is archived or deleted by it meanwhile") % params,
+        _("Set the clock right. If it is right, because nothing ran meanwhile, run: boucle clock --right"),
+    )
+
+
+def format_datetime(timestamp: datetime) -> str:
+    return formats.date_format(timezone.localtime(timestamp), "SHORT_DATETIME_FORMAT")
+
+
+def diagnose_email_queue() -> Finding:
+    """Report the most general type of failure first."""
+    found = messages_queries.count_failures_by_type()
+    for error_type, remedy in EMAIL_REMEDIES.items():
+        if error_type in found:
+            count, error = found[error_type]
+            level = "advice" if error_type == ErrorType.MAILBOX else "problem"
+            what = {"count": count, "why": ErrorType(error_type).label, "error": error}
+            message = ngettext(
+                "%(count)d letter has not left: %(why)s (%(error)s)",
+                "%(count)d letters have not left: %(why)s (%(error)s)",
+                count,
+            )
+            return Finding(level, message % what, str(remedy))
+    return Finding("ok", _("Every letter leaves"))
+
+
+def _diagnose_outbox() -> Finding:
+    stuck = Delivery.objects.filter(attempts__gte=5).count()
+    if stuck:
+        return Finding("problem", _("%(count)d jobs keep failing") % {"count": stuck}, _("Read the worker's log."))
+    return Finding("ok", _("%(count)d jobs are waiting") % {"count": Delivery.objects.count()})
+
+
+def diagnose_server_errors() -> Finding:
+    recent_failures = failures.list_recent_failures()
+    if recent_failures:
+        what = _("Pages broke this week: %(places)s") % {"places": "; ".join(recent_failures)}
+        return Finding("advice", what, _("Send this line to who maintains Boucle."))
+    return Finding("ok", _("No page broke this week"))

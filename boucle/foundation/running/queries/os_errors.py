@@ -1,0 +1,31 @@
+"""Translated descriptions of operating system errors."""
+
+import errno
+import socket
+import ssl
+
+from django.utils.translation import gettext as _
+
+
+def describe_error(error: Exception) -> str:
+    """Return a phrase to embed in a message; rare errors keep the system's own text."""
+    by_type: list[tuple[type[Exception], str]] = [
+        (socket.gaierror, _("no machine has this name")),
+        (TimeoutError, _("no answer in time")),
+        (ConnectionRefusedError, _("nothing listens there")),
+        (ssl.SSLCertVerificationError, _("its certificate is not valid")),
+        (ssl.SSLError, _("no encryption on this port")),
+        (FileNotFoundError, _("it does not exist")),
+        (NotADirectoryError, _("it is no folder")),
+    ]
+    by_number = {
+        errno.EADDRNOTAVAIL: _("this machine does not have this address"),
+        errno.ENETUNREACH: _("no network leads there"),
+        errno.EHOSTUNREACH: _("no network leads there"),
+        errno.EROFS: _("this disk can only be read"),
+    }
+    for kind, description in by_type:
+        if isinstance(error, kind):
+            return description
+    number = getattr(error, "errno", None)
+    return by_number.get(number or 0) or getattr(error, "strerror", None) or str(error)

@@ -1,0 +1,76 @@
+"""Set the territory and situation that the page layout shows."""
+
+from typing import Any, cast
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import render
+
+from boucle.foundation.core import page_cache
+from boucle.foundation.situations import queries
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+PUBLIC_LAYOUT, STAFF_LAYOUT = "site/base.html", "site/work.html"
+
+
+class PageRequest(HttpRequest):
+    """A request with its page context."""
+
+    territory: Territory | None
+    situation: Situation | None
+    home: Territory | None  # target of the layout's links; looked up if no view set it
+
+
+def get_open_territory_or_404(slug: str) -> Territory:
+    place = territories_queries.find_by_slug(slug)
+    if place is None or not place.is_open:
+        raise Http404
+    return place
+
+
+def find_covered_territory(slug: str) -> Territory | None:
+    """Find a territory that is open or inside an open one, since residents guess their commune's URL."""
+    place = territories_queries.find_by_slug(slug)
+    return place if place is not None and territories_queries.find_nearest_open(place).is_open else None
+
+
+def set_page_context(request: HttpRequest, place: Territory | None, situation: Situation | None) -> None:
+    page_request = cast(PageRequest, request)
+    page_request.territory, page_request.situation = place, situation
+
+
+def set_nearest_page_context(request: HttpRequest, place: Territory) -> Territory:
+    """Set the context to the closest open territory and its current situation; return that territory."""
+    nearest = territories_queries.find_nearest_open(place)
+    set_page_context(request, nearest, queries.get_current_situation(nearest))
+    cast(PageRequest, request).home = nearest if nearest.is_open else None
+    return nearest
+
+
+def enter_territory(request: HttpRequest, slug: str) -> Territory:
+    """Return the open territory with this slug, or raise Http404, and set the page context."""
+    return set_nearest_page_context(request, get_open_territory_or_404(slug))
+
+
+def cache_if_anonymous(request: HttpRequest, response: HttpResponse) -> HttpResponseBase:
+    """Cache the response for anonymous visitors until its territory's revision changes."""
+    return page_cache.mark_public_if_anonymous(request, response, get_request_territory(request))
+
+
+def is_exercise_or_test(nature: str) -> bool:
+    return nature not in PUBLIC_NATURES
+
+
+def render_page(request: HttpRequest, template: str, context: dict[str, Any], *, status: int = 200) -> HttpResponse:
+    """Render with the staff layout for signed-in users, else the public one."""
+    base_template = STAFF_LAYOUT if request.user.is_authenticated else PUBLIC_LAYOUT
+    return render(request, template, {"frame": base_template, **context}, status=status)
+
+
+def get_request_territory(request: HttpRequest) -> Territory:
+    """The page context must already be set."""
+    territory = cast(PageRequest, request).territory
+    assert territory is not None
+    return territory

@@ -1,0 +1,110 @@
+"""Create basins, open territories and bump revisions."""
+
+from collections.abc import Collection, Sequence
+
+from django.db import transaction
+from django.db.models import Count, F, Max, Value
+from django.db.models.functions import Greatest
+from django.utils.text import slugify
+
+from boucle.foundation.core import clock, text
+from boucle.foundation.territories.engine import names
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import PostalName, Territory, Within
+
+MAX_CODE_LENGTH = 20
+
+
+class InvalidBasinError(ValueError):
+    """A basin needs a name and at least one commune."""
+
+
+@transaction.atomic
+def save_basin(*, name: str, communes: Collection[Territory]) -> Territory:
+    """Create a basin, or replace the communes of the one with this name.
+
+    It is placed inside its communes' common ancestors, nearest first, so that items can escalate.
+    """
+    name = text.clean_line(name)[:120]
+    slug = slugify(names.fold(name))[:80]
+    members = {commune.pk: commune for commune in communes if commune.level == Level.COMMUNE}
+    if not slug or not members or len(members) != len({commune.pk for commune in communes}):
+        raise InvalidBasinError
+    basin = Territory.objects.filter(level=Level.BASIN, slug__in=(slug, f"bassin-{slug}")).first()
+    basin = basin or _create_basin(name, slug, next(iter(members.values())).country)
+    Within.objects.filter(outside=basin).exclude(inside=basin).delete()
+    Within.objects.filter(inside=basin).exclude(outside=basin).delete()
+    Within.objects.bulk_create(Within(inside_id=pk, outside=basin, distance=1) for pk in sorted(members))
+    Within.objects.bulk_create(_build_ancestor_links(basin, list(members)))
+    _update_basin_stats(basin, list(members.values()))
+    return basin
+
+
+def _create_basin(name: str, slug: str, country: str) -> Territory:
+    """Prefix the slug with `bassin-` if it is taken."""
+    if Territory.objects.filter(slug=slug).exists():
+        slug = f"bassin-{slug}"[:80]
+    basin = Territory.objects.create(
+        code=_build_unique_code(slug), slug=slug, name=name, level=Level.BASIN, country=country
+    )
+    Within.objects.create(inside=basin, outside=basin, distance=0)
+    PostalName.objects.create(territory=basin, postal_code="", folded=names.fold(name))
+    return basin
+
+
+def _build_unique_code(slug: str) -> str:
+    code = slug[:MAX_CODE_LENGTH].strip("-")
+    taken = set(Territory.objects.filter(code__startswith=code[:15]).values_list("code", flat=True))
+    numbered = (f"{code[:16]}-{number}" for number in range(2, 1000))
+    return code if code not in taken else next(other for other in numbered if other not in taken)
+
+
+def _build_ancestor_links(basin: Territory, members: Sequence[int]) -> list[Within]:
+    """Return Within rows to the ancestors shared by all the communes, except basins, nearest first."""
+    ancestors = Within.objects.filter(inside__in=members, distance__gt=0).exclude(outside__level=Level.BASIN)
+    shared = ancestors.values("outside").annotate(held=Count("pk"), far=Max("distance")).filter(held=len(members))
+    ordered = shared.order_by("far", "outside").values_list("outside", flat=True)
+    return [Within(inside=basin, outside_id=outside, distance=step) for step, outside in enumerate(ordered, start=1)]
+
+
+def _update_basin_stats(basin: Territory, members: Sequence[Territory]) -> None:
+    """Set the population and centre from the communes'."""
+    points = [
+        (territory.lat, territory.lon)
+        for territory in members
+        if territory.lat is not None and territory.lon is not None
+    ]
+    basin.population = sum(territory.population or 0 for territory in members)
+    basin.lat = sum(lat for lat, _ in points) / len(points) if points else None
+    basin.lon = sum(lon for _, lon in points) / len(points) if points else None
+    basin.save(update_fields=["population", "lat", "lon"])
+    bump_revision(territory_id=basin.pk)
+
+
+@transaction.atomic
+def open_territory(*, territory: Territory) -> Territory:
+    """Give the territory its own site."""
+    territory.is_open = True
+    territory.save(update_fields=["is_open"])
+    bump_revision(territory_id=territory.pk)
+    return territory
+
+
+@transaction.atomic
+def bump_revision(*, territory_id: int) -> None:
+    """Invalidate the cached pages of a territory and its ancestors."""
+    bump_revisions(territory_ids=[territory_id])
+
+
+@transaction.atomic
+def bump_revisions(*, territory_ids: Collection[int]) -> None:
+    """Bump several territories and their ancestors once each, locking in id order to avoid deadlocks.
+
+    A revision is at least the current time in milliseconds, so none is reused for other content after a backup is
+    restored.
+    """
+    outside = Within.objects.filter(inside__in=territory_ids).values("outside")
+    territories = Territory.objects.select_for_update().filter(pk__in=outside).order_by("pk")
+    ids = list(territories.values_list("pk", flat=True))
+    now = int(clock.now().timestamp() * 1000)
+    Territory.objects.filter(pk__in=ids).update(revision=Greatest(F("revision") + 1, Value(now)))

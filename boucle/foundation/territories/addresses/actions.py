@@ -1,0 +1,252 @@
+"""Import address files: read everything, then replace the old rows in one transaction."""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import islice
+from pathlib import Path
+from typing import Any
+
+from django.db import connection, transaction
+from django.db.models import Max, Model
+
+from boucle.foundation.territories import actions
+from boucle.foundation.territories.addresses import files, house_numbers, tokens
+from boucle.foundation.territories.engine import names
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import PostalName, Street, StreetWord, StreetWordUse, Territory
+
+BATCH_SIZE = 5000
+MAX_IN_VALUES = 500  # per IN clause
+MAX_WORD_LENGTH = 60
+STREET_COLUMNS = (
+    "id", "territory_id", "postal_code", "locality", "names", "words", "lat", "lon", "numbers", "is_hamlet",
+)  # fmt: skip
+PROGRESS_INTERVAL = 100_000  # rows
+DISTRICT_PREFIXES = {"751": "75056", "6938": "69123", "132": "13055"}  # Paris, Lyon and Marseille use district codes
+ProgressCallback = Callable[[int], object]  # receives the rows read so far
+CommuneKey = tuple[str, str]  # country and official code
+StreetKey = tuple[CommuneKey, str, str, tuple[str, ...]]  # commune, postal code, locality, names
+NormalizedKey = tuple[int, str, str, str, bool]  # territory, postal code, locality, tokens, is_hamlet
+
+
+class NoKnownCommuneError(ValueError):
+    """No address is in a loaded commune; `names` is a sample of the file's communes."""
+
+    def __init__(self, communes: Sequence[str]) -> None:
+        super().__init__(communes)
+        self.names = communes
+
+
+@dataclass
+class ImportReport:
+    addresses: int = 0
+    streets: int = 0
+    communes: int = 0
+    merged: dict[str, str] = field(default_factory=dict)  # name in the file → current name
+    unknown: Counter[str] = field(default_factory=Counter)  # commune name → addresses skipped
+    without_point: int = 0
+
+
+@dataclass
+class ParsedAddresses:
+    """The files' content, packed as bytes to save memory."""
+
+    streets: dict[StreetKey, bytearray] = field(default_factory=dict)
+    communes: dict[CommuneKey, tuple[str, str]] = field(default_factory=dict)  # name, postal code
+    hamlets: set[StreetKey] = field(default_factory=set)
+    without_point: int = 0
+
+
+def load_addresses(*, paths: Sequence[Path], on_progress: ProgressCallback = lambda rows: None) -> ImportReport:
+    """Replace the addresses of the communes in the files, leaving the others alone.
+
+    On AddressFileError or NoKnownCommuneError nothing changes.
+    """
+    content = ParsedAddresses()
+    for path in paths:
+        _read_file(path, content, on_progress)
+    report = ImportReport(without_point=content.without_point)
+    territories = _match_communes(content, report)
+    if not territories:
+        raise NoKnownCommuneError([name for name, _ in report.unknown.most_common(3)])
+    with transaction.atomic():
+        _replace_streets(content, territories, report)
+        actions.bump_revisions(territory_ids=set(territories.values()))
+    return report
+
+
+def _read_file(path: Path, content: ParsedAddresses, on_progress: ProgressCallback) -> None:
+    file_format, rows = files.read_addresses(path)
+    streets = content.streets
+    has_numbers = bool(file_format.number)
+    for count, (code, commune_name, postal_code, locality, street_names, number, lat, lon) in enumerate(rows, 1):
+        if count % PROGRESS_INTERVAL == 0:
+            on_progress(count)
+        if not street_names or not code:
+            continue
+        commune = (file_format.country, code)
+        if commune not in content.communes:
+            content.communes[commune] = commune_name, postal_code
+        key = (commune, postal_code, "" if locality == commune_name else locality, street_names)
+        street = streets.get(key)
+        if street is None:
+            street = streets[key] = bytearray()
+            if not has_numbers:
+                content.hamlets.add(key)
+        street += f"{number}\t{lat}\t{lon}\n".encode()
+
+
+def _match_communes(content: ParsedAddresses, report: ImportReport) -> dict[CommuneKey, int]:
+    """Map each commune to its territory id, by code or, if it has since merged, by name."""
+    communes = Territory.objects.filter(level=Level.COMMUNE)
+    known = {(territory.country, territory.code): territory for territory in communes.only("code", "country", "name")}
+    found: dict[CommuneKey, int] = {}
+    for commune, (name, postal_code) in content.communes.items():
+        country, code = commune
+        code = next(
+            (commune_code for district, commune_code in DISTRICT_PREFIXES.items() if code.startswith(district)), code
+        )
+        territory = known.get((country, f"BE-{code}" if country == "BE" else code))
+        if territory is None:
+            territory = _find_merged_commune(name, postal_code, country)
+            if territory is not None:
+                report.merged[name] = territory.name
+        if territory is not None:
+            found[commune] = territory.pk
+    for key, houses in content.streets.items():
+        if key[0] not in found:
+            report.unknown[content.communes[key[0]][0]] += houses.count(b"\n")
+    return found
+
+
+def _find_merged_commune(name: str, postal_code: str, country: str) -> Territory | None:
+    """Find the only commune with this former name, using the postal code to break ties."""
+    called = PostalName.objects.filter(folded=names.fold(name), territory__country=country)
+    territories = {row.territory for row in called.select_related("territory") if row.territory.level == Level.COMMUNE}
+    if len(territories) > 1 and postal_code:
+        coded = set(PostalName.objects.filter(postal_code=postal_code).values_list("territory", flat=True))
+        territories = {territory for territory in territories if territory.pk in coded}
+    return territories.pop() if len(territories) == 1 else None
+
+
+def _replace_streets(content: ParsedAddresses, territories: dict[CommuneKey, int], report: ImportReport) -> None:
+    if connection.vendor == "postgresql":  # concurrent imports would pick the same ids; SQLite has one writer
+        with connection.cursor() as cursor:
+            cursor.execute(f"LOCK TABLE {_quote_table(Street)} IN SHARE ROW EXCLUSIVE MODE")
+    _delete_streets(sorted(set(territories.values())), {key in content.hamlets for key in content.streets})
+    last = Street.objects.aggregate(last=Max("pk"))["last"] or 0
+    rows = _iter_street_rows(content, territories, last, report)
+    vocabulary = dict(StreetWord.objects.values_list("word", "pk"))
+    uses: list[tuple[int, int, int]] = []
+    while batch := list(islice(rows, BATCH_SIZE)):
+        _insert_rows(Street, STREET_COLUMNS, batch)
+        entries = {(word, row[1], row[0]) for row in batch for word in _extract_index_words(row[5])}
+        insert_words({word for word, _, _ in entries} - vocabulary.keys(), vocabulary)
+        uses += [(vocabulary[word], territory, street) for word, territory, street in entries]
+    uses.sort()  # in index order, so that inserts append
+    _insert_rows(StreetWordUse, ("word_id", "territory_id", "street_id"), uses)
+    StreetWord.objects.filter(uses=None).delete()
+    report.communes = len(set(territories.values()))
+    with connection.cursor() as cursor:  # without statistics, lookups scan the tables
+        for model in (Street, StreetWord, StreetWordUse):
+            cursor.execute(f"ANALYZE {_quote_table(model)}")
+
+
+def _delete_streets(territories: Sequence[int], kinds: Iterable[bool]) -> None:
+    """Use raw SQL: Django would load each row first."""
+    streets, uses = _quote_table(Street), _quote_table(StreetWordUse)
+    with connection.cursor() as cursor:
+        for start in range(0, len(territories), MAX_IN_VALUES):
+            chunk = territories[start : start + MAX_IN_VALUES]
+            placeholders = ", ".join(["%s"] * len(chunk))
+            for is_hamlet in kinds:
+                from_clause = f"FROM {streets} WHERE territory_id IN ({placeholders}) AND is_hamlet = %s"
+                cursor.execute(f"DELETE FROM {uses} WHERE street_id IN (SELECT id {from_clause})", [*chunk, is_hamlet])
+                cursor.execute(f"DELETE {from_clause}", [*chunk, is_hamlet])
+
+
+def _merge_spellings(
+    content: ParsedAddresses, territories: dict[CommuneKey, int], report: ImportReport
+) -> Iterator[tuple[NormalizedKey, StreetKey]]:
+    """Merge variants such as `Av du Mal Joffre` and `Avenue du Maréchal Joffre` under the longest name."""
+    keys: dict[NormalizedKey, StreetKey] = {}
+    for key in content.streets:
+        commune, postal_code, locality, street_names = key
+        if commune not in territories:
+            continue
+        old_name = content.communes[commune][0]
+        place = locality or (old_name if old_name in report.merged else "")
+        street_tokens = "\n".join(" ".join(tokens.tokenize_street(name)) for name in street_names)
+        street = (territories[commune], postal_code[:10], place[:80], street_tokens, key in content.hamlets)
+        before = keys.setdefault(street, key)
+        if before != key:
+            longest = max(before, key, key=lambda one: len(one[-1][0]))
+            other = before if longest == key else key
+            content.streets[longest] += content.streets[other]
+            keys[street] = longest
+    yield from keys.items()
+
+
+def _iter_street_rows(
+    content: ParsedAddresses, territories: dict[CommuneKey, int], last: int, report: ImportReport
+) -> Iterator[tuple[int, int, str, str, str, str, float, float, str, bool]]:
+    """Yield rows in the order of `STREET_COLUMNS`."""
+    for (territory, postal_code, place, street_tokens, is_hamlet), key in _merge_spellings(
+        content, territories, report
+    ):
+        written = content.streets[key]
+        houses = list(_parse_houses(written))
+        report.without_point += written.count(b"\n") - len(houses)
+        if not houses:
+            continue
+        lat, lon, packed = house_numbers.pack_houses(houses)
+        last += 1
+        report.streets += 1
+        report.addresses += packed.count(" ") + 1 if packed else 0
+        yield last, territory, postal_code, place, "\n".join(key[-1]), street_tokens, lat, lon, packed, is_hamlet
+
+
+def _parse_houses(written: bytearray) -> Iterator[house_numbers.House]:
+    """Skip houses without a position, which BeSt writes as 0,0."""
+    for line in written.decode().splitlines():
+        number, lat, lon = line.split("\t")
+        try:
+            point = float(lat), float(lon)
+        except ValueError:
+            continue
+        if point != (0.0, 0.0) and abs(point[0]) <= 90 and abs(point[1]) <= 180:
+            house = house_numbers.parse_house_number(number) if number else None
+            yield (*(house or (0, "")), *point)
+
+
+def _extract_index_words(street_tokens: str) -> set[str]:
+    """Return the words to index, across all of a street's names."""
+    return {
+        word[:MAX_WORD_LENGTH] for line in street_tokens.split("\n") for word in tokens.select_keywords(line.split(" "))
+    }
+
+
+def insert_words(new: Iterable[str], vocabulary: dict[str, int]) -> None:
+    ordered = sorted(new)
+    _insert_rows(StreetWord, ("word", "backwards"), [(word, word[::-1]) for word in ordered])
+    for start in range(0, len(ordered), MAX_IN_VALUES):
+        written = StreetWord.objects.filter(word__in=ordered[start : start + MAX_IN_VALUES])
+        vocabulary.update(written.values_list("word", "pk"))
+
+
+def _quote_table(model: type[Model]) -> str:
+    return connection.ops.quote_name(model._meta.db_table)
+
+
+def _insert_rows(model: type[Model], columns: Sequence[str], rows: Sequence[Sequence[Any]]) -> None:
+    """Bulk-insert by each database's fastest method."""
+    listed = ", ".join(map(connection.ops.quote_name, columns))
+    with connection.cursor() as cursor:
+        if connection.vendor == "postgresql":
+            with cursor.copy(f"COPY {_quote_table(model)} ({listed}) FROM STDIN") as copy:
+                for row in rows:
+                    copy.write_row(row)
+        else:
+            placeholders = ", ".join(["%s"] * len(columns))
+            cursor.executemany(f"INSERT INTO {_quote_table(model)} ({listed}) VALUES ({placeholders})", rows)

@@ -1,0 +1,116 @@
+"""Parse a free-text address, without database access."""
+
+import re
+from collections.abc import Collection
+from dataclasses import dataclass, field, replace
+
+from boucle.foundation.core import text
+from boucle.foundation.territories.addresses import tokens
+from boucle.foundation.territories.engine import names
+
+MAX_INPUT_LENGTH = 200
+MAX_WORDS = 24
+MAX_COMMUNE_WORDS = 6  # Saint-Remy-en-Bouzemont-Saint-Genest-et-Isson has eight: it needs its postal code
+LATIN_SUFFIXES = ("bis", "ter", "quater", "quinquies")
+HOUSE = re.compile(r"(\d{1,5})(bis|ter|quater|quinquies|[a-df-z])?")  # `2e` is an ordinal
+POSTAL_CODE = re.compile(r"(?<![\d/])(?:[fb]-\s?)?(\d{5}|[1-9]\d{3})(?!\d)")
+BUILDING_DETAIL = re.compile(
+    r"\b(?:bte|boite|bus|box|bp|b\.p\.|cs|appt?|appartement|etage|porte|batiment|bat|esc|escalier)\b\.?\s*"
+    r"(?:n\W{0,2})?(?:\d+\w?|[a-z]\b)|\b\d+(?:er|e|eme)\s+etage\b"
+)
+NOISE_WORDS = frozenset("cedex no numero num n".split())
+COUNTRY = re.compile(r"[\s,(]+(?:france|belgique|belgie)\W*$")
+NUMBER_RANGE = re.compile(r"\b(\d{1,4}\s?[a-z]?)\s?[-/]\s?\d{1,4}[a-z]?\b(?=\D*[a-z]{2})")  # `12-14 rue`: use the first
+INNER_HOUSE = re.compile(r"(?<=[a-z ,])\d{1,4}\s?(?:bis|ter|quater|[a-z])?\s?,?\s+(?=([a-z]+)\b)")
+SEPARATOR = re.compile(r",|\s[-–]\s")
+MONTHS = frozenset(
+    "janvier fevrier mars avril mai juin juillet aout septembre octobre novembre decembre".split()
+)  # fmt: skip
+
+
+@dataclass(frozen=True)
+class ParsedAddress:
+    """`folded`: words without the postal code; `words`: the same, normalized; `suffixes`: `{"12": "bis"}`."""
+
+    folded: tuple[str, ...]
+    words: tuple[str, ...]
+    postal_codes: tuple[str, ...] = ()
+    suffixes: dict[str, str] = field(default_factory=dict)
+    has_extra_text: bool = False  # a floor or box number
+
+    @property
+    def has_street(self) -> bool:
+        """Whether there is a street type or a number, rather than only a commune."""
+        return any(word in tokens.STREET_TYPES or word.isdigit() for word in self.words)
+
+    def with_codes(self, known: Collection[str]) -> "ParsedAddress":
+        """Treat four digits as a postal code only if a commune has it: `avenue de l'An 2000`."""
+        short = {code for code in self.postal_codes if len(code) == 4}
+        if not short:
+            return self
+        postal_codes = tuple(code for code in self.postal_codes if code in known or len(code) == 5)
+        words_left = tuple(word for word in self.words if word not in short & set(known))
+        return replace(self, words=words_left or self.words, postal_codes=postal_codes)
+
+    def list_commune_candidates(self) -> dict[str, tuple[str, ...]]:
+        """Map the possible commune names at the start or end, folded, to their words."""
+        found = {}
+        for size in range(1, min(MAX_COMMUNE_WORDS, len(self.folded)) + 1):
+            for candidate in (self.folded[-size:], self.folded[:size]):
+                if not any(word.isdigit() for word in candidate):
+                    found[names.fold(" ".join(candidate))] = candidate
+        return found
+
+
+def parse_address(line: str) -> ParsedAddress:
+    folded = COUNTRY.sub("", text.fold(text.clean_line(line[:MAX_INPUT_LENGTH])))
+    has_extra_text = BUILDING_DETAIL.search(folded) is not None
+    folded = NUMBER_RANGE.sub(r"\1", BUILDING_DETAIL.sub(" , ", folded))
+    codes = tuple(match[1] for match in POSTAL_CODE.finditer(folded) if _is_postal_code(match, folded))
+    for code in codes:
+        folded = folded.replace(code, " , ", 1) if len(code) == 5 else folded
+    parts = re.findall(r"[a-z0-9]+|,", folded)[:MAX_WORDS]
+    found: list[str] = []
+    suffixes: dict[str, str] = {}
+    for position, part in enumerate(parts):
+        house, follows = HOUSE.fullmatch(part), parts[position + 1 : position + 3]
+        if house and house[2]:
+            suffixes[house[1]] = house[2]
+            found.append(house[1])
+        elif house and follows and _is_suffix(follows):
+            suffixes[house[1]] = follows[0]
+            parts[position + 1] = ","
+            found.append(part)
+        elif part != "," and part not in NOISE_WORDS:
+            found.append(part)
+    return ParsedAddress(
+        tuple(found), tuple(tokens.normalize_words(found)) if found else (), codes, suffixes, has_extra_text
+    )
+
+
+def _is_suffix(follows: list[str]) -> bool:
+    """True for `12 bis` and `12 b rue`, but not `12 b constant`, where b is an initial."""
+    if follows[0] in LATIN_SUFFIXES:
+        return True
+    after = follows[1] if len(follows) > 1 else ","
+    return (
+        len(follows[0]) == 1
+        and follows[0].isalpha()
+        and (after == "," or tokens.normalize_word(after) in tokens.STREET_TYPES)
+    )
+
+
+def _is_postal_code(match: re.Match[str], folded: str) -> bool:
+    """Four digits may be a Belgian postal code, the year in `8 mai 1945` or a high house number."""
+    if len(match[1]) == 5:
+        return True
+    before = re.findall(r"[a-z]+", folded[: match.start()])
+    return bool(before) and before[-1] not in MONTHS
+
+
+def strip_venue_name(line: str) -> str:
+    """Return what follows a venue's name in `Salle des fêtes 12 rue de la Paix`, or ""."""
+    for house in INNER_HOUSE.finditer(text.fold(line)):
+        if house.start() and tokens.normalize_word(house[1], is_first=True) in tokens.STREET_TYPES:
+            return line[house.start() :]
+    return SEPARATOR.split(line, maxsplit=1)[-1] if SEPARATOR.search(line) else ""

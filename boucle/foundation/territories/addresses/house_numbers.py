@@ -1,0 +1,66 @@
+"""Pack a street's house numbers into one text, `1,0,0 3bis,-2,15`, as offsets from its centre."""
+
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from boucle.foundation.core import text
+
+UNITS_PER_DEGREE = 100_000  # about a metre
+NUMBER = re.compile(r"0*(\d{1,5})(.*)", re.DOTALL)
+SUFFIX_ALIASES = {"b": "bis", "t": "ter", "q": "quater"}  # `12 b` often means `12 bis`; some streets have both
+OTHER_SIDE_PENALTY = 10  # in house numbers
+House = tuple[int, str, float, float]  # number, suffix, latitude, longitude
+
+
+@dataclass(frozen=True)
+class Location:
+    """`is_exact` is False for the nearest known house or the street's centre."""
+
+    lat: float
+    lon: float
+    is_exact: bool
+
+
+def parse_house_number(value: str) -> tuple[int, str] | None:
+    """Parse `12 bis`, `12BIS` or `6 a` into number and suffix."""
+    match = NUMBER.match(value.strip())
+    return (int(match[1]), "".join(text.tokenize(match[2]))[:12]) if match else None
+
+
+def pack_houses(houses: Iterable[House]) -> tuple[float, float, str]:
+    """Return the most central house's position and the packed text.
+
+    A house's first position wins: files list its entrance first, then one per letterbox.
+    """
+    known: dict[tuple[int, str], tuple[int, int]] = {}
+    for number, suffix, lat, lon in houses:
+        known.setdefault((number, suffix), (round(lat * UNITS_PER_DEGREE), round(lon * UNITS_PER_DEGREE)))
+    points = list(known.values())
+    mean = sum(lat for lat, _ in points) / len(points), sum(lon for _, lon in points) / len(points)
+    middle = min(points, key=lambda point: (point[0] - mean[0]) ** 2 + (point[1] - mean[1]) ** 2)
+    parts = [
+        f"{number or ''}{suffix},{lat - middle[0]},{lon - middle[1]}"
+        for (number, suffix), (lat, lon) in sorted(known.items())
+        if number
+    ]
+    return middle[0] / UNITS_PER_DEGREE, middle[1] / UNITS_PER_DEGREE, " ".join(parts)
+
+
+def locate_house(packed: str, middle: tuple[float, float], number: int | None, suffix: str) -> Location:
+    """Locate a house, else the nearest known number, preferably on the same side."""
+    if number is None or not packed:
+        return Location(*middle, is_exact=False)
+    suffixes = (suffix, SUFFIX_ALIASES.get(suffix, suffix))
+
+    def sort_key(part: str) -> tuple[int, bool, str]:
+        match = NUMBER.match(part[: part.index(",")])
+        assert match is not None  # written by `pack_houses`
+        gap = abs(int(match[1]) - number)
+        return gap + OTHER_SIDE_PENALTY * (gap % 2), match[2] not in suffixes, match[2]
+
+    nearest = min(packed.split(" "), key=sort_key)
+    _, north, east = nearest.split(",")
+    is_exact = sort_key(nearest)[:2] == (0, False)
+    lat, lon = middle[0] + int(north) / UNITS_PER_DEGREE, middle[1] + int(east) / UNITS_PER_DEGREE
+    return Location(round(lat, 5), round(lon, 5), is_exact)

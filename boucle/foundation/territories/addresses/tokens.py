@@ -1,0 +1,154 @@
+"""Normalize and weight the words of street names: abbreviations, numbers, articles and sounds."""
+
+import re
+from collections.abc import Sequence
+from functools import lru_cache
+
+from boucle.foundation.core import text
+
+STREET_TYPES = frozenset(
+    "allee avenue boulevard chemin cite clos cours domaine esplanade faubourg hameau impasse lotissement mail montee"
+    " passage place promenade quai residence route rue ruelle sentier square traverse venelle villa voie"
+    " laan plein straat steenweg strasse".split()
+)
+# Often omitted: `avenue Leclerc` is the avenue du Général Leclerc.
+TITLES = frozenset(
+    "abbe adjudant amiral capitaine colonel commandant docteur frere general lieutenant marechal monseigneur"
+    " president professeur sergent saint".split()
+)
+STREET_TYPE_WEIGHT, TITLE_WEIGHT = 0.3, 0.4
+ARTICLES = frozenset("a au aux d de des du en et l la le les sur van het den der ter".split())
+ABBREVIATIONS = {
+    "allee": "all al alle allees",
+    "avenue": "av ave aven avn",
+    "boulevard": "bd bld blvd boul bvd boulv",
+    "chemin": "ch che chem chm",
+    "cours": "crs",
+    "esplanade": "esp espl",
+    "faubourg": "fg fbg faub",
+    "hameau": "ham",
+    "impasse": "imp",
+    "lotissement": "lot lotiss",
+    "montee": "mte mtee",
+    "passage": "pass pas psg",
+    "place": "pl plce",
+    "promenade": "prom",
+    "quai": "qu",
+    "residence": "res resid rce",
+    "route": "rte rt",
+    "ruelle": "rle",
+    "sentier": "sent sen",
+    "square": "sq",
+    "venelle": "ven",
+    "steenweg": "stwg stw",
+    "straat": "str",
+    "strasse": "stras",
+    "abbe": "ab",
+    "adjudant": "adj adjt",
+    "amiral": "amal",
+    "capitaine": "capt cap cne",
+    "colonel": "col",
+    "commandant": "cdt cmdt cmt",
+    "docteur": "dr doct",
+    "general": "gal gen gnl",
+    "lieutenant": "lt ltn",
+    "marechal": "mal mchal mar",
+    "monseigneur": "mgr",
+    "president": "pdt pres prst",
+    "professeur": "prof pr",
+    "sergent": "sgt",
+    "saint": "st ste sainte saints saintes sint",
+    "grand": "gd gde grande grands grandes",
+    "petit": "pt pte petite petits petites",
+    "vieux": "vx vieille",
+    "martyrs": "mart",
+}
+EXPANSIONS = {short: long for long, shorts in ABBREVIATIONS.items() for short in shorts.split()}
+TWO_WORD_EXPANSIONS = {"nd": ["notre", "dame"], "zi": ["zone", "industrielle"], "za": ["zone", "artisanale"]}
+UNITS = "zero un deux trois quatre cinq six sept huit neuf dix onze douze treize quatorze quinze seize".split()
+NUMBERS = {word: number for number, word in enumerate(UNITS)} | {
+    "vingt": 20, "trente": 30, "quarante": 40, "cinquante": 50, "soixante": 60, "premier": 1, "premiere": 1,
+}  # fmt: skip
+TENS = frozenset("dix vingt trente quarante cinquante soixante".split())
+ORDINAL = re.compile(r"(\d+)(?:er|ere|e|eme|ieme|nd|nde)")
+PHONETIC_RULES = [
+    (re.compile(pattern), sound)
+    for pattern, sound in (
+        (r"ph", "f"), (r"qu|ch(?=[rl])|c(?=[aoulrt]|$)|q", "k"), (r"c", "s"), (r"eaux?|au", "o"), (r"ai|ei|ae", "e"),
+        (r"y", "i"), (r"z", "s"), (r"h", ""), (r"(.)\1+", r"\1"), (r"[estxd]+$", ""),
+    )
+]  # fmt: skip
+ROMAN = re.compile(r"(?=[ivx]{2})(x{0,3})(ix|iv|v?i{0,3})")
+ROMAN_UNITS = {"": 0, "i": 1, "ii": 2, "iii": 3, "iv": 4, "v": 5, "vi": 6, "vii": 7, "viii": 8, "ix": 9}
+
+
+def tokenize_street(name: str) -> list[str]:
+    """Drop articles, expand abbreviations and use digits: `Av. du Mal Foch` equals `Avenue du Maréchal Foch`."""
+    return normalize_words(text.tokenize(name))
+
+
+def normalize_words(folded: list[str]) -> list[str]:
+    """Like `tokenize_street`, for words that are already folded."""
+    normalized: list[str] = []
+    is_tens = False  # `vingt` may continue: `vingt trois`, `vingt et un`
+    for word in folded:
+        if word in ARTICLES:
+            is_tens = is_tens and word == "et"
+        elif is_tens and NUMBERS.get(word, 0) in range(1, 17):
+            normalized[-1] = str(int(normalized[-1]) + NUMBERS[word])
+            is_tens = False
+        else:
+            normalized += TWO_WORD_EXPANSIONS.get(word) or [
+                normalize_word(word, is_first=all(before.isdigit() for before in normalized))
+            ]
+            is_tens = word in TENS
+    return normalized or folded
+
+
+def normalize_word(word: str, *, is_first: bool = False) -> str:
+    if word == "r" and is_first:  # elsewhere it is an initial
+        return "rue"
+    if word.endswith("str") and len(word) > 5:  # kerkstraat
+        return f"{word}aat"
+    return _normalize_number(word) or EXPANSIONS.get(word, word)
+
+
+def _normalize_number(word: str) -> str:
+    """Return an ordinal, spelled-out or Roman number as digits; "" for any other word."""
+    ordinal = ORDINAL.fullmatch(word)
+    if ordinal:
+        return ordinal[1]
+    if word in NUMBERS:
+        return str(NUMBERS[word])
+    roman = ROMAN.fullmatch(word)
+    return str(10 * len(roman[1]) + ROMAN_UNITS[roman[2]]) if roman else ""
+
+
+@lru_cache(maxsize=65536)
+def compute_phonetic_key(word: str) -> str:
+    """A rough French key: `republik` matches `république`, and `jores` `jaurès`."""
+    for pattern, sound in PHONETIC_RULES:
+        word = pattern.sub(sound, word)
+    return word
+
+
+def select_keywords(words: Sequence[str]) -> list[str]:
+    """Drop the first street type, unless it is the only word (`La Place`); later ones count: `rue de la Cité`."""
+    street_type = next((word for word in words if word in STREET_TYPES), "")
+    keywords = list(words)
+    if street_type:
+        keywords.remove(street_type)
+    return list(dict.fromkeys(keywords or words))
+
+
+def select_rare_keywords(words: Sequence[str]) -> list[str]:
+    """Also drop titles if other words remain: thousands of streets are named after a saint."""
+    keywords = select_keywords(words)
+    rare = [word for word in keywords if word not in TITLES]
+    return rare if any(not word.isdigit() for word in rare) else keywords
+
+
+def compute_weights(words: Sequence[str]) -> list[float]:
+    """Weight each word by how well it identifies a street."""
+    keywords = set(select_keywords(words))
+    return [STREET_TYPE_WEIGHT if word not in keywords else TITLE_WEIGHT if word in TITLES else 1.0 for word in words]

@@ -1,0 +1,97 @@
+"""Serve stored tiles, ahead of the rest of the application."""
+
+import gzip
+import re
+import sqlite3
+from collections.abc import Callable, Iterable
+from functools import cache
+from typing import Any, NamedTuple
+
+from django.http import HttpRequest, HttpResponse
+from django.views.decorators.http import require_safe
+
+from boucle.foundation.territories.basemap import tile_svg, tilefile
+from boucle.foundation.territories.basemap.builder import COVERAGE_ZOOM, compress, render_empty_tile
+from boucle.foundation.territories.basemap.kinds import ZOOMS
+
+PREFIX = "/territories/streets/"
+TILE_PATH = re.compile(PREFIX + r"(\w{1,20})/(\d{1,2})/(\d{1,7})/(\d{1,7})\.svg")
+BASE_HEADERS = (
+    ("Content-Type", "image/svg+xml"),
+    ("Vary", "Accept-Encoding"),
+    ("X-Content-Type-Options", "nosniff"),
+    ("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'"),  # for a tile opened directly
+)
+IMMUTABLE_CACHE = "public, max-age=31536000, immutable"  # the URL contains the basemap's version
+SHORT_CACHE = "public, max-age=60"
+
+StartResponse = Callable[..., Any]
+Environ = dict[str, Any]
+
+
+class TileResponse(NamedTuple):
+    status: int
+    headers: list[tuple[str, str]]
+    body: bytes
+
+
+def _build_tile_response(path: str, accept_encoding: str, if_none_match: str) -> TileResponse | None:
+    """Return None if there is no such tile."""
+    match = TILE_PATH.fullmatch(path)
+    basemap = tilefile.get_basemap()
+    if match is None or basemap is None or int(match[2]) not in ZOOMS:
+        return None
+    try:
+        stored = basemap.get_tile(int(match[2]), int(match[3]), int(match[4])) or _get_uncovered_tile(int(match[2]))
+    except sqlite3.DatabaseError:
+        return None
+    is_current = match[1] == basemap.metadata["version"]
+    headers = [
+        *BASE_HEADERS,
+        ("Cache-Control", IMMUTABLE_CACHE if is_current else SHORT_CACHE),
+        ("ETag", f'"{stored.etag}"'),
+    ]
+    if stored.etag in if_none_match:
+        return TileResponse(304, headers, b"")
+    use_gzip = "gzip" in accept_encoding
+    body = stored.gzipped if use_gzip else gzip.decompress(stored.gzipped)
+    headers.append(("Content-Length", str(len(body))))
+    return TileResponse(200, [*headers, ("Content-Encoding", "gzip")] if use_gzip else headers, body)
+
+
+@cache
+def _get_uncovered_tile(zoom: int) -> tilefile.StoredTile:
+    """Hatch areas outside the extract at street zooms, so that nobody takes them for open fields."""
+    gzipped = compress(tile_svg.render_hatched_svg(zoom)) if zoom >= COVERAGE_ZOOM else render_empty_tile(zoom)
+    return tilefile.StoredTile(f"none{zoom}", gzipped)
+
+
+class TileMiddleware:
+    """WSGI middleware that serves tiles, which need neither a session nor a language."""
+
+    def __init__(self, application: Callable[[Environ, StartResponse], Iterable[bytes]]) -> None:
+        self.application = application
+
+    def __call__(self, environ: Environ, start: StartResponse) -> Iterable[bytes]:
+        path = environ.get("PATH_INFO", "")
+        if path.startswith(PREFIX) and environ["REQUEST_METHOD"] == "GET":
+            accept_encoding, if_none_match = (
+                environ.get("HTTP_ACCEPT_ENCODING", ""),
+                environ.get("HTTP_IF_NONE_MATCH", ""),
+            )
+            response = _build_tile_response(path, accept_encoding, if_none_match)
+            if response is not None:
+                start("200 OK" if response.status == 200 else "304 Not Modified", response.headers)
+                return (response.body,)
+        return self.application(environ, start)
+
+
+@require_safe
+def tile_detail(request: HttpRequest, tile: str) -> HttpResponse:
+    """Serve a basemap tile; the fallback when `TileMiddleware` is not installed."""
+    response = _build_tile_response(
+        request.path, request.headers.get("Accept-Encoding", ""), request.headers.get("If-None-Match", "")
+    )
+    if response is None:
+        return HttpResponse(status=404)
+    return HttpResponse(response.body, status=response.status, headers=dict(response.headers))

@@ -1,0 +1,110 @@
+"""Serialize a tile as SVG."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import groupby, pairwise
+from xml.sax.saxutils import escape
+
+import numpy as np
+
+from boucle.foundation.territories.basemap import stylesheet
+from boucle.foundation.territories.basemap.kinds import ROADS, SURFACES, TILE_SIZE, ZOOMS, Kind
+from boucle.foundation.territories.basemap.labels import Label
+from boucle.foundation.territories.basemap.traces import Array
+
+NOT_XML = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")  # XML 1.0, production 2
+
+
+@dataclass(frozen=True)
+class TileGeometry:
+    """Lines or rings in tile units: their concatenated points, and each one's length."""
+
+    points: Array
+    lengths: Array
+
+
+def render_svg(zoom: int, shown: dict[Kind, TileGeometry], names: Sequence[Label], corner: tuple[float, float]) -> str:
+    """`corner` is the tile's origin in world units."""
+    paths = {kind: build_path_data(geometry, kind in SURFACES) for kind, geometry in sorted(shown.items())}
+    parts = [
+        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {TILE_SIZE} {TILE_SIZE}"><style>{stylesheet.build_tile_css(zoom)}</style>',
+        f'<path class="l" d="M0 0h{TILE_SIZE}v{TILE_SIZE}H0z"/>',
+    ]
+    roads = {kind: data for kind, data in paths.items() if kind in ROADS}
+    parts += [f'<path class="k{kind:d}" d="{data}"/>' for kind, data in paths.items() if kind not in ROADS]
+    if stylesheet.get_casing_width(zoom) and roads:
+        parts += ["<defs>", *(f'<path id="r{kind:d}" d="{data}"/>' for kind, data in roads.items()), "</defs>"]
+        parts += [f'<use class="{css_prefix}{kind:d}" href="#r{kind:d}"/>' for css_prefix in "ek" for kind in roads]
+    else:
+        parts += [f'<path class="k{kind:d}" d="{data}"/>' for kind, data in roads.items()]
+    return "".join([*parts, *_render_labels(zoom, names, corner), "</svg>"])
+
+
+def render_hatched_svg(zoom: int) -> str:
+    """A tile outside the extract."""
+    step = TILE_SIZE // 16
+    lines = "".join(f"M{x} {TILE_SIZE}L{x + TILE_SIZE} 0" for x in range(-TILE_SIZE, TILE_SIZE, step))
+    return (
+        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {TILE_SIZE} {TILE_SIZE}"><style>{stylesheet.build_tile_css(zoom)}</style>'
+        f'<path class="l" d="M0 0h{TILE_SIZE}v{TILE_SIZE}H0z"/><path class="u" d="{lines}"/></svg>'
+    )
+
+
+def build_path_data(geometry: TileGeometry, is_closed: bool) -> str:
+    """Use relative moves, which are shorter."""
+    points = np.rint(geometry.points).astype(np.int64)
+    owners = np.repeat(np.arange(len(geometry.lengths)), geometry.lengths)
+    is_first = np.ones(len(points), bool)
+    is_first[1:] = owners[1:] != owners[:-1]
+    is_repeat = np.zeros(len(points), bool)
+    is_repeat[1:] = (points[1:] == points[:-1]).all(axis=1)
+    mask = is_first | ~is_repeat
+    points, is_first = points[mask], is_first[mask]
+    steps = np.diff(points, axis=0, prepend=0)
+    moves = [f"{x} {y}" for x, y in steps.tolist()]
+    begins = np.flatnonzero(is_first).tolist()
+    subpaths = []
+    for begin, end in pairwise([*begins, len(moves)]):
+        if end - begin > (3 if is_closed else 1):
+            x, y = points[begin].tolist()
+            last = end - 1 if is_closed else end  # a ring closes itself
+            subpaths.append(f"M{x} {y}l{' '.join(moves[begin + 1 : last])}")
+    return ("z".join([*subpaths, ""]) if is_closed else "".join(subpaths)).replace(" -", "-")
+
+
+def _render_labels(zoom: int, names: Sequence[Label], corner: tuple[float, float]) -> Iterator[str]:
+    scale = 2.0 ** (zoom - ZOOMS[-1])
+
+    def get_css_classes(name: Label) -> str:
+        css_prefix = stylesheet.LABEL_STYLES.get(name.style, ("",))[0]
+        return f"{css_prefix} h{name.first - zoom}".strip() if name.first > zoom else css_prefix
+
+    for classes, members in groupby(
+        sorted(names, key=lambda name: (get_css_classes(name), name.text, name.x)), key=get_css_classes
+    ):
+        yield f'<g class="{classes}">' if classes else "<g>"
+        for name in members:
+            x, y = round((name.x - corner[0]) * scale), round((name.y - corner[1]) * scale)
+            turn = f"rotate({name.angle})" if name.angle else ""
+            yield f'<text transform="translate({x} {y}){turn}">{escape(NOT_XML.sub("", name.text))}</text>'
+        yield "</g>"
+
+
+def clip_ring(ring: Array, low: Array, high: Array) -> Array:
+    """A closed ring cut along the four edges of a box (Sutherland and Hodgman, 1974); it stays one ring."""
+    for axis, limit, sign in ((0, low[0], 1), (0, high[0], -1), (1, low[1], 1), (1, high[1], -1)):
+        depth = (ring[:, axis] - limit) * sign
+        inside = depth >= 0
+        if inside.all():
+            continue
+        crosses = inside[1:] != inside[:-1]
+        share = np.where(crosses, depth[:-1] / np.where(crosses, depth[:-1] - depth[1:], 1), 0)[:, None]
+        cuts = ring[:-1] + share * (ring[1:] - ring[:-1])
+        # each retained point is followed by its segment's crossing of the edge
+        both = np.stack([ring[:-1], cuts], axis=1).reshape(-1, 2)
+        ring = both[np.stack([inside[:-1], crosses], axis=1).reshape(-1)]
+        if not len(ring):
+            return ring
+        ring = np.vstack([ring, ring[:1]])
+    return ring

@@ -1,0 +1,56 @@
+"""Borders as SVG paths and bounding boxes."""
+
+from collections.abc import Sequence
+
+from django.db.models import Max, Min
+
+from boucle.foundation.core import tiles
+from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.models import Outline, Territory
+from boucle.foundation.territories.queries import hierarchy
+
+MAX_PATHS_LENGTH = 12_000  # characters of borders in one page
+
+
+def build_outline_paths(
+    territories: Sequence[Territory], box: tiles.Box, width: float, height: float, *, most: int = MAX_PATHS_LENGTH
+) -> list[tuple[Territory, str]]:
+    """Return `(territory, SVG path data)` in the given order, skipping those without a border.
+
+    The box is centred in `width` × `height` units, Mercator, north up; `max_length` bounds the total characters.
+    """
+    drawn = Outline.objects.in_bulk([territory.pk for territory in territories])
+    shown = [territory for territory in territories if territory.pk in drawn]
+    view = outlines.fit_viewport(box, width, height)
+    paths = outlines.build_svg_paths([drawn[territory.pk].geometry for territory in shown], view, most)
+    return list(zip(shown, paths, strict=True))
+
+
+def get_outlines_box(territories: Sequence[Territory]) -> tiles.Box | None:
+    """Return the box around these territories' borders; None if they have none."""
+    rows = Outline.objects.filter(territory__in=[territory.pk for territory in territories])
+    sides = rows.aggregate(Min("south"), Min("west"), Max("north"), Max("east"))
+    values = [sides[name] for name in ("south__min", "west__min", "north__max", "east__max")]
+    return None if None in values else tiles.Box(*values)
+
+
+def get_communes_box(territory: Territory, margin: float) -> tiles.Box | None:
+    """Return the box around the communes' borders and, if some lack one, their centres plus `margin` degrees."""
+    borders = Outline.objects.filter(territory__outward__outside=territory)
+    drawn = borders.aggregate(south=Min("south"), west=Min("west"), north=Max("north"), east=Max("east"))
+    communes = hierarchy.list_communes(territory).filter(lat__isnull=False).order_by()
+    centres = communes.aggregate(south=Min("lat"), west=Min("lon"), north=Max("lat"), east=Max("lon"))
+    if centres["south"] is None:
+        return None if drawn["south"] is None else tiles.Box(**drawn)
+    margins = {"south": -margin, "west": -margin, "north": margin, "east": margin}
+    around = tiles.Box(**{side: centres[side] + margins[side] for side in margins})
+    if drawn["south"] is None:
+        return around
+    if Outline.objects.filter(territory__in=communes.values("pk")).count() == communes.count():
+        return tiles.Box(**drawn)  # every commune has a border
+    most = {side: (min if side in ("south", "west") else max) for side in margins}
+    return tiles.Box(**{side: most[side](drawn[side], getattr(around, side)) for side in margins})
+
+
+def has_outline(territory: Territory) -> bool:
+    return Outline.objects.filter(territory=territory).exists()

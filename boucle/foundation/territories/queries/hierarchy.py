@@ -1,0 +1,88 @@
+"""Territory lookups and hierarchy queries."""
+
+from collections.abc import Iterable
+
+from django.db.models import Exists, OuterRef, QuerySet
+
+from boucle.foundation.core import fast_select
+from boucle.foundation.territories.engine import codes
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import PostalName, Territory, Within
+
+
+def list_ancestor_ids(territory_id: int) -> list[int]:
+    """Return ids from the territory itself outward, in escalation order."""
+    around = Within.objects.filter(inside=territory_id).order_by("distance", "outside_id")
+    return list(around.values_list("outside_id", flat=True))
+
+
+def list_descendant_ids(territory: Territory) -> QuerySet[Within, int]:
+    """Return the ids of a territory and its descendants, usable as a subquery."""
+    return Within.objects.filter(outside=territory).values_list("inside_id", flat=True)
+
+
+def match_within(outside: Iterable[int], path: str = "territory") -> Exists:
+    """Filter a few rows of a large table by a correlated EXISTS; `path` leads from a row to its territory.
+
+    `territory__in=` would instead start from every descendant and all its rows.
+    """
+    return Exists(Within.objects.filter(inside=OuterRef(path), outside__in=list(outside)))
+
+
+def match_containing(inside: int, path: str = "territory") -> Exists:
+    """Filter the rows whose territory is this one or one of its ancestors."""
+    return Exists(Within.objects.filter(inside=inside, outside=OuterRef(path)))
+
+
+def is_within(territory_id: int, outside_id: int) -> bool:
+    return Within.objects.filter(inside=territory_id, outside=outside_id).exists()
+
+
+def list_children(territory: Territory) -> QuerySet[Territory]:
+    """Return the direct children, or a basin's communes, by name and code."""
+    if territory.level == Level.BASIN:
+        return list_communes(territory)
+    return territory.children.order_by("name", "code")
+
+
+def list_communes(territory: Territory) -> QuerySet[Territory]:
+    """Return every commune in the territory (itself, if it is one), by name and code."""
+    inside = Territory.objects.filter(outward__outside=territory, level=Level.COMMUNE)
+    return inside.order_by("name", "code")
+
+
+def find_by_slug(slug: str) -> Territory | None:
+    return fast_select.get_by_unique_field(Territory, "slug", slug) if _is_printable_ascii(slug) else None
+
+
+def find_by_code(code: str) -> Territory | None:
+    """A pre-merger or district code gives the current commune."""
+    return (
+        Territory.objects.filter(code=codes.resolve_current_code(code)).first() if _is_printable_ascii(code) else None
+    )
+
+
+def _is_printable_ascii(text: str) -> bool:
+    """Screen out input that PostgreSQL or UTF-8 would reject."""
+    return bool(text) and text.isascii() and text.isprintable()
+
+
+def list_open_territories() -> QuerySet[Territory]:
+    return Territory.objects.filter(is_open=True).order_by("name", "code")
+
+
+def get_postal_codes(territory_ids: Iterable[int]) -> dict[int, list[str]]:
+    """Map territory ids to their sorted postal codes."""
+    named = PostalName.objects.filter(territory__in=list(territory_ids)).exclude(postal_code="")
+    codes: dict[int, list[str]] = {}
+    for territory_id, code in named.values_list("territory_id", "postal_code").order_by("postal_code").distinct():
+        codes.setdefault(territory_id, []).append(code)
+    return codes
+
+
+def find_nearest_open(place: Territory) -> Territory:
+    """Return the place or its closest open ancestor; the place itself if there is none."""
+    if place.is_open:
+        return place
+    territories = Territory.objects.filter(inward__inside=place.pk, is_open=True)
+    return territories.order_by("inward__distance", "code").first() or place

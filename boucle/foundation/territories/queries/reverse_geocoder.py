@@ -1,0 +1,71 @@
+"""Find the commune of a point, and test whether a territory contains it."""
+
+import math
+
+from django.db.models import Q
+
+from boucle.foundation.core import tiles
+from boucle.foundation.core.fast_select import get_by_unique_field
+from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Outline, Territory
+from boucle.foundation.territories.queries import hierarchy
+
+MAX_CENTRE_METRES = 15_000  # beyond this, a centre says nothing about a point
+BORDER_TOLERANCE_METRES = 300  # quays, beaches and imprecise borders
+MAX_CENTRES = 24
+MIN_RADIUS_METRES = 500
+DEFAULT_RADIUS_METRES = 2000  # the median French commune
+
+
+def find_commune_at(lat: float, lon: float, *, inside: Territory | None = None) -> Territory | None:
+    """Find a point's commune by border, else by centre and area among those within 15 km that have none."""
+    return _find_by_border(lat, lon, inside) or _find_by_centre(lat, lon, inside)
+
+
+def contains_point(territory: Territory, lat: float, lon: float) -> bool:
+    """Test against the territory's own border, else its communes."""
+    drawn = get_by_unique_field(Outline, "territory", territory.pk)
+    if drawn is not None:
+        return outlines.distance_to_border(drawn.geometry, lat, lon) <= BORDER_TOLERANCE_METRES
+    commune = find_commune_at(lat, lon)
+    return commune is not None and hierarchy.is_within(commune.pk, territory.pk)
+
+
+def _find_by_border(lat: float, lon: float, inside: Territory | None) -> Territory | None:
+    box = Q(south__lte=lat, north__gte=lat, west__lte=lon, east__gte=lon)
+    rows = Outline.objects.filter(box, territory__level=Level.COMMUNE).select_related("territory")
+    if inside is not None:
+        rows = rows.filter(territory__outward__outside=inside)
+    containing = (
+        outline for outline in rows.order_by("territory__code") if outlines.covers(outline.geometry, lat, lon)
+    )
+    return next((outline.territory for outline in containing), None)
+
+
+def _find_by_centre(lat: float, lon: float, inside: Territory | None) -> Territory | None:
+    """Skip communes that have a border, unless the point is just outside it."""
+    box = tiles.box_around(lat, lon, MAX_CENTRE_METRES)
+    territories = Territory.objects.filter(
+        level=Level.COMMUNE, lat__range=(box.south, box.north), lon__range=(box.west, box.east)
+    )
+    if inside is not None:
+        territories = territories.filter(outward__outside=inside)
+    nearest = sorted(
+        (_compute_weighted_distance(territory, lat, lon), territory.code, territory) for territory in territories
+    )[:MAX_CENTRES]
+    drawn = Outline.objects.in_bulk([territory.pk for _, _, territory in nearest]) if nearest else {}
+    for _, _, territory in nearest:
+        border = drawn.get(territory.pk)
+        if border is None or outlines.distance_to_border(border.geometry, lat, lon) <= BORDER_TOLERANCE_METRES:
+            return territory
+    return None
+
+
+def _compute_weighted_distance(territory: Territory, lat: float, lon: float) -> float:
+    """Divide the distance by the square root of the radius, to favour large communes.
+
+    Measured in France, nine points in ten then get the right commune, against eight or nine without.
+    """
+    metres = tiles.distance_metres(lat, lon, territory.lat or 0.0, territory.lon or 0.0)
+    return metres / math.sqrt(max(territory.radius or DEFAULT_RADIUS_METRES, MIN_RADIUS_METRES))

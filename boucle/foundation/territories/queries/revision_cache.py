@@ -1,0 +1,50 @@
+"""Memoize per-territory results, such as map backgrounds, until the territory's revision changes."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from functools import lru_cache, wraps
+from typing import TypeVar, TypeVarTuple
+
+from boucle.foundation.territories.models import Territory
+
+CACHE_SIZE = 512  # per function; a map background is up to 12,000 characters
+
+Args = TypeVarTuple("Args")
+Result = TypeVar("Result")
+Compute = Callable[[Territory, *Args], Result]
+
+
+@dataclass(frozen=True)
+class RevisionKey:
+    """Cache key: equal for the same territory and revision, whichever instance was loaded."""
+
+    territory_id: int
+    revision: int
+    territory: Territory = field(compare=False)
+
+
+cache_clearers: list[Callable[[], None]] = []
+
+
+def cache_by_revision(compute: Compute[*Args, Result]) -> Compute[*Args, Result]:
+    """Memoize a function of a territory and hashable arguments.
+
+    Whatever changes its result must bump the revision, as changes to borders and communes do.
+    """
+
+    @lru_cache(maxsize=CACHE_SIZE)
+    def cached(version: RevisionKey, *args: *Args) -> Result:
+        return compute(version.territory, *args)
+
+    @wraps(compute)
+    def wrapper(territory: Territory, *args: *Args) -> Result:
+        return cached(RevisionKey(territory.pk, territory.revision, territory), *args)
+
+    cache_clearers.append(cached.cache_clear)
+    return wrapper
+
+
+def clear_revision_caches() -> None:
+    """For tests, where ids and revisions are reused."""
+    for clear in cache_clearers:
+        clear()

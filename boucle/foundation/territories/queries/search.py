@@ -1,0 +1,207 @@
+"""Search territories by name, postal code or pasted coordinates."""
+
+import dataclasses
+import re
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from django.db.models import BooleanField, Case, Exists, F, IntegerField, Min, OuterRef, Q, QuerySet, Value, When
+from django.db.models.functions import Length
+from rapidfuzz.distance import OSA
+
+from boucle.foundation.territories.engine import names, points
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import PostalName, Territory, Within
+from boucle.foundation.territories.queries import hierarchy, prefixes, reverse_geocoder
+
+EXACT, PREFIX, WORD, FUZZY = range(4)
+MIN_FUZZY_LENGTH = 4  # in shorter names one letter gives another name
+MIN_WORD_SEARCH_LENGTH = 4
+COMMUNE_LEVELS = (Level.COMMUNE,)
+BELGIAN_CODE = re.compile(r"\d{5}", re.ASCII)  # a NIS code; Belgian postal codes have four digits
+
+
+@dataclass(frozen=True)
+class Candidate:
+    territory: Territory
+    postal_codes: tuple[str, ...]
+    department: str  # its département or province, else its region
+    is_exact: bool  # the whole name or code, not a prefix or fuzzy match
+    is_inside: bool  # in the searched territory
+
+    @property
+    def label(self) -> str:
+        """An unambiguous label that `search_places` parses back: `Villeurbanne (69100)`, `Lyon (Rhône)`."""
+        postal_code = self.postal_codes[0] if len(self.postal_codes) == 1 else self.department
+        return f"{self.territory.name} ({postal_code})" if postal_code else self.territory.name
+
+
+@dataclass(frozen=True)
+class PlaceSearchResult:
+    candidates: tuple[Candidate, ...] = ()
+    point: tuple[float, float] | None = None  # set if the input was coordinates
+
+    @property
+    def only(self) -> Territory | None:
+        """The single intended territory, or None if the user must choose."""
+        exact = [candidate for candidate in self.candidates if candidate.is_exact]
+        near = [candidate for candidate in exact if candidate.is_inside] or exact or list(self.candidates)
+        return near[0].territory if len(near) == 1 else None
+
+
+def search_places(
+    text: str,
+    *,
+    inside: Territory | None = None,
+    limit: int = 8,
+    levels: Collection[Level] = COMMUNE_LEVELS,
+) -> PlaceSearchResult:
+    """Rank candidates: inside the territory first, then exact, prefix and fuzzy, then by population and code.
+
+    Accepts a current or former name (ignoring accents, case, hyphens, "St" and one typo), a postal code, both, an
+    address ending with both, "Saint-Denis (93)", coordinates and map URLs. Coordinates set `point` and give its commune
+    if known. Never raises on input.
+    """
+    cleaned = text.replace("\x00", " ")
+    if inside is not None and inside.country == "BE" and BELGIAN_CODE.fullmatch(cleaned.strip()):
+        cleaned = f"BE-{cleaned.strip()}"  # a French commune may have the same code
+    point = points.parse_point(cleaned)
+    if point:
+        commune = reverse_geocoder.find_commune_at(*point, inside=inside) or reverse_geocoder.find_commune_at(*point)
+        ranked = [(commune.pk, EXACT)] if commune else []
+        return PlaceSearchResult(_build_candidates(ranked, inside), point)
+    for query in names.parse_place_queries(cleaned):
+        ranked = _rank_territories(query, inside, levels, limit)
+        if ranked:
+            return PlaceSearchResult(_build_candidates(ranked, inside))
+    return PlaceSearchResult()
+
+
+def _rank_territories(
+    query: names.PlaceQuery, inside: Territory | None, levels: Collection[Level], limit: int
+) -> list[tuple[int, int]]:
+    """Return ordered `(territory id, rank)` pairs; fuzzy search runs only if nothing else matches."""
+    postal_names = _filter_postal_names(query, levels)
+    ordered = list(
+        _order_matches(postal_names.filter(_match_name_prefix(query)), _build_rank_expression(query), inside)[:limit]
+    )
+    if len(query.name) >= MIN_WORD_SEARCH_LENGTH and not any(row["rank"] == EXACT for row in ordered):
+        ordered = list(
+            _order_matches(postal_names.filter(match_word_prefix(query)), _build_rank_expression(query), inside)[:limit]
+        )
+    found = [(row["territory"], row["rank"]) for row in ordered]
+    is_enough = bool(found) if inside is None else any(row["near"] for row in ordered)
+    if is_enough or len(query.name) < MIN_FUZZY_LENGTH:
+        return found
+    if found:  # matches only outside: it may be a typo for a place inside
+        postal_names = postal_names.filter(_match_inside(inside))
+    return (_list_fuzzy_matches(postal_names, query, inside)[:limit] + found)[:limit]
+
+
+def _filter_postal_names(query: names.PlaceQuery, levels: Collection[Level]) -> QuerySet[PostalName, PostalName]:
+    """Restrict to the wanted levels and the query's département."""
+    postal_names = PostalName.objects.filter(territory__level__in=levels)
+    if not query.department:
+        return postal_names
+    codes = [f"FR-{query.department}", f"BE-{query.department}"]
+    ancestors = Q(outside__code__in=codes) | Q(outside__postal_names__folded=query.department)
+    wide = Within.objects.filter(ancestors, outside__level__in=(Level.DEPARTMENT, Level.REGION, Level.COUNTRY))
+    return postal_names.filter(territory__in=wide.values("inside"))
+
+
+def _match_inside(inside: Territory | None) -> Exists:
+    return Exists(Within.objects.filter(inside=OuterRef("territory"), outside=inside))
+
+
+def _match_name_prefix(query: names.PlaceQuery) -> Q:
+    condition = Q(territory__code=query.code) if query.code else Q()
+    if query.postal_code and query.name:
+        coded = prefixes.match_prefix("postal_code", query.postal_code)
+        condition &= Q(territory__in=PostalName.objects.filter(coded).values("territory"))
+    elif query.postal_code:
+        condition &= prefixes.match_prefix("postal_code", query.postal_code)
+    return condition & prefixes.match_prefix("folded", query.name) if query.name else condition
+
+
+def match_word_prefix(query: names.PlaceQuery) -> Q:
+    """Like `match_name_prefix`, but on any word of the name."""
+    coded = _match_name_prefix(dataclasses.replace(query, name=""))
+    if query.postal_code:
+        coded = Q(territory__in=PostalName.objects.filter(coded).values("territory"))
+    return coded & (Q(folded__startswith=query.name) | Q(folded__contains=f" {query.name}"))
+
+
+def _build_rank_expression(query: names.PlaceQuery) -> Case:
+    """Lower is better."""
+    steps = [When(Q(folded=query.name), then=EXACT), When(Q(folded__startswith=query.name), then=PREFIX)]
+    if not query.name:
+        exact = Q(territory__code=query.code) if query.code else Q(postal_code=query.postal_code)
+        steps = [When(exact, then=EXACT), When(Q(postal_code__startswith=query.postal_code), then=PREFIX)]
+    return Case(*steps, default=WORD, output_field=IntegerField())
+
+
+def _order_matches(
+    postal_names: QuerySet[PostalName, Any], rank: Case | Value, inside: Territory | None
+) -> QuerySet[PostalName, Any]:
+    """Group by territory, with its best rank and whether it is inside."""
+    near = _match_inside(inside) if inside else Value(False, output_field=BooleanField())
+    names_near = postal_names.order_by().annotate(near=near)
+    grouped = names_near.values("territory", "near", "territory__population", "territory__code")
+    return grouped.annotate(rank=Min(rank)).order_by(
+        "-near", "rank", F("territory__population").desc(nulls_last=True), "territory__code"
+    )
+
+
+def _list_fuzzy_matches(
+    postal_names: QuerySet[PostalName, PostalName], query: names.PlaceQuery, inside: Territory | None
+) -> list[tuple[int, int]]:
+    """Find names one typo away; the intact prefix or suffix narrows the query."""
+    start, end = names.split_for_fuzzy_search(query.name)
+    postal_names = postal_names.filter(Q(folded__startswith=start) | Q(folded__endswith=end))
+    if query.postal_code:
+        postal_names = postal_names.filter(territory__postal_names__postal_code=query.postal_code)
+    sized = postal_names.annotate(size=Length("folded")).filter(
+        size__gte=len(query.name) - 1, size__lte=len(query.name) + 1
+    )
+    similar = {name for name in set(sized.values_list("folded", flat=True)) if _is_within_one_typo(name, query.name)}
+    if not similar:
+        return []
+    ordered = _order_matches(postal_names.filter(folded__in=similar), Value(FUZZY), inside)
+    return [(row["territory"], FUZZY) for row in ordered]
+
+
+def _is_within_one_typo(name: str, entered: str) -> bool:
+    return bool(OSA.distance(name, entered, score_cutoff=1) <= 1)
+
+
+def _build_candidates(ranked: list[tuple[int, int]], inside: Territory | None) -> tuple[Candidate, ...]:
+    ids = [territory_id for territory_id, _ in ranked]
+    if not ids:
+        return ()
+    territories = Territory.objects.in_bulk(ids)
+    postal = hierarchy.get_postal_codes(ids)
+    departments = _get_department_names(ids)
+    near = _filter_inside_ids(ids, inside)
+    return tuple(
+        Candidate(
+            territories[territory_id],
+            tuple(postal.get(territory_id, [])),
+            departments.get(territory_id, ""),
+            rank == EXACT,
+            territory_id in near,
+        )
+        for territory_id, rank in ranked
+    )
+
+
+def _get_department_names(ids: Iterable[int]) -> dict[int, str]:
+    rows = Within.objects.filter(inside__in=ids, outside__level__in=(Level.DEPARTMENT, Level.REGION))
+    outward = rows.order_by("-distance", "-outside_id")
+    return dict(outward.values_list("inside_id", "outside__name"))
+
+
+def _filter_inside_ids(ids: Iterable[int], inside: Territory | None) -> set[int]:
+    if inside is None:
+        return set()
+    return set(Within.objects.filter(inside__in=ids, outside=inside).values_list("inside_id", flat=True))

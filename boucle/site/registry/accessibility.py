@@ -1,0 +1,44 @@
+"""The site's accessibility conformity status.
+
+In France (decree 2019-768, article 47 of the law of 11 February 2005) every page of a public body must state it, and
+without an audit it can only be "not conforming".
+"""
+
+import re
+from typing import Any, NamedTuple
+
+from django.conf import settings
+from django.utils.functional import lazy
+from django.utils.translation import gettext as _
+
+AUDIT_PATTERN = re.compile(r"(\d{1,3})\s*%\s*(.*)")  # percent of criteria met, then auditor and date
+PARTIAL_PERCENT, FULL_PERCENT = 50, 100
+
+
+class Conformity(NamedTuple):
+    state: str  # none, partial or full
+    rate: int | None  # percent of criteria met; None without an audit
+    audit: str  # auditor and date
+
+
+def get_conformity() -> Conformity:
+    """Parse BOUCLE_AUDIT; an unreadable value counts as no audit."""
+    match = AUDIT_PATTERN.fullmatch(str(settings.BOUCLE["AUDIT"]).strip())
+    rate = int(match[1]) if match and match[2] else None
+    if match is None or rate is None or rate > FULL_PERCENT:
+        return Conformity("none", None, "")
+    return Conformity(
+        "full" if rate == FULL_PERCENT else "partial" if rate >= PARTIAL_PERCENT else "none", rate, match[2]
+    )
+
+
+def _format_mention() -> str:
+    """Return the statement required in every page's footer."""
+    return {
+        "none": _("Accessibility: not conforming"),
+        "partial": _("Accessibility: partially conforming"),
+        "full": _("Accessibility: fully conforming"),
+    }[get_conformity().state]
+
+
+MENTION: Any = lazy(_format_mention, str)()

@@ -1,0 +1,214 @@
+"""Admit participants, save their answers and submit ballots, which stay editable until the close."""
+
+from contextlib import suppress
+from typing import Any, NoReturn
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import rules
+from boucle.together.consultations.ballots import codes, receipts, validators
+from boucle.together.consultations.ballots.actions import attendance, participants
+from boucle.together.consultations.consent import rules as consent_rules
+from boucle.together.consultations.enums import Access, ItemType, Method
+from boucle.together.consultations.models import (
+    Answer,
+    Consultation,
+    Group,
+    Item,
+    Panellist,
+    Round,
+    Sheet,
+    Shown,
+    Voice,
+)
+from boucle.together.consultations.queries import lookups
+
+MAX_REASON_LENGTH = 2000
+
+
+def get_or_create_participant(*, code: str, former: str = "") -> Voice:
+    """Return the participant for an access code, creating them on the first visit.
+
+    `former` is a code that this device used before; if it is the same panellist's, both lead to one participant. Raise
+    NotAllowedError for an invalid code, AlreadyAnsweredError if they submitted the open round with another one.
+    """
+    participant, panellist = lookups.find_participant_by_code(code), lookups.find_panellist_by_code(code)
+    if panellist is not None and panellist.left_on is not None:
+        raise NotAllowedError(_("This invitation has ended."))
+    if participant is not None:
+        _check_not_replaced(participant, panellist)
+    if panellist is None:
+        return participant or _raise_invalid_code()
+    if (
+        former
+        and codes.normalize_code(former) != codes.normalize_code(code)
+        and lookups.find_panellist_by_code(former) == panellist
+    ):
+        with suppress(NotAllowedError):  # the former code is unused, or its votes cannot be merged
+            return participants.merge_codes(code=code, former=former)
+    return participant or _handle_first_visit(panellist, code)
+
+
+@transaction.atomic
+def _handle_first_visit(panellist: Panellist, code: str) -> Voice:
+    rules.check_running(panellist.consultation)
+    participant = participants.create_participant(panellist, code)
+    _record_arrival(panellist, participant)
+    return participant
+
+
+def _raise_invalid_code() -> NoReturn:
+    raise NotAllowedError(_("This code opens nothing: check its signs, or ask for a new link."))
+
+
+def _check_not_replaced(participant: Voice, panellist: Panellist | None) -> None:
+    """Reject a replaced code, which would give one invited person two participants."""
+    if participant.consultation.access != Access.PUBLIC and panellist is None:
+        raise NotAllowedError(_("This code was replaced by another one: use the newest letter, or the newest mail."))
+
+
+def _record_arrival(panellist: Panellist, participant: Voice) -> None:
+    """Record the first visit, linking the panellist to the participant only if not anonymous.
+
+    Votes need no submission, so anyone who opens an opinion map may have voted.
+    """
+    consultation = panellist.consultation
+    panellist.came_on = panellist.came_on or attendance.get_date_to_record(panellist)
+    panellist.has_said = panellist.has_said or consultation.method == Method.OPINIONS
+    if not consultation.is_anonymous:
+        panellist.key = participant.pk
+    panellist.save(update_fields=["came_on", "has_said", "key"])
+
+
+@transaction.atomic
+def join_consultation(
+    *, consultation: Consultation, group: Group | None = None, code: str = "", on_paper: bool = False
+) -> tuple[Voice, str]:
+    """Create a participant for someone uninvited, and return them with their code.
+
+    `code` comes from the form, which makes a double submission idempotent. Raise NotAllowedError if an invitation is
+    required.
+    """
+    rules.check_running(consultation)
+    if consultation.access != Access.PUBLIC and not (on_paper and consultation.access == Access.MAIL):
+        raise NotAllowedError(_("This consultation is for the people who were invited: type your code."))
+    code = code or codes.generate_code()
+    participant, _is_new = Voice.objects.get_or_create(
+        code_hash=codes.hash_for_participant(code), defaults={"consultation": consultation, "group": group}
+    )
+    return participant, code
+
+
+@transaction.atomic
+def save_answer(
+    *,
+    participant: Voice,
+    item: Item,
+    value: Any,
+    reason: str = "",
+    may_quote: bool = False,
+    round: Round | None = None,  # noqa: A002  # the model's own name
+) -> Answer:
+    """Save an answer in the open round, replacing any earlier one to the item.
+
+    Raise NotAllowedError after the close, for an item that the round does not ask, or for an invalid value.
+    """
+    round_ = validators.check_open_round(round or lookups.find_open_round(participant.consultation))
+    if item.is_withdrawn or not round_.asked.filter(item=item).exists():
+        raise NotAllowedError(_("This round does not ask that."))
+    consent_rules.check_final_vote_open(item)
+    checked = validators.clean_value(item, value)
+    reason = text.clean(reason)
+    if len(reason) > MAX_REASON_LENGTH:
+        raise NotAllowedError(_("Shorten your reason: it has more than 2,000 signs."))
+    ballot = _get_or_create_ballot(participant, round_)
+    answer = _upsert_answer(ballot, item, value=checked, reason=reason, may_quote=may_quote)
+    if ballot.is_sent:
+        _validate_ballot(participant.consultation, ballot)
+        receipts.seal_ballot(ballot)
+    return answer
+
+
+@transaction.atomic
+def save_option_answers(*, participant: Voice, values: dict[Item, Any]) -> Sheet:
+    """Replace the answers to all of the open round's options; omitted options are cleared.
+
+    Dots on a withdrawn option are returned. Raise NotAllowedError after the close, for an option that is not asked, or
+    for too many dots.
+    """
+    round_ = validators.check_open_round(lookups.find_open_round(participant.consultation))
+    asked = {item.pk for item in lookups.list_round_items(round_) if item.type == ItemType.OPTION}
+    if not asked.issuperset(item.pk for item in values):
+        raise NotAllowedError(_("This round does not ask that."))
+    checked = {item: validators.clean_value(item, value) for item, value in values.items()}
+    filled = {item: value for item, value in checked.items() if value}
+    ballot = _get_or_create_ballot(participant, round_)
+    ballot.answers.filter(item__type=ItemType.OPTION).exclude(item__in=[item.pk for item in filled]).delete()
+    for item, value in filled.items():
+        _upsert_answer(ballot, item, value=value)
+    _validate_ballot(participant.consultation, ballot)
+    if ballot.is_sent:
+        receipts.seal_ballot(ballot)
+    return ballot
+
+
+def _get_or_create_ballot(participant: Voice, round_: Round) -> Sheet:
+    """Safe against concurrent requests."""
+    ballot = Sheet.objects.filter(voice=participant, round=round_).first()
+    if ballot is not None:
+        return ballot
+    Sheet.objects.bulk_create([Sheet(voice=participant, round=round_)], ignore_conflicts=True)
+    return Sheet.objects.get(voice=participant, round=round_)
+
+
+def _upsert_answer(ballot: Sheet, item: Item, **fields: Any) -> Answer:
+    answer = Answer.objects.filter(sheet=ballot, item=item).first()
+    if answer is None:
+        answer = Answer(sheet=ballot, item=item, **fields)
+        unique, changed = ["sheet", "item"], list(fields)  # on a concurrent insert, the last write wins
+        Answer.objects.bulk_create([answer], update_conflicts=True, unique_fields=unique, update_fields=changed)
+        return answer
+    for name, value in fields.items():
+        setattr(answer, name, value)
+    answer.save(update_fields=list(fields))
+    return answer
+
+
+@transaction.atomic
+def record_shown_feedback(*, participant: Voice, round: Round, item: Item, feedback: dict[str, Any]) -> None:  # noqa: A002  # the model's own name
+    """Record the feedback that a participant saw; only the first is stored."""
+    shown = Shown(sheet=_get_or_create_ballot(participant, round), item=item, feedback=feedback)
+    Shown.objects.bulk_create([shown], ignore_conflicts=True)
+
+
+@transaction.atomic
+def submit_ballot(*, participant: Voice, code: str) -> Sheet:
+    """Submit the open round's ballot and issue its receipt; resubmitting updates it.
+
+    Raise NotAllowedError if it is empty or exceeds the dots or the budget.
+    """
+    round_ = validators.check_open_round(lookups.find_open_round(participant.consultation))
+    ballot = lookups.find_ballot(participant, round_)
+    if ballot is None or not ballot.answers.exists():
+        raise NotAllowedError(_("Your sheet is empty: answer one question at least."))
+    _validate_ballot(participant.consultation, ballot)
+    attendance.record_attendance(round_, code, is_again=bool(ballot.receipt))
+    receipts.seal_ballot(ballot)
+    return ballot
+
+
+@transaction.atomic
+def finish_voting(*, participant: Voice, code: str) -> None:
+    """Mark an opinion map's participant as done, which stops reminders. Raise NotAllowedError after the close."""
+    attendance.record_attendance(
+        validators.check_open_round(lookups.find_open_round(participant.consultation)), code, is_again=True
+    )
+
+
+def _validate_ballot(consultation: Consultation, ballot: Sheet) -> None:
+    """Check the constraints on a whole ballot: total dots and total cost."""
+    if consultation.method == Method.BUDGET:
+        validators.check_option_totals(consultation, list(ballot.answers.select_related("item")))

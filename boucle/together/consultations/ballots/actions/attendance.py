@@ -1,0 +1,62 @@
+"""Record who took part in a round, for reminders; if anonymous, only counts survive its close."""
+
+from collections import Counter
+from datetime import date
+
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+from boucle.together.consultations.ballots import validators
+from boucle.together.consultations.models import Attendance, Panellist, Round, Turnout
+from boucle.together.consultations.queries import lookups
+
+
+def record_attendance(round_: Round, code: str, *, is_again: bool = False) -> None:
+    """Record that the code's panellist took part; `is_again` means that this participant already submitted.
+
+    Call inside a transaction. Raise NotAllowedError if the round closed meanwhile, as a late row would never be purged,
+    or if the person submitted with another code.
+    """
+    validators.check_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
+    panellist = lookups.find_panellist_by_code(code)
+    if panellist is not None and panellist.consultation_id == round_.consultation_id:
+        if not Attendance.objects.filter(panellist=panellist, round=round_).exists():
+            Attendance.objects.create(panellist=panellist, round=round_)  # no race: the round is locked
+        elif not is_again:
+            raise NotAllowedError(_("You sent this round by another link: open that one to change your answers."))
+        _mark_has_answered(panellist)
+
+
+def _mark_has_answered(panellist: Panellist) -> None:
+    if not panellist.has_said:
+        panellist.has_said = True
+        panellist.save(update_fields=["has_said"])
+
+
+def get_date_to_record(panellist: Panellist) -> date:
+    """Return today or, if anonymous, the invitation date: today's would reveal the round."""
+    today = clock.today()
+    return (panellist.invited_on or today) if panellist.consultation.is_anonymous else today
+
+
+def anonymize_attendance(round_: Round) -> None:
+    """If anonymous, replace a round's attendances with counts per group, and delete its reminders.
+
+    Runs in the transaction that closes the round.
+    """
+    consultation = round_.consultation
+    if not consultation.is_anonymous:
+        return
+    sent = list(round_.attendances.values_list("panellist__group", flat=True))
+    sizes = Counter(consultation.panel.values_list("group", flat=True))
+    counts = Counter(group if sizes[group] >= consultation.minimum_cell else None for group in sent)
+    Turnout.objects.bulk_create(Turnout(round=round_, group_id=group, sent=count) for group, count in counts.items())
+    round_.attendances.all().delete()
+    consultation.panel.update(reminded_on=None)
+    messages_actions.delete_emails(
+        template=Template.PANEL_REMINDER, contacts=Contact.objects.filter(panellist__consultation=consultation)
+    )

@@ -1,0 +1,92 @@
+"""Issue additional access codes, and create or merge their participants.
+
+A panellist's code hash never matches a participant's, so a new code makes a new participant unless its holder also
+presents an earlier one. A person submits one ballot per round, whichever code they use.
+"""
+
+import secrets
+from collections.abc import Iterable
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations.ballots import codes
+from boucle.together.consultations.models import Panellist, PanelPass, Voice, VoicePass
+from boucle.together.consultations.queries import lookups
+
+ANONYMITY_SET_SIZE = 20  # the recipient of a single code is hidden among this many
+
+
+class AlreadyAnsweredError(NotAllowedError):
+    """The person submitted the open round with another of their codes."""
+
+
+def issue_codes(panellists: Iterable[Panellist]) -> dict[int, str]:
+    """Return a new code by panellist id; earlier codes remain valid.
+
+    If anonymous, add decoy rows for all other panellists, or a random sample of them for a single code. Otherwise the
+    one person who got a new code could be matched with the one new participant.
+    """
+    people = list(panellists)
+    new_codes = {panellist.pk: codes.generate_code() for panellist in people}
+    hashes = {pk: codes.hash_for_panellist(code) for pk, code in new_codes.items()}
+    for consultation in {panellist.consultation for panellist in people if panellist.consultation.is_anonymous}:
+        others = list(consultation.panel.exclude(pk__in=new_codes).values_list("pk", flat=True))
+        if len(new_codes) == 1:
+            others = secrets.SystemRandom().sample(others, min(len(others), ANONYMITY_SET_SIZE - 1))
+        hashes |= {pk: codes.hash_for_panellist(codes.generate_code()) for pk in others}
+    PanelPass.objects.bulk_create(PanelPass(panellist_id=pk, code_hash=hashes[pk]) for pk in sorted(hashes))
+    return new_codes
+
+
+def create_participant(panellist: Panellist, code: str) -> Voice:
+    """Return the participant for a panellist's new code. Raise AlreadyAnsweredError if they answered with another."""
+    if panellist.key is not None:
+        participant = Voice.objects.get(pk=panellist.key)
+        VoicePass.objects.get_or_create(code_hash=codes.hash_for_participant(code), defaults={"voice": participant})
+        return participant
+    if lookups.has_answered(panellist):
+        raise AlreadyAnsweredError(_("Your answer is counted already."))
+    participant, _created = Voice.objects.get_or_create(
+        code_hash=codes.hash_for_participant(code),
+        defaults={"consultation": panellist.consultation, "group": panellist.group},
+    )
+    return participant
+
+
+@transaction.atomic
+def merge_codes(*, code: str, former: str) -> Voice:
+    """Make both of a person's codes lead to the former code's participant.
+
+    Raise NotAllowedError if the former code is someone else's or has never been used.
+    """
+    panellist, earlier = lookups.find_panellist_by_code(code), lookups.find_participant_by_code(former)
+    if panellist is None or earlier is None or lookups.find_panellist_by_code(former) != panellist:
+        raise NotAllowedError(_("This code did not open any answers of yours here: check its signs."))
+    participant = lookups.find_participant_by_code(code)
+    if participant == earlier:
+        return earlier
+    if participant is not None:
+        _merge_participants(participant, earlier)
+    VoicePass.objects.get_or_create(code_hash=codes.hash_for_participant(code), defaults={"voice": earlier})
+    return earlier
+
+
+def _merge_participants(participant: Voice, earlier: Voice) -> None:
+    """Move a participant's answers to the earlier one and delete it; a submitted ballot wins over a draft."""
+    if participant.votes.exists():
+        raise NotAllowedError(_("You voted with both codes: each of them keeps its votes."))
+    for ballot in participant.sheets.all():
+        other = earlier.sheets.filter(round=ballot.round_id).first()
+        if other is not None and (other.is_sent or not ballot.answers.exists()):
+            continue
+        if other is not None:
+            other.delete()
+        ballot.voice = earlier
+        ballot.save(update_fields=["voice"])
+    participant.remarks.update(voice=earlier)
+    participant.objections.update(voice=earlier)
+    code_hashes = [participant.code_hash, *participant.passes.values_list("code_hash", flat=True)]
+    participant.delete()
+    VoicePass.objects.bulk_create(VoicePass(voice=earlier, code_hash=code_hash) for code_hash in code_hashes)

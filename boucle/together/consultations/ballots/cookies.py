@@ -1,0 +1,57 @@
+"""Cookies that remember the last access code used on a device, per consultation.
+
+They link a new code to earlier answers and discourage answering twice. They prove nothing: without them a person is
+someone new, as the results point out.
+"""
+
+from django.http import HttpRequest, HttpResponseBase
+from django.urls import reverse
+
+from boucle.foundation.core import tokens
+from boucle.together.consultations.ballots import codes
+from boucle.together.consultations.enums import Access
+from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.queries import lookups
+
+LAST_CODE_COOKIE, JOINED_COOKIE = "boucle_part", "boucle_joined"
+
+
+def find_former_code(request: HttpRequest, code: str) -> str:
+    """Return this device's previous code for the same consultation, or "" if there is none or it is the same."""
+    stored = [value for name, value in request.COOKIES.items() if name.startswith(LAST_CODE_COOKIE)]
+    if not stored or codes.format_code(codes.normalize_code(code)) in stored:
+        return ""
+    panellist = lookups.find_panellist_by_code(code)
+    return (
+        request.COOKIES.get(_get_cookie_name(LAST_CODE_COOKIE, panellist.consultation), "")
+        if panellist is not None
+        else ""
+    )
+
+
+def find_joined_code(request: HttpRequest, consultation: Consultation) -> str:
+    """Return the code with which this device already joined a public consultation, or ""."""
+    code = request.COOKIES.get(_get_cookie_name(JOINED_COOKIE, consultation), "")
+    participant = lookups.find_participant_by_code(code)
+    return code if participant is not None and participant.consultation_id == consultation.pk else ""
+
+
+def remember_code(request: HttpRequest, response: HttpResponseBase, consultation: Consultation, code: str) -> None:
+    """Set the cookies, scoped to the participant pages and to the consultation's join page."""
+    formatted = codes.format_code(codes.normalize_code(code))
+    if request.COOKIES.get(_get_cookie_name(LAST_CODE_COOKIE, consultation)) == formatted:
+        return
+    tokens.set_device_cookie(
+        response, _get_cookie_name(LAST_CODE_COOKIE, consultation), formatted, path=reverse("consultations:type_code")
+    )
+    if consultation.access == Access.PUBLIC:
+        tokens.set_device_cookie(
+            response,
+            _get_cookie_name(JOINED_COOKIE, consultation),
+            formatted,
+            path=reverse("consultations:join", args=[consultation.contribution.reference]),
+        )
+
+
+def _get_cookie_name(prefix: str, consultation: Consultation) -> str:
+    return f"{prefix}_{consultation.contribution.reference}"

@@ -1,0 +1,99 @@
+"""A participant's ballot: the round's items, their answers and what comes next."""
+
+from dataclasses import dataclass
+
+from boucle.together.consultations.enums import ItemType
+from boucle.together.consultations.models import Answer, Item, Round, Sheet, Voice
+from boucle.together.consultations.queries import lookups
+
+
+@dataclass(frozen=True)
+class BallotLine:
+    """An item and its answer, if any; `place` counts from 1 within the lines or the options."""
+
+    item: Item
+    place: int
+    answer: Answer | None
+
+    @property
+    def is_answered(self) -> bool:
+        return self.answer is not None
+
+
+@dataclass(frozen=True)
+class BallotProgress:
+    """State of a ballot: `lines` are answered one by one, `options` together on one page."""
+
+    round: Round
+    sheet: Sheet | None
+    lines: tuple[BallotLine, ...]
+    options: tuple[BallotLine, ...]
+
+    @property
+    def total(self) -> int:
+        return len(self.lines) + bool(self.options)
+
+    @property
+    def done(self) -> int:
+        return sum(line.is_answered for line in self.lines) + self.has_option_answers
+
+    @property
+    def is_one(self) -> bool:
+        """Whether only one thing is asked, in which case answering also submits."""
+        return self.total == 1
+
+    @property
+    def share(self) -> int:
+        """Percentage answered."""
+        return round(100 * self.done / self.total) if self.total else 0
+
+    @property
+    def has_option_answers(self) -> bool:
+        return any(line.is_answered for line in self.options)
+
+    @property
+    def missing(self) -> int:
+        return self.total - self.done
+
+    @property
+    def is_sent(self) -> bool:
+        return self.sheet is not None and self.sheet.is_sent
+
+    def line(self, number: int) -> BallotLine | None:
+        return next((line for line in self.lines if line.item.number == number), None)
+
+    def next_unanswered(self, after: int = 0) -> BallotLine | None:
+        """Return the first unanswered line after a position, wrapping around."""
+        unanswered = [line for line in self.lines if not line.is_answered and line.place != after]
+        return next((line for line in unanswered if line.place > after), unanswered[0] if unanswered else None)
+
+
+def load_progress(participant: Voice, round_: Round) -> BallotProgress:
+    """Load the items, the ballot and its answers in three queries."""
+    items = lookups.list_round_items(round_)
+    ballot = lookups.find_ballot(participant, round_)
+    answers = {answer.item_id: answer for answer in ballot.answers.all()} if ballot is not None else {}
+    options = [item for item in items if item.type == ItemType.OPTION]
+    others = [item for item in items if item.type != ItemType.OPTION]
+    return BallotProgress(round_, ballot, _number_lines(others, answers), _number_lines(options, answers))
+
+
+def _number_lines(items: list[Item], answers: dict[int, Answer]) -> tuple[BallotLine, ...]:
+    return tuple(BallotLine(item, place, answers.get(item.pk)) for place, item in enumerate(items, start=1))
+
+
+def find_previous_answer(participant: Voice, item: Item, round_: Round) -> Answer | None:
+    """Return the participant's latest submitted answer to this item in an earlier round."""
+    sent = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, item=item)
+    return sent.filter(sheet__round__number__lt=round_.number).order_by("-sheet__round__number").first()
+
+
+def list_own_source_answers(participant: Voice, item: Item) -> list[str]:
+    """Return the participant's open answers that the item derives from."""
+    answers = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, codings__code__items=item)
+    return [str(value) for value in answers.order_by("item__number").distinct().values_list("value", flat=True)]
+
+
+def list_submitted_ballots(participant: Voice) -> list[Sheet]:
+    ballots = Sheet.objects.filter(voice=participant, is_sent=True).select_related("round")
+    return list(ballots.prefetch_related("answers__item").order_by("round__number"))

@@ -1,0 +1,54 @@
+"""Receipts: hash commitments that prove a ballot was counted without revealing its content."""
+
+import hashlib
+import secrets
+from dataclasses import dataclass
+from typing import Any
+
+import orjson
+
+from boucle.together.consultations.models import Consultation, Sheet
+
+
+@dataclass(frozen=True)
+class RoundReceipts:
+    """A round's receipts, sorted by value so that the order reveals nothing."""
+
+    number: int
+    receipts: list[str]
+
+
+def list_receipts(consultation: Consultation) -> list[RoundReceipts]:
+    """Return the receipts by round in one query, omitting rounds without ballots."""
+    ballots = Sheet.objects.filter(round__consultation=consultation, is_sent=True).order_by("round__number", "receipt")
+    by_round: dict[int, list[str]] = {}
+    for number, receipt in ballots.values_list("round__number", "receipt"):
+        by_round.setdefault(number, []).append(receipt)
+    return [RoundReceipts(number, receipts) for number, receipts in by_round.items()]
+
+
+def seal_ballot(ballot: Sheet) -> None:
+    """Mark the ballot as submitted and recompute its receipt."""
+    ballot.is_sent = True
+    ballot.salt = ballot.salt or secrets.token_hex(16)
+    ballot.receipt = compute_receipt(
+        ballot.salt, {a.item.number: a.value for a in ballot.answers.select_related("item")}
+    )
+    ballot.save(update_fields=["is_sent", "salt", "receipt"])
+
+
+def compute_receipt(salt: str, answers: dict[int, Any]) -> str:
+    """Return the SHA-256 of the salt and the canonical answers: a commitment that only its owner can open."""
+    return hashlib.sha256(salt.encode() + _serialize_canonical(answers)).hexdigest()
+
+
+def _serialize_canonical(answers: dict[int, Any]) -> bytes:
+    """Serialize answers by item number as JSON with sorted keys."""
+    return orjson.dumps({str(number): value for number, value in answers.items()}, option=orjson.OPT_SORT_KEYS)
+
+
+def get_canonical_answers(ballot: Sheet) -> str:
+    """Return the exact text that the ballot's receipt commits to."""
+    return _serialize_canonical(
+        {answer.item.number: answer.value for answer in ballot.answers.select_related("item")}
+    ).decode()

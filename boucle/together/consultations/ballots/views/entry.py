@@ -1,0 +1,233 @@
+"""Enter a consultation by private link, by a printed access code or by joining it."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation.core import page_cache, tokens
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import rules
+from boucle.together.consultations.ballots import codes, cookies, queries
+from boucle.together.consultations.ballots.actions import answers, participants
+from boucle.together.consultations.ballots.views import participant
+from boucle.together.consultations.enums import Access, Method
+from boucle.together.consultations.models import Consultation, Group, Voice
+from boucle.together.consultations.panel import actions as panel_actions
+from boucle.together.consultations.panel import emails
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.views import layout
+
+CODE_SIGNER = tokens.TokenSigner("boucle.consultations.join")
+
+
+def _generate_signed_code() -> str:
+    """Sign a new code for the join form, so that it is idempotent and nobody can choose their own code."""
+    return CODE_SIGNER.sign(codes.generate_code())
+
+
+def _unsign_code(signed: str) -> str:
+    """Return "" for a bad signature; a new code is then generated."""
+    return CODE_SIGNER.unsign(signed)
+
+
+class JoinForm(forms.Form):
+    drawn = forms.CharField(widget=forms.HiddenInput, initial=_generate_signed_code, required=False)
+    group_id = forms.ChoiceField(
+        label=gettext_lazy("You answer as"),
+        widget=forms.RadioSelect,
+        error_messages={
+            "required": gettext_lazy("Choose the family that is closest to you."),
+            "invalid_choice": gettext_lazy("Choose among the families that are shown."),
+        },
+    )
+
+    email = forms.EmailField(
+        label=gettext_lazy("Your e-mail address"),
+        help_text=gettext_lazy("Your code comes there: one address, one answer. It is never joined to what you say."),
+        error_messages={
+            "required": gettext_lazy("Give the address at which you want your code."),
+            "invalid": gettext_lazy("This is not an e-mail address: look at it once more."),
+        },
+    )
+
+    def __init__(self, *args: Any, groups: Sequence[Group], by_mail: bool = False, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.groups = {str(group.pk): group for group in groups}
+        field = self.fields["group_id"]
+        assert isinstance(field, forms.ChoiceField)
+        field.choices = [(key, group.name) for key, group in self.groups.items()]
+        if not groups:
+            del self.fields["group_id"]
+        if not by_mail:
+            del self.fields["email"]
+
+    def clean_drawn(self) -> str:
+        return _unsign_code(self.cleaned_data["drawn"])
+
+    def group(self) -> Group | None:
+        return self.groups.get(self.cleaned_data.get("group_id", ""))
+
+
+class LostLinkForm(forms.Form):
+    email = forms.EmailField(
+        label=gettext_lazy("Your e-mail address"),
+        help_text=gettext_lazy("The one at which you were invited."),
+        error_messages={
+            "required": gettext_lazy("Give the address at which you were invited."),
+            "invalid": gettext_lazy("This is not an e-mail address: look at it once more."),
+        },
+    )
+
+
+HTTP_UNPROCESSABLE, HTTP_TOO_MANY_REQUESTS = 422, 429
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def enter_code(request: HttpRequest) -> HttpResponseBase:
+    """Enter the access code printed on a letter."""
+    submitted = request.POST.get("code", "")
+    normalized = codes.normalize_code(submitted)
+    if normalized:
+        return redirect("consultations:take_part", codes.format_code(normalized))
+    message = _("A code has twelve letters and digits, such as 7K4P-92QX-M3TD.") if request.method == "POST" else ""
+    context = {"typed": submitted[:40], "said": message}
+    return render(request, "consultations/type_code.html", context, status=HTTP_UNPROCESSABLE if message else 200)
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD"])
+@participant.participant_required
+def participant_home(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+    """Show what the participant has to do now.
+
+    A round with a single item redirects to it, unless there is something to read first or statements are accepted.
+    """
+    round_ = lookups.find_open_round(voice.consultation)
+    if round_ is None or voice.consultation.has_ended or voice.consultation.method == Method.OPINIONS:
+        return participant.render_ballot(request, voice, code)
+    if voice.consultation.method == Method.CONSENT:
+        return redirect("consultations:consent_part", code)
+    progress = queries.load_progress(voice, round_)
+    has_more = (
+        round_.introduction or participant.is_late_newcomer(voice, round_) or voice.consultation.is_open_to_statements
+    )
+    if progress.is_one and not progress.done and not has_more:
+        return redirect(_get_single_item_url(progress, code))
+    return participant.render_ballot(request, voice, code, progress=progress)
+
+
+def _get_single_item_url(progress: queries.BallotProgress, code: str) -> str:
+    if progress.options:
+        return reverse("consultations:ballot", args=[code])
+    return reverse("consultations:answer", args=[code, progress.lines[0].item.number])
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Join a consultation without an invitation. The new access code is shown once, or emailed."""
+    consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
+    joined_code = cookies.find_joined_code(request, consultation)
+    is_sent_twice = bool(joined_code) and _unsign_code(request.POST.get("drawn", "")) == joined_code
+    if joined_code and not consultation.is_over and not is_sent_twice:
+        return page_cache.mark_private(
+            render(request, "consultations/participate/joined.html", {"row": consultation, "code": joined_code})
+        )
+    groups, by_email = list(consultation.groups.all()), consultation.access == Access.MAIL
+    submitted = (
+        request.POST if request.method == "POST" and ("drawn" in request.POST or not (groups or by_email)) else None
+    )
+    form = JoinForm(submitted, groups=groups, by_mail=by_email)
+    if submitted is None:
+        return _render_join_form(request, consultation, form)
+    if not form.is_valid():
+        return _render_join_form(request, consultation, form, status=HTTP_UNPROCESSABLE)
+    if not rules.can_join(request):
+        form.add_error(None, _("A great many people joined from your network this hour. Try again in an hour."))
+        return _render_join_form(request, consultation, form, status=HTTP_TOO_MANY_REQUESTS)
+    try:
+        return _issue_code(request, consultation, form)
+    except NotAllowedError as error:
+        form.add_error(None, str(error))
+        return _render_join_form(request, consultation, form, status=409)
+
+
+def _issue_code(request: HttpRequest, consultation: Consultation, form: JoinForm) -> HttpResponseBase:
+    if consultation.access == Access.MAIL:
+        panel_actions.sign_up(consultation=consultation, email=form.cleaned_data["email"], group=form.group())
+        return page_cache.mark_private(render(request, "consultations/participate/mailed.html", {"row": consultation}))
+    _participant, code = answers.join_consultation(
+        consultation=consultation, group=form.group(), code=form.cleaned_data["drawn"]
+    )
+    response = redirect("consultations:link", code)
+    cookies.remember_code(request, response, consultation, code)
+    return page_cache.mark_private(response)
+
+
+def _render_join_form(
+    request: HttpRequest, consultation: Consultation, form: JoinForm, *, status: int = 200
+) -> HttpResponse:
+    context = {
+        "row": consultation,
+        "form": form,
+        "may_join": consultation.access != Access.PANEL and not consultation.is_over,
+    }
+    return render(request, "consultations/participate/join.html", context, status=status)
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def request_new_link(request: HttpRequest) -> HttpResponseBase:
+    """Email a new private link to an invited address. The response is the same whether it is known or not."""
+    form = LostLinkForm(request.POST if request.method == "POST" else None)
+    status = 200
+    if form.is_valid():
+        if rules.can_join(request):
+            emails.resend_links(email=form.cleaned_data["email"])
+            return page_cache.mark_private(render(request, "consultations/participate/mailed.html", {"row": None}))
+        form.add_error(None, _("A great many links were asked for from your network this hour. Try again in an hour."))
+        status = HTTP_TOO_MANY_REQUESTS
+    elif form.is_bound:
+        status = HTTP_UNPROCESSABLE
+    return page_cache.mark_private(
+        render(request, "consultations/participate/lost.html", {"form": form}, status=status)
+    )
+
+
+@never_cache
+@require_http_methods(["POST"])
+def merge_codes(request: HttpRequest, code: str) -> HttpResponseBase:
+    """Link an earlier access code to this one, so that both lead to the same answers."""
+    submitted = request.POST.get("code", "")
+    try:
+        voice = participants.merge_codes(code=code, former=submitted)
+    except NotAllowedError as error:
+        panellist = lookups.find_panellist_by_code(code)
+        if panellist is None:
+            return page_cache.mark_private(participant.render_invalid_code(request, code, str(error)))
+        return page_cache.mark_private(
+            participant.render_already_answered(request, code, message=str(error), status=HTTP_UNPROCESSABLE)
+        )
+    response = redirect("consultations:take_part", code)
+    cookies.remember_code(request, response, voice.consultation, code)
+    return page_cache.mark_private(response)
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD"])
+@participant.participant_required
+def code_detail(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+    """Show the participant's access code and link, to write down, print or scan."""
+    consultation = layout.set_page_context(request, voice.consultation)
+    url = request.build_absolute_uri(reverse("consultations:take_part", args=[code]))
+    context = {"row": consultation, "code": codes.format_code(codes.normalize_code(code)), "address": url}
+    return render(request, "consultations/participate/link.html", context)

@@ -1,0 +1,178 @@
+"""Keyboard-only entry of paper ballots."""
+
+import re
+from collections.abc import Callable
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.ballots import validators
+from boucle.together.consultations.ballots.actions import paper
+from boucle.together.consultations.enums import AGREE, DISAGREE, PASS, Access, ItemType
+from boucle.together.consultations.models import Consultation, Item, Round
+from boucle.together.consultations.panel import turnout
+from boucle.together.consultations.panel.views import GroupField
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.views.facilitate import layout
+
+VOTE_ALIASES = {
+    **dict.fromkeys(("1", "+", "o", "oui", "y", "yes", "a", "x"), AGREE),
+    **dict.fromkeys(("0", "=", "b", "blanc", "p", "pass"), PASS),
+    **dict.fromkeys(("-1", "-", "−", "n", "non", "no", "d"), DISAGREE),
+}
+TICK_ALIASES = frozenset({"x", "v", "oui", "yes"})
+HINTS = {
+    ItemType.SCALE: gettext_lazy("The number that is ringed; empty: no opinion."),
+    ItemType.ESTIMATE: gettext_lazy("Lowest, most likely, highest: 2 3 6."),
+    ItemType.CHOICE: gettext_lazy("The numbers that are ticked: 1 3."),
+    ItemType.RANKING: gettext_lazy("The numbers of the lines, from the first to the last: 3 1 2."),
+    ItemType.PLACEMENT: gettext_lazy("Across, then up, from -100 to 100: 40 -20."),
+    ItemType.STATEMENT: gettext_lazy("+ agrees, - disagrees, 0 passes."),
+    ItemType.PROPOSAL: gettext_lazy("+ agrees, - disagrees, 0 passes."),
+    ItemType.OPTION: gettext_lazy("Dots, points or a rank; x for a cross."),
+}
+
+
+def _split_input(text: str) -> list[str]:
+    return [part for part in re.split(r"[\s;/]+", text.strip()) if part]
+
+
+def _parse_estimate(text: str) -> dict[str, str]:
+    return dict(zip(("low", "best", "high"), _split_input(text), strict=False))
+
+
+def _parse_option_indexes(text: str) -> list[Any]:
+    """Convert printed 1-based numbers to 0-based indexes."""
+    return [int(part) - 1 if part.isascii() and part.isdigit() else part for part in _split_input(text)]
+
+
+def _parse_vote(text: str) -> Any:
+    return VOTE_ALIASES.get(text.lower(), text)
+
+
+def _parse_amount(text: str) -> Any:
+    return 1 if text.lower() in TICK_ALIASES else text
+
+
+PARSERS: dict[ItemType, Callable[[str], Any]] = {
+    ItemType.ESTIMATE: _parse_estimate,
+    ItemType.CHOICE: _parse_option_indexes,
+    ItemType.RANKING: _parse_option_indexes,
+    ItemType.PLACEMENT: _split_input,
+    ItemType.STATEMENT: _parse_vote,
+    ItemType.PROPOSAL: _parse_vote,
+    ItemType.OPTION: _parse_amount,
+}
+
+
+class PaperBallotForm(forms.Form):
+    code = forms.CharField(
+        label=gettext_lazy("Code of the letter"),
+        max_length=40,
+        required=False,
+        widget=forms.TextInput(attrs={"autocomplete": "off", "autocapitalize": "characters"}),
+    )
+    group = GroupField()
+    replaces = forms.BooleanField(
+        label=gettext_lazy("Replaces what this code already answered"),
+        help_text=gettext_lazy("The sheet on paper is the one that counts."),
+        required=False,
+    )
+
+    def __init__(self, *args: Any, consultation: Consultation, items: list[Item], **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.consultation, self.items = consultation, items
+        is_public = consultation.access != Access.PANEL
+        self.fields["code"].required = not is_public
+        self.fields["code"].help_text = _("Empty: a sheet without a name.") if is_public else ""
+        self.fields["code"].error_messages["required"] = _("Type the code that is on the letter.")
+        field = self.fields["group"]
+        assert isinstance(field, GroupField)
+        field.queryset = consultation.groups.all()
+        if not is_public or not field.queryset:
+            del self.fields["group"]
+        if not self.is_bound:
+            self.fields["code"].widget.attrs["autofocus"] = True  # entry without a mouse
+        for item in items:
+            self.fields[f"item_{item.number}"] = _build_answer_field(item)
+
+    def answers(self) -> list[dict[str, Any]]:
+        """Return each bound field with its item's options."""
+        return [
+            {"bound": self[f"item_{item.number}"], "options": item.settings.get("options", [])} for item in self.items
+        ]
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean() or self.cleaned_data
+        for item in self.items:
+            name = f"item_{item.number}"
+            try:
+                data[name] = parse_paper_answer(item, data.get(name, ""))
+            except NotAllowedError as error:
+                self.add_error(name, str(error))
+        return data
+
+    def said(self) -> dict[Item, Any]:
+        return {item: self.cleaned_data[f"item_{item.number}"] for item in self.items}
+
+
+def _build_answer_field(item: Item) -> forms.CharField:
+    is_open = item.type == ItemType.OPEN
+    widget = forms.Textarea(attrs={"rows": 3}) if is_open else forms.TextInput(attrs={"autocomplete": "off"})
+    hint = HINTS.get(ItemType(item.type), "")
+    return forms.CharField(label=f"{item.number}. {item.text}", help_text=hint, required=False, widget=widget)
+
+
+def parse_paper_answer(item: Item, text: str) -> Any:
+    """Return the cleaned value, None for an empty field. Raise NotAllowedError if it is invalid."""
+    if not text.strip():
+        return None
+    parser = PARSERS.get(ItemType(item.type))
+    return validators.clean_value(item, parser(text.strip()) if parser else text)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@layout.private_login_required
+def enter_paper_ballot(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Enter paper ballots one after another."""
+    consultation, user = layout.get_facilitated(request, reference)
+    round_ = lookups.find_open_round(consultation)
+    if round_ is None:
+        return layout.render_page(
+            request, consultation, "paper", {"form": None}, status=409 if request.method == "POST" else 200
+        )
+    items = lookups.list_round_items(round_)
+    form = PaperBallotForm(form_actions.get_post_data(request), consultation=consultation, items=items)
+    if form_actions.run_form_action(form, lambda: _record_from_form(round_, user, form)):
+        count = turnout.count_turnout(consultation, round_).on_paper
+        message = ngettext(
+            "It is counted: %(count)s sheet on paper so far.", "It is counted: %(count)s sheets on paper so far.", count
+        )
+        messages.success(request, message % {"count": count})
+        return layout.redirect_to_route("paper", consultation)
+    return layout.render_page(
+        request,
+        consultation,
+        "paper",
+        {"form": form, "here": round_},
+        status=layout.HTTP_UNPROCESSABLE if form.is_bound else 200,
+    )
+
+
+def _record_from_form(round_: Round, user: Any, form: PaperBallotForm) -> None:
+    data = form.cleaned_data
+    paper.record_paper_ballot(
+        round=round_,
+        user=user,
+        answers=form.said(),
+        code=data["code"],
+        group=data.get("group"),
+        replaces=data["replaces"],
+    )

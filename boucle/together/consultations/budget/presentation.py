@@ -1,0 +1,250 @@
+"""Present budget results: summary, chart data, and an explanation of each option's outcome."""
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.foundation.figures.engine.figure import Table
+from boucle.foundation.figures.engine.stacks import StackedBarChart
+from boucle.together.consultations.budget import results
+from boucle.together.consultations.engine import allocation
+from boucle.together.consultations.engine.allocation import Reason
+from boucle.together.consultations.models import Consultation, Group
+from boucle.together.consultations.queries import formatting
+
+WINNER_STYLES, LOSER_STYLES = ("f-loop", "f-blue"), ("f-soft", "f-line")  # online, then paper
+
+
+@dataclass(frozen=True)
+class OptionRow:
+    """One option as shown on the results page."""
+
+    number: int
+    text: str
+    why: str
+    votes: str
+    parents: list[str]
+    is_winner: bool
+    shares: list[float]  # relative to the top option's points: online, then paper
+    styles: tuple[str, str]
+
+
+@dataclass(frozen=True)
+class ComparedOption:
+    """Whether an option wins under each rule, in rule order."""
+
+    text: str
+    wins: list[bool]
+
+
+def get_rule_label(rule: str) -> str:
+    return {
+        results.TOP_VOTED: _("Most votes"),
+        results.GREEDY: _("By votes, what does not fit is skipped"),
+        results.NO_SKIP: _("By votes, until something does not fit"),
+        results.EQUAL_SHARES: _("Equal shares"),
+    }[rule]
+
+
+def format_summary(budget_results: results.BudgetResults) -> str:
+    template = ngettext(
+        "%(count)s line kept of %(total)s.", "%(count)s lines kept of %(total)s.", len(budget_results.winners)
+    )
+    parts = [
+        template
+        % {
+            "count": formatting.format_integer(len(budget_results.winners)),
+            "total": formatting.format_integer(len(budget_results.lines)),
+        }
+    ]
+    if budget_results.tied:
+        parts.append(_format_ties(budget_results))
+    parts.append(format_ballot_count(budget_results))
+    if budget_results.has_money:
+        spent = _("%(spent)s spent of %(budget)s.")
+        parts.append(
+            spent
+            % {
+                "spent": formatting.format_integer(budget_results.spent),
+                "budget": formatting.format_integer(budget_results.budget),
+            }
+        )
+    return " ".join(parts)
+
+
+def _format_ties(budget_results: results.BudgetResults) -> str:
+    names = formatting.join_names([_("“%(text)s”") % {"text": line.item.text} for line in budget_results.tied])
+    message = ngettext(
+        "%(names)s are tied, and there is room for %(count)s of them: the votes do not choose.",
+        "%(names)s are tied, and there is room for %(count)s of them: the votes do not choose.",
+        budget_results.places_left,
+    )
+    return message % {"names": names, "count": formatting.format_integer(budget_results.places_left)}
+
+
+def format_ballot_count(budget_results: results.BudgetResults) -> str:
+    """Format the total, split into online and paper if there is any paper."""
+    ballots = ngettext("%(count)s ballot", "%(count)s ballots", budget_results.voters) % {
+        "count": formatting.format_integer(budget_results.voters)
+    }
+    if not budget_results.box.paper_count:
+        return f"{ballots}."
+    values = {
+        "ballots": ballots,
+        "online": formatting.format_integer(budget_results.box.online_count),
+        "paper": formatting.format_integer(budget_results.box.paper_count),
+    }
+    return _("%(ballots)s in one count: %(online)s online, %(paper)s on paper.") % values
+
+
+def build_option_row(budget_results: results.BudgetResults, line: results.OptionResult, has_both: bool) -> OptionRow:
+    most = max((option.reason.points for option in budget_results.lines), default=0) or 1
+    paper = line.on_paper if has_both else 0
+    return OptionRow(
+        number=line.item.number,
+        text=line.item.text,
+        why=_("Tied, with %(votes)s: the decision will say.") % {"votes": _format_votes(line.reason)}
+        if line.is_tied
+        else _explain_reason(budget_results, line.reason),
+        votes=_format_votes(line.reason),
+        parents=[parent.text for parent in line.item.parents.all()],
+        is_winner=line.is_winner,
+        shares=[(line.reason.points - paper) / most, paper / most],
+        styles=WINNER_STYLES if line.is_winner else LOSER_STYLES,
+    )
+
+
+def _format_votes(reason: Reason) -> str:
+    """Format the number of voters, with the points if they differ."""
+    people = ngettext("%(count)s person", "%(count)s people", reason.votes) % {
+        "count": formatting.format_integer(reason.votes)
+    }
+    if reason.points == reason.votes:
+        return people
+    points = ngettext("%(count)s point", "%(count)s points", reason.points) % {
+        "count": formatting.format_integer(reason.points)
+    }
+    return _("%(points)s from %(people)s") % {"points": points, "people": people}
+
+
+def _explain_reason(budget_results: results.BudgetResults, reason: Reason) -> str:
+    """Explain an outcome with the figures that decided it."""
+    values = {
+        "place": reason.place,
+        "votes": _format_votes(reason),
+        "cost": formatting.format_integer(reason.cost),
+        "left": formatting.format_integer(reason.left_before or 0),
+        "threshold": formatting.format_integer(reason.threshold or 0),
+        "points": formatting.format_integer(reason.points),
+        "supporters": formatting.format_integer(reason.supporters or 0),
+        "paid": formatting.format_decimal(reason.paid_most or 0),
+        "have": formatting.format_integer(reason.supporters_have or 0),
+        "winners": formatting.spell_out(budget_results.budget),
+        "budget": formatting.format_integer(budget_results.budget),
+        "other": budget_results.item(reason.because).text if reason.because else "",
+    }
+    message = _get_reason_templates(budget_results.has_money)[_get_reason_key(budget_results, reason)] % values
+    return f"{message} {_explain_tie(budget_results, reason)}".strip()
+
+
+def _get_reason_key(budget_results: results.BudgetResults, reason: Reason) -> str:
+    is_shared = reason.reason == allocation.FUNDED and budget_results.declared_rule == results.EQUAL_SHARES
+    return "shared" if is_shared else reason.reason
+
+
+def _get_reason_templates(has_money: bool) -> dict[str, str]:
+    templates = {
+        allocation.FUNDED: _("Kept: number %(place)s by votes, with %(votes)s. It costs %(cost)s, %(left)s were left."),
+        "shared": _("Kept: the %(supporters)s people who want it pay it together, %(paid)s at most each."),
+        allocation.COMPLETED: _("Kept with what equal shares left over: number %(place)s by votes, with %(votes)s."),
+        allocation.NO_VOTES: _("Not kept: nobody voted for it."),
+        allocation.BELOW_THRESHOLD: _("Not kept: %(points)s, and the rule asks for %(threshold)s at least."),
+        allocation.OVER_BUDGET: _("Not kept: it costs %(cost)s, more than the whole budget of %(budget)s."),
+        allocation.OVER_LEFT: _("Not kept: number %(place)s by votes; it costs %(cost)s, and %(left)s were left."),
+        allocation.STOPPED: _("Not kept: the list ended before it, at “%(other)s”, which no longer fitted."),
+        allocation.INCOMPATIBLE: _("Not kept: it cannot stand beside “%(other)s”, which came before it."),
+        allocation.SHORT: _("Not kept: the people who want it had %(have)s left together, and it costs %(cost)s."),
+    }
+    if not has_money:
+        templates |= {
+            allocation.FUNDED: _("Kept: number %(place)s, with %(votes)s."),
+            allocation.OVER_LEFT: _("Not kept: number %(place)s, with %(votes)s; %(winners)s are kept."),
+            allocation.OVER_BUDGET: _("Not kept: no line can be kept."),
+        }
+    return templates
+
+
+def _explain_tie(budget_results: results.BudgetResults, reason: Reason) -> str:
+    """Explain the tie-break if a losing option has as many points as a winner."""
+    if reason.reason != allocation.OVER_LEFT or not reason.points:
+        return ""
+    equal = [line for line in budget_results.winners if line.reason.points == reason.points]
+    if not equal:
+        return ""
+    message = _(
+        "As many points as “%(other)s”: the number of people decides, then the cost, then the number of the line."
+    )
+    return message % {"other": equal[-1].item.text}
+
+
+def build_channel_legend(budget_results: results.BudgetResults, minimum: int) -> StackedBarChart | None:
+    """Return None unless both paper and online ballots reach `minimum`."""
+    if min(budget_results.box.paper_count, budget_results.box.online_count) < minimum:
+        return None
+    return StackedBarChart(
+        [],
+        (_("kept, online"), _("kept, on paper"), _("others, online"), _("others, on paper")),
+        WINNER_STYLES + LOSER_STYLES,
+    )
+
+
+def compare_options(budget_results: results.BudgetResults) -> list[ComparedOption]:
+    """Return the options that win under at least one rule."""
+    return [
+        ComparedOption(
+            f"{line.item.number}. {line.item.text}", [rule in line.winning_rules for rule in budget_results.rules]
+        )
+        for line in budget_results.lines
+        if line.winning_rules
+    ]
+
+
+def summarise_rules(budget_results: results.BudgetResults) -> list[tuple[str, bool, str, str]]:
+    """Return (label, is declared, amount spent, share of satisfied voters) per rule."""
+    return [
+        (
+            get_rule_label(rule),
+            rule == budget_results.declared_rule,
+            formatting.format_integer(results.sum_spent(budget_results, rule)),
+            formatting.format_percentage(results.count_satisfied_voters(budget_results, rule) / budget_results.voters)
+            if budget_results.voters
+            else "–",
+        )
+        for rule in budget_results.rules
+    ]
+
+
+def build_group_table(consultation: Consultation, budget_results: results.BudgetResults) -> Table | None:
+    """Tabulate each winning option's supporters by stakeholder group."""
+    groups = results.count_group_votes(consultation, budget_results.box)
+    if not groups or not budget_results.winners:
+        return None
+    names = {group.pk: group.name for group in Group.objects.filter(consultation=consultation)}
+    head = [_("Line"), *(names.get(group_votes.group_id or 0, _("Without a family")) for group_votes in groups)]
+    rows = [
+        (line.item.text, *(_format_group_votes(group_votes, str(line.item.number)) for group_votes in groups))
+        for line in budget_results.winners
+    ]
+    caption = _("People who voted for it, of those of their family who voted. Hidden: fewer than %(least)s people.")
+    return Table(caption % {"least": consultation.minimum_cell}, head, rows)
+
+
+def _format_group_votes(group_votes: results.GroupVotes, number: str) -> str:
+    if group_votes.supporters is None or group_votes.voters is None:
+        return _("hidden")
+    values = {
+        "count": formatting.format_integer(group_votes.supporters.get(number, 0)),
+        "total": formatting.format_integer(group_votes.voters),
+    }
+    return _("%(count)s of %(total)s") % values

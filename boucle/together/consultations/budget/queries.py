@@ -1,0 +1,106 @@
+"""Load the submitted ballots of a dot, point or budget vote, online and on paper."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from boucle.together.consultations.engine import ballots
+from boucle.together.consultations.enums import BallotType, ItemType
+from boucle.together.consultations.models import Answer, Consultation, Item, Sheet
+from boucle.together.consultations.queries import lookups
+
+APPROVAL_TYPES = (BallotType.APPROVAL, BallotType.KNAPSACK)
+
+
+@dataclass(frozen=True)
+class CastBallot:
+    """One submitted ballot; `points` maps option numbers, as strings, to points."""
+
+    is_paper: bool
+    group_id: int | None
+    points: dict[str, int]
+
+
+@dataclass(frozen=True)
+class BallotBox:
+    """The ballots, and the options in the order asked, without those withdrawn by moderation.
+
+    Ballots are sorted by content, so that neither time nor the list of receipts identifies their authors.
+    """
+
+    rule: dict[str, Any]
+    options: list[Item]
+    cast: list[CastBallot]
+
+    @property
+    def paper_count(self) -> int:
+        return sum(ballot.is_paper for ballot in self.cast)
+
+    @property
+    def online_count(self) -> int:
+        return len(self.cast) - self.paper_count
+
+    def option_numbers(self) -> list[str]:
+        return [str(item.number) for item in self.options]
+
+    @property
+    def has_money(self) -> bool:
+        """False if each option simply takes one of a fixed number of places."""
+        return self.rule.get("allocation") != "most-votes" and any(item.cost for item in self.options)
+
+    def costs(self) -> dict[str, int]:
+        """Map option numbers to their cost, which is 1 without money."""
+        return {str(item.number): (item.cost or 0) if self.has_money else 1 for item in self.options}
+
+
+def load_ballot_box(consultation: Consultation) -> BallotBox:
+    """Load in five queries, whatever the number of ballots. Empty before the first round."""
+    round_ = lookups.find_counted_round(consultation)
+    if round_ is None:
+        return BallotBox(consultation.rule, [], [])
+    asked_items = round_.asked.filter(item__is_withdrawn=False, item__type=ItemType.OPTION).order_by("position", "id")
+    options = [asked_item.item for asked_item in asked_items.select_related("item").prefetch_related("item__parents")]
+    given = _group_answers_by_ballot(round_.pk)
+    option_keys = {item.pk for item in options}
+    rows = Sheet.objects.filter(round=round_, is_sent=True).values_list("pk", "voice__is_paper", "voice__group_id")
+    cast = [
+        CastBallot(is_paper, group, _compute_points(consultation.rule, given[pk], option_keys))
+        for pk, is_paper, group in rows
+    ]
+    return BallotBox(consultation.rule, options, sorted(cast, key=_content_sort_key))
+
+
+def _content_sort_key(ballot: CastBallot) -> tuple[Any, ...]:
+    return (
+        sorted((int(number), points) for number, points in ballot.points.items()),
+        ballot.is_paper,
+        ballot.group_id or 0,
+    )
+
+
+def _group_answers_by_ballot(round_id: int) -> dict[Any, list[tuple[int, int, Any]]]:
+    """Map each submitted ballot's id to (item id, item number, value) tuples."""
+    round_answers: dict[Any, list[tuple[int, int, Any]]] = defaultdict(list)
+    answers = Answer.objects.filter(sheet__round=round_id, sheet__is_sent=True).order_by("sheet_id", "item__number")
+    for ballot_id, item, number, value in answers.values_list(
+        "sheet_id", "item_id", "item__number", "value"
+    ).iterator():
+        round_answers[ballot_id].append((item, number, value))
+    return round_answers
+
+
+def _compute_points(
+    rule: dict[str, Any], answers: Sequence[tuple[int, int, Any]], option_keys: set[int]
+) -> dict[str, int]:
+    """Return the non-zero points by option. Rankings are converted with a Borda count."""
+    values = {str(number): int(value or 0) for item, number, value in answers if item in option_keys}
+    positive = {number: value for number, value in values.items() if value > 0}
+    kind = rule.get("ballot")
+    if kind in APPROVAL_TYPES:
+        return dict.fromkeys(positive, 1)
+    if kind == BallotType.RANKING:
+        order = sorted(positive, key=lambda number: (positive[number], int(number)))
+        most = len(option_keys)
+        return dict(ballots.compute_points(order, ballots.Rule(ballots.RANKING, frozenset(order), most=most)))
+    return positive

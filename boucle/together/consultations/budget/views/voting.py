@@ -1,0 +1,201 @@
+"""The ballot form and view: a checkbox, a number or a rank per option."""
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from django import forms
+from django.core.exceptions import NON_FIELD_ERRORS
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils import formats
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations.ballots import queries as ballots_queries
+from boucle.together.consultations.ballots import validators
+from boucle.together.consultations.ballots.actions import answers
+from boucle.together.consultations.ballots.views import participant as ballots_participant
+from boucle.together.consultations.enums import BallotType, Method
+from boucle.together.consultations.models import Consultation, Item, Voice
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.views import layout
+
+SINGLE_CHOICE = "one"  # a plain vote
+CHECKBOX_TYPES = (BallotType.APPROVAL, BallotType.KNAPSACK)
+
+
+class BallotRow(NamedTuple):
+    item: Item
+    field: forms.BoundField | None  # None for a single choice
+    is_chosen: bool
+    cost: str  # formatted, or empty
+
+
+class BallotForm(forms.Form):
+    """After validation, `get_values()` returns the points by item, ready to save."""
+
+    def __init__(self, data: Any, *, filled: ballots_queries.BallotProgress, consultation: Consultation) -> None:
+        super().__init__(data)
+        self.filled, self.rule = filled, consultation.rule
+        self.kind = (
+            SINGLE_CHOICE if consultation.method == Method.VOTE else str(self.rule.get("ballot", BallotType.DOTS))
+        )
+        self.points, self.per_item = self.rule.get("points"), self.rule.get("per_item")
+        self.budget = self.rule.get("budget", 0)
+        for line in filled.options:
+            answer = line.answer.value if line.answer is not None else None
+            if self.kind != SINGLE_CHOICE:
+                self.fields[_get_field_name(line.item)] = self.field(line.item, answer)
+        if self.kind == SINGLE_CHOICE:
+            self.fields["one"] = self.build_single_choice_field()
+
+    @property
+    def uses_checkboxes(self) -> bool:
+        return self.kind in CHECKBOX_TYPES or (self.kind != BallotType.RANKING and self.per_item == 1)
+
+    def field(self, item: Item, answer: Any) -> forms.Field:
+        if self.uses_checkboxes:
+            return forms.BooleanField(label=item.text, required=False, initial=bool(answer))
+        if self.kind == BallotType.RANKING:
+            most = min(self.points or len(self.filled.options), len(self.filled.options))
+            ranks = [("", "–"), *((str(rank), str(rank)) for rank in range(1, most + 1))]
+            return forms.ChoiceField(label=item.text, choices=ranks, required=False, initial=str(answer or ""))
+        most = min(bound_value for bound_value in (self.per_item, self.points, 1000) if bound_value)
+        box = forms.NumberInput(attrs={"min": 0, "max": most, "inputmode": "numeric"})
+        return forms.CharField(label=item.text, required=False, widget=box, initial=answer or 0)
+
+    def build_single_choice_field(self) -> forms.Field:
+        chosen = next((str(line.item.number) for line in self.filled.options if line.answer and line.answer.value), "")
+        choices = [(str(line.item.number), line.item.text) for line in self.filled.options]
+        missing = {"required": _("Choose one."), "invalid_choice": _("Choose among the answers that are proposed.")}
+        return forms.ChoiceField(
+            choices=choices, widget=forms.RadioSelect, initial=chosen, label=_("Your vote"), error_messages=missing
+        )
+
+    def clean(self) -> dict[str, Any]:
+        entered: dict[str, Any] = super().clean() or self.cleaned_data
+        for line in self.filled.options:
+            field = _get_field_name(line.item)
+            if field in entered and not isinstance(entered[field], bool):
+                self.validate_option(line.item, field, entered)
+        return entered
+
+    def validate_option(self, item: Item, field: str, entered: dict[str, Any]) -> None:
+        try:
+            entered[field] = validators.clean_value(item, entered[field])
+        except NotAllowedError as error:
+            self.add_error(field, str(error))
+
+    def values(self) -> dict[Item, Any]:
+        if self.kind == SINGLE_CHOICE:
+            chosen = self.cleaned_data["one"]
+            return {line.item: 1 for line in self.filled.options if str(line.item.number) == chosen}
+        return {line.item: int(self.cleaned_data.get(_get_field_name(line.item)) or 0) for line in self.filled.options}
+
+    def rows(self) -> Iterator[BallotRow]:
+        """Yield each option with its bound field."""
+        chosen = str(self["one"].value() or "") if self.kind == SINGLE_CHOICE else ""
+        for line in self.filled.options:
+            bound = None if self.kind == SINGLE_CHOICE else self[_get_field_name(line.item)]
+            yield BallotRow(line.item, bound, chosen == str(line.item.number), _format_money(line.item.cost))
+
+    def amount_used(self) -> int:
+        """Return the dots, ticks or money entered, even if the form is invalid."""
+        values = [(row.item, _parse_points(row.field.value())) for row in self.rows() if row.field is not None]
+        if self.kind == BallotType.KNAPSACK:
+            return sum(item.cost or 0 for item, value in values if value)
+        if self.kind == BallotType.RANKING:
+            return sum(bool(value) for _item, value in values)
+        return sum(value for _item, value in values)
+
+    @property
+    def most(self) -> int | None:
+        most: int | None = self.budget if self.kind == BallotType.KNAPSACK else self.points
+        return most
+
+    @property
+    def left(self) -> int | None:
+        return None if self.most is None else self.most - self.amount_used()
+
+    def limit_display(self) -> str:
+        return self.format_amount(self.most or 0)
+
+    def remaining_display(self) -> str:
+        return self.format_amount(self.left or 0)
+
+    def excess_display(self) -> str:
+        return self.format_amount(-(self.left or 0))
+
+    def format_amount(self, amount: int) -> str:
+        return _format_money(amount) if self.kind == BallotType.KNAPSACK else str(amount)
+
+    def wrong(self) -> bool:
+        return any(field != NON_FIELD_ERRORS for field in self.errors)
+
+
+def _format_money(amount: int | None) -> str:
+    """Format as `12 500 €` in the active locale."""
+    return "" if amount is None else f"{formats.number_format(amount, 0, force_grouping=True)}\u00a0€"
+
+
+def _get_field_name(item: Item) -> str:
+    return f"option_{item.number}"
+
+
+def _parse_points(entered: Any) -> int:
+    if isinstance(entered, bool):
+        return int(entered)
+    if entered == "on":
+        return 1
+    text = str(entered or "").strip()
+    return int(text) if text.isdecimal() else 0
+
+
+INVALID_FORM_STATUS = 422
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@ballots_participant.participant_required
+def fill_ballot(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+    """Save a participant's ballot as a draft or submit it, depending on the button pressed."""
+    try:
+        round_ = validators.check_open_round(lookups.find_open_round(voice.consultation))
+    except NotAllowedError as error:
+        return ballots_participant.render_ballot(request, voice, code, message=str(error), status=409)
+    filled = ballots_queries.load_progress(voice, round_)
+    if not filled.options:
+        return ballots_participant.render_ballot(
+            request, voice, code, message=str(ballots_participant.NOT_ASKED_ERROR), status=404
+        )
+    form = BallotForm(
+        request.POST if request.method == "POST" else None, filled=filled, consultation=voice.consultation
+    )
+    if request.method != "POST":
+        return _render_ballot(request, voice, code, form)
+    if not form.is_valid():
+        return _render_ballot(request, voice, code, form, status=INVALID_FORM_STATUS)
+    try:
+        answers.save_option_answers(participant=voice, values=form.values())
+        if "send" in request.POST:
+            answers.submit_ballot(participant=voice, code=code)
+    except NotAllowedError as error:
+        form.add_error(None, str(error))
+        return _render_ballot(request, voice, code, form, status=INVALID_FORM_STATUS)
+    return redirect("consultations:take_part", code)
+
+
+def _render_ballot(
+    request: HttpRequest, participant: Voice, code: str, form: BallotForm, *, status: int = 200
+) -> HttpResponse:
+    consultation = layout.set_page_context(request, participant.consultation)
+    context: dict[str, Any] = {
+        "row": consultation,
+        "code": code,
+        "form": form,
+        "filled": form.filled,
+        "round": form.filled.round,
+    }
+    return render(request, "consultations/participate/ballot.html", context, status=status)

@@ -1,0 +1,171 @@
+"""Query open answers and their codes for coders: anonymous, and in an order that hides who answered first."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Count, Q, QuerySet
+
+from boucle.foundation.accounts.models import User
+from boucle.together.consultations.delphi import feedback
+from boucle.together.consultations.engine import coding as consultations_coding
+from boucle.together.consultations.enums import ItemType
+from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote
+
+EMPTY_CODE_LABEL = "–"  # read, with nothing to code
+
+
+@dataclass(frozen=True)
+class CodingProgress:
+    """An open question, with its number of answers and how many this coder has read."""
+
+    item: Item
+    answers: int
+    read: int
+
+    @property
+    def is_done(self) -> bool:
+        return self.read >= self.answers
+
+
+@dataclass(frozen=True)
+class CodedText:
+    """An open answer with this coder's codes; `is_read` without codes means nothing to code."""
+
+    answer: Answer
+    codes: frozenset[int]
+    is_read: bool
+
+
+@dataclass(frozen=True)
+class QuoteCandidate:
+    """A quotable answer; `quote` is its current quote, if any.
+
+    `group` is empty if the group is small enough to identify the author, even for the facilitator.
+    """
+
+    answer: Answer
+    text: str
+    group: str
+    quote: Quote | None
+
+
+def list_codable_answers(consultation: Consultation) -> QuerySet[Answer]:
+    """Return the submitted, non-empty open answers of closed rounds, which can no longer change."""
+    sent = Answer.objects.filter(
+        item__consultation=consultation,
+        item__type=ItemType.OPEN,
+        sheet__is_sent=True,
+        sheet__round__closed_at__isnull=False,
+    )
+    return sent.exclude(Q(value=None) | Q(value=""))
+
+
+def list_codes(consultation: Consultation) -> QuerySet[Code]:
+    """Return codes annotated with `answers` (answers coded) and `made` (items derived)."""
+    codes = consultation.codes.exclude(label=EMPTY_CODE_LABEL)
+    return codes.annotate(answers=Count("codings__answer", distinct=True), made=Count("items", distinct=True)).order_by(
+        "facet", "label", "id"
+    )
+
+
+def list_coding_progress(consultation: Consultation, coder: User) -> list[CodingProgress]:
+    answers = list_codable_answers(consultation).order_by().values("item").annotate(all=Count("pk"))
+    counts = {row["item"]: row["all"] for row in answers}
+    mine = list_codable_answers(consultation).filter(codings__coder=coder).order_by().values("item")
+    read = {row["item"]: row["all"] for row in mine.annotate(all=Count("pk", distinct=True))}
+    items = consultation.items.filter(pk__in=counts).order_by("number")
+    return [CodingProgress(item, counts[item.pk], read.get(item.pk, 0)) for item in items]
+
+
+def list_coded_texts(answers: QuerySet[Answer] | list[Answer], coder: User) -> list[CodedText]:
+    """Attach this coder's codes to the answers, in one extra query."""
+    rows = list(answers)
+    codes: dict[UUID, set[int]] = {}
+    mine = Coding.objects.filter(coder=coder, answer__in=rows).select_related("code")
+    for coding in mine:
+        answer_codes = codes.setdefault(coding.answer_id, set())
+        if coding.code.label != EMPTY_CODE_LABEL:
+            answer_codes.add(coding.code_id)
+    return [CodedText(answer, frozenset(codes.get(answer.pk, ())), answer.pk in codes) for answer in rows]
+
+
+def measure_agreement(consultation: Consultation) -> consultations_coding.CodingAgreement | None:
+    """Compute inter-coder agreement; None until two coders have read the same answer."""
+    codings = Coding.objects.filter(code__consultation=consultation).values_list("coder", "answer", "code__label")
+    codes_by_coder: dict[str, dict[str, set[str]]] = {}
+    for coder, answer, label in codings:
+        codes = codes_by_coder.setdefault(str(coder), {}).setdefault(str(answer), set())
+        codes |= {label} - {EMPTY_CODE_LABEL}
+    labels = list(list_codes(consultation).values_list("label", flat=True))
+    coding = consultations_coding.compare(codes_by_coder, labels)
+    return coding if coding.answers else None
+
+
+def label_coders(coding: consultations_coding.CodingAgreement, coder: User) -> Mapping[str, str]:
+    """Label coders with letters, to focus on the codes rather than the people; the current user is "A"."""
+    others = [key for key in coding.coders if key != str(coder.pk)]
+    return {key: chr(ord("A") + index) for index, key in enumerate([str(coder.pk), *others]) if key in coding.coders}
+
+
+def list_quote_candidates(item: Item) -> list[QuoteCandidate]:
+    """Return, with their authors' consent, open answers coded with the item's codes and reasons given for the item."""
+    allowed = Answer.objects.filter(may_quote=True, sheet__is_sent=True, sheet__round__closed_at__isnull=False)
+    coded = Q(pk__in=Coding.objects.filter(code__items=item).values("answer"))
+    answers = allowed.filter(coded | (Q(item=item) & ~Q(reason=""))).select_related("item", "sheet__voice__group")
+    quotes = {quote.answer_id: quote for quote in Quote.objects.filter(item=item)}
+    named = feedback.list_nameable_groups(item.consultation, item.consultation.minimum_cell)
+    return [
+        QuoteCandidate(
+            answer,
+            _get_quotable_text(answer),
+            _get_group_name(answer) if _get_group_name(answer) in named else "",
+            quotes.get(answer.pk),
+        )
+        for answer in answers.order_by("item__number", "id").distinct()
+    ]
+
+
+def _get_quotable_text(answer: Answer) -> str:
+    text: Any = answer.value if answer.item.type == ItemType.OPEN else answer.reason
+    return str(text)
+
+
+def _get_group_name(answer: Answer) -> str:
+    group = answer.sheet.voice.group
+    return group.name if group is not None else ""
+
+
+@dataclass(frozen=True)
+class GivenReason:
+    text: str
+    round: int
+    may_quote: bool
+
+
+@dataclass(frozen=True)
+class ItemReasons:
+    item: Item
+    reasons: tuple[GivenReason, ...]
+
+
+def list_reasons(consultation: Consultation) -> list[ItemReasons]:
+    """Return the reasons given in closed rounds, by item, in one query.
+
+    Answer values are omitted: next to a recognisable reason, they would reveal someone's answer.
+    """
+    sent = Answer.objects.filter(
+        item__consultation=consultation, sheet__is_sent=True, sheet__round__closed_at__isnull=False
+    ).exclude(reason="")
+    answers = sent.exclude(item__type=ItemType.OPEN).select_related("item", "sheet__round")
+    reasons: dict[int, list[Answer]] = {}
+    for answer in answers.order_by("item__number", "id"):
+        reasons.setdefault(answer.item_id, []).append(answer)
+    return [
+        ItemReasons(
+            answers[0].item,
+            tuple(GivenReason(answer.reason, answer.sheet.round.number, answer.may_quote) for answer in answers),
+        )
+        for answers in reasons.values()
+    ]

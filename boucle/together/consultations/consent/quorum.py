@@ -1,0 +1,69 @@
+"""Count the invitees who responded at the objections step; silence does not count as consent."""
+
+from dataclasses import dataclass
+from fractions import Fraction
+
+from boucle.together.consultations.engine import tally
+from boucle.together.consultations.enums import Access, ConsentStep, RemarkType
+from boucle.together.consultations.models import Consultation, Version, Voice
+
+
+@dataclass(frozen=True)
+class ResponseCounts:
+    """`needed` is the quorum, 0 if nobody was invited by name."""
+
+    spoke: int
+    no_objection: int
+    panel: int
+    needed: int
+
+    @property
+    def is_enough(self) -> bool:
+        return self.spoke >= self.needed
+
+    @property
+    def silent(self) -> int:
+        return max(0, self.panel - self.spoke)
+
+
+def count_responses(consultation: Consultation) -> ResponseCounts:
+    """Count responses to the current version only."""
+    version = consultation.versions.last()
+    if version is None:
+        return ResponseCounts(0, 0, 0, 0)
+    harmless = set(
+        consultation.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number)).values_list("voice", flat=True)
+    )
+    objecting = set(consultation.objections.filter(version=version).values_list("voice", flat=True))
+    people = count_expected(consultation)
+    return ResponseCounts(
+        len(harmless | objecting),
+        len(harmless - objecting),
+        people,
+        compute_quorum(consultation, 0, people).needed,
+    )
+
+
+def has_responded(participant: Voice, version: Version) -> bool:
+    """True if the participant objected to this version or declared no objection."""
+    harmless = participant.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number))
+    return harmless.exists() or participant.objections.filter(version=version).exists()
+
+
+def has_declared_no_objection(participant: Voice) -> bool:
+    """Applies to the current version, during the objections step."""
+    version = participant.consultation.versions.last()
+    if version is None or participant.consultation.step != ConsentStep.OBJECT:
+        return False
+    return participant.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number)).exists()
+
+
+def count_expected(consultation: Consultation) -> int:
+    """Count active panellists; 0 with open access, where nobody can be missing."""
+    return consultation.panel.filter(left_on=None).count() if consultation.access == Access.PANEL else 0
+
+
+def compute_quorum(consultation: Consultation, answered: int, people: int) -> tally.Quorum:
+    """Combine the rule's share of invitees with the consultation's minimum number."""
+    share = Fraction(consultation.rule.get("quorum_share") or 0, 100)
+    return tally.quorum(answered, people, share=share, number=consultation.quorum or 0)

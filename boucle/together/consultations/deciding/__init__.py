@@ -1,1 +1,0 @@
-"""The decision: what is kept, what is not, and why."""

@@ -1,0 +1,1 @@
+"""A consultation's final decision: which items are adopted, and why."""

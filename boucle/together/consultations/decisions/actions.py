@@ -1,0 +1,121 @@
+"""Publish a consultation's decision and notify participants."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.territories import actions as territories_actions
+from boucle.together.consultations import rules
+from boucle.together.consultations.enums import ItemType, Stage
+from boucle.together.consultations.models import Consultation, Decision, Item, Outcome
+from boucle.together.consultations.setup.actions.consultation import lock_consultation
+
+
+def list_decidable_items(consultation: Consultation) -> QuerySet[Item]:
+    """Return the items that were asked, except open questions, whose answers become items of their own."""
+    items = consultation.items.filter(asked__round__opened_at__isnull=False, is_withdrawn=False)
+    return items.exclude(type=ItemType.OPEN).distinct().order_by("number")
+
+
+def find_decision(consultation: Consultation) -> Decision | None:
+    return Decision.objects.filter(consultation=consultation).first()
+
+
+def list_outcomes(consultation: Consultation) -> list[Outcome]:
+    """Return the outcomes, adopted items first, then by item number."""
+    outcomes = Outcome.objects.filter(decision__consultation=consultation).select_related("item")
+    return list(outcomes.order_by("-is_kept", "item__number"))
+
+
+MAX_TEXT_LENGTH, MAX_REASON_LENGTH = 8000, 1000
+
+
+@dataclass(frozen=True)
+class ItemOutcome:
+    """Whether an item is adopted, and why."""
+
+    is_kept: bool
+    reason: str
+
+
+@transaction.atomic
+def publish_decision(
+    *, consultation: Consultation, user: User, text: str, review_on: date, outcomes: Mapping[Item, ItemOutcome]
+) -> Decision:
+    """Publish the decision and email the panel and the statement authors.
+
+    Raise NotAllowedError if the consultation is not closed or already decided, the text is empty, the review date is
+    not in the future, or an item lacks an outcome or a reason.
+    """
+    locked = lock_consultation(consultation)
+    rules.check_facilitate(locked, user)
+    _check_decidable(locked)
+    cleaned = core_text.clean(text)
+    if not cleaned:
+        raise NotAllowedError(_("Write what is decided."))
+    if len(cleaned) > MAX_TEXT_LENGTH:
+        raise NotAllowedError(_("Shorten the decision: it has more than 8,000 signs."))
+    if review_on <= clock.today():
+        raise NotAllowedError(_("The decision is looked at again on a day that is still ahead."))
+    decision = Decision.objects.create(
+        consultation=locked, text=cleaned, decided_at=clock.now(), decided_by=user, review_on=review_on
+    )
+    Outcome.objects.bulk_create(
+        _build_outcome(decision, item, outcomes.get(item)) for item in list_decidable_items(locked)
+    )
+    locked.stage = Stage.DECIDED
+    locked.save(update_fields=["stage"])
+    _notify_participants(locked)
+    territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
+    return decision
+
+
+def _check_decidable(consultation: Consultation) -> None:
+    if consultation.stage == Stage.DECIDED:
+        raise NotAllowedError(_("The decision is published already."))
+    if consultation.stage != Stage.CLOSED:
+        raise NotAllowedError(_("Close the consultation first: one decides when everybody has answered."))
+
+
+def _build_outcome(decision: Decision, item: Item, choice: ItemOutcome | None) -> Outcome:
+    if choice is None:
+        raise NotAllowedError(_("Say whether “%(item)s” is kept.") % {"item": item.text[:80]})
+    reason = core_text.clean_line(choice.reason)
+    if not reason:
+        raise NotAllowedError(_("Say why, for “%(item)s”.") % {"item": item.text[:80]})
+    if len(reason) > MAX_REASON_LENGTH:
+        raise NotAllowedError(_("Shorten the reason of “%(item)s”: 1,000 signs at most.") % {"item": item.text[:80]})
+    return Outcome(decision=decision, item=item, is_kept=choice.is_kept, reason=reason)
+
+
+def _notify_participants(consultation: Consultation) -> None:
+    """Send one email per address to panellists and statement authors."""
+    invited = Contact.objects.filter(panellist__consultation=consultation, panellist__left_on=None)
+    authors = Contact.objects.filter(contribution__statement__consultation=consultation, purpose=Purpose.AUTHOR)
+    notified = set()
+    for contact in [*invited.order_by("id"), *authors.order_by("id")]:
+        address = contact.email.lower()
+        if address and address not in notified:
+            notified.add(address)
+            _send_decision_email(consultation, contact)
+
+
+def _send_decision_email(consultation: Consultation, contact: Contact) -> None:
+    messages_actions.enqueue_email(
+        template=Template.PANEL_DECISION,
+        dedupe=f"{Template.PANEL_DECISION}:{consultation.pk}:{contact.pk}",
+        contact=contact,
+        context=messages_actions.build_contribution_context(consultation.contribution),
+    )

@@ -1,0 +1,143 @@
+"""Decision form and page."""
+
+import calendar
+from collections.abc import Iterable
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import HttpRequest, HttpResponseBase
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.decisions import actions
+from boucle.together.consultations.decisions.actions import ItemOutcome
+from boucle.together.consultations.models import Consultation, Decision, Item
+from boucle.together.consultations.views.facilitate import layout
+
+OUTCOME_CHOICES = (("yes", gettext_lazy("kept")), ("no", gettext_lazy("not kept")))
+
+
+class DecisionForm(forms.Form):
+    text = forms.CharField(
+        label=gettext_lazy("What is decided"),
+        help_text=gettext_lazy("Who does what, from when. Plain words: it is published as it is."),
+        max_length=8000,
+        widget=forms.Textarea(attrs={"rows": 8}),
+    )
+    review_on = forms.DateField(
+        label=gettext_lazy("Looked at again on"),
+        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
+    )
+    others = forms.CharField(
+        label=gettext_lazy("Why the others are not kept"),
+        help_text=gettext_lazy("Used for each line that is not kept and whose own reason is empty."),
+        max_length=1000,
+        required=False,
+    )
+
+    def __init__(self, *args: Any, items: Iterable[Item], **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.items = list(items)
+        self.fields["text"].error_messages["required"] = _("Write what is decided.")
+        for item in self.items:
+            outcome_field = forms.ChoiceField(label=item.text, choices=OUTCOME_CHOICES, widget=forms.RadioSelect)
+            outcome_field.error_messages["required"] = _("Say whether it is kept.")
+            self.fields[f"kept_{item.number}"] = outcome_field
+            self.fields[f"reason_{item.number}"] = forms.CharField(
+                label=_("Why"), max_length=1000, required=False, widget=forms.TextInput()
+            )
+        if not self.items:
+            del self.fields["others"]
+
+    def lines(self) -> list[tuple[Item, forms.BoundField, forms.BoundField]]:
+        return [(item, self[f"kept_{item.number}"], self[f"reason_{item.number}"]) for item in self.items]
+
+    def clean_review_on(self) -> Any:
+        day = self.cleaned_data["review_on"]
+        if day <= clock.today():
+            raise ValidationError(_("The decision is looked at again on a day that is still ahead."))
+        return day
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean() or self.cleaned_data
+        for item in self.items:
+            if f"kept_{item.number}" in data and not self.reason(item):
+                self.add_error(f"reason_{item.number}", _("Say why, for what is kept and for what is not."))
+        return data
+
+    def reason(self, item: Item) -> str:
+        item_reason = str(self.cleaned_data.get(f"reason_{item.number}") or "").strip()
+        is_kept = self.cleaned_data.get(f"kept_{item.number}") == "yes"
+        return item_reason or ("" if is_kept else str(self.cleaned_data.get("others") or "").strip())
+
+    def build_outcomes(self) -> dict[Item, ItemOutcome]:
+        data = self.cleaned_data
+        return {item: ItemOutcome(data[f"kept_{item.number}"] == "yes", self.reason(item)) for item in self.items}
+
+
+DEFAULT_REVIEW_MONTHS = 12
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@layout.private_login_required
+def decision_page(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Show the decision form once the consultation is closed, or the published decision."""
+    consultation, user = layout.get_facilitated(request, reference)
+    context: dict[str, Any] = {
+        "decision": actions.find_decision(consultation),
+        "outcomes": actions.list_outcomes(consultation),
+        "form": None,
+    }
+    if context["decision"] is not None or not consultation.is_over:
+        return layout.render_page(
+            request, consultation, "decision", context, status=409 if request.method == "POST" else 200
+        )
+    form = DecisionForm(
+        form_actions.get_post_data(request),
+        items=actions.list_decidable_items(consultation),
+        initial=_build_initial(consultation),
+    )
+    if form_actions.run_form_action(form, lambda: _publish_from_form(consultation, user, form)):
+        messages.success(request, _("The decision is published. Emails are queued for those who left an address."))
+        return layout.redirect_to_route("facilitate", consultation)
+    return layout.render_page(
+        request,
+        consultation,
+        "decision",
+        {**context, "form": form},
+        status=layout.HTTP_UNPROCESSABLE if form.is_bound else 200,
+    )
+
+
+def _publish_from_form(consultation: Consultation, user: Any, form: DecisionForm) -> Decision:
+    data = form.cleaned_data
+    return actions.publish_decision(
+        consultation=consultation,
+        user=user,
+        text=data["text"],
+        review_on=data["review_on"],
+        outcomes=form.build_outcomes(),
+    )
+
+
+def _build_initial(consultation: Consultation) -> dict[str, Any]:
+    """Prefill outcomes from the verdicts, and the review date from the rule's `review_months`."""
+    months = int(consultation.rule.get("review_months", DEFAULT_REVIEW_MONTHS))
+    initial: dict[str, Any] = {"review_on": add_months(clock.today(), months)}
+    verdicts = {"agreed": "yes", "rejected": "no"}
+    for item in actions.list_decidable_items(consultation):
+        if item.verdict in verdicts:
+            initial[f"kept_{item.number}"] = verdicts[item.verdict]
+    return initial
+
+
+def add_months(day: date, months: int) -> date:
+    """Add months, clamping to the last day of the month."""
+    year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
+    return date(year, month + 1, min(day.day, calendar.monthrange(year, month + 1)[1]))

@@ -1,0 +1,176 @@
+"""Statistics of one item in one round, by item type, for feedback and results."""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import asdict, dataclass, replace
+from typing import Any
+
+from boucle.together.consultations.delphi import queries
+from boucle.together.consultations.engine import delphi_groups, delphi_kinds, delphi_summary, quantiles
+from boucle.together.consultations.engine.delphi_types import Rule
+from boucle.together.consultations.enums import ItemType
+from boucle.together.consultations.models import Item, Round
+
+
+@dataclass(frozen=True)
+class GroupStats:
+    """Quartiles of a group, or of one part of an estimate; the numbers are None if hidden."""
+
+    name: str
+    n: int | None
+    q1: float | None
+    median: float | None
+    q3: float | None
+    is_hidden: bool
+
+
+@dataclass(frozen=True)
+class PublicQuote:
+    """A quote; `said` counts the people who expressed it, and `group` is empty if too small to name."""
+
+    text: str
+    said: int
+    group: str
+
+
+@dataclass(frozen=True)
+class Feedback:
+    """Statistics of an item in a round, as shown to a participant.
+
+    `distribution` holds (rating, people), (option, people) or (option, mean rank) by item type; for a placement it is
+    empty and `cloud` holds (x, y, people). `n` counts opinions, `no_opinion` the rest. `is_hidden`: too few answers.
+    """
+
+    type: str
+    round: int
+    own: Any
+    n: int
+    no_opinion: int
+    invited: int
+    minimum_cell: int
+    method: str
+    scale: tuple[float, float, float]  # low, high, step
+    is_hidden: bool = False
+    distribution: tuple[tuple[float | str, float], ...] = ()
+    cloud: tuple[tuple[float, float, int], ...] = ()
+    q1: float | None = None
+    median: float | None = None
+    q3: float | None = None
+    groups: tuple[GroupStats, ...] = ()
+    parts: tuple[GroupStats, ...] = ()  # of an estimate: low, best, high
+    concordance: float | None = None  # Kendall's W of a ranking
+    quotes_for: tuple[PublicQuote, ...] = ()
+    quotes_against: tuple[PublicQuote, ...] = ()
+    origin_count: int = 0  # open answers that the item derives from
+    number: int = 0  # item number
+    options: tuple[str, ...] = ()
+    axes: tuple[tuple[str, str], ...] = ()
+    unit: str = ""  # of an estimate
+    is_born: bool = False  # derived from open answers: quotes, no statistics
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the snapshot stored with the answer."""
+        return {name: value for name, value in asdict(self).items() if value not in (None, ()) or name == "own"}
+
+
+Numbers = list[float | None]
+Rows = Sequence[tuple[Any, str]]  # (value, group name or "")
+
+
+def compute_feedback(source: Round, item: Item, rows: Rows, own: Any) -> Feedback:
+    """Compute an item's statistics for a round, without quotes."""
+    consultation = source.consultation
+    rule = queries.parse_rule(consultation)
+    opinions = [(value, group) for value, group in rows if value is not None]
+    base = Feedback(
+        type=item.type,
+        round=source.number,
+        own=own,
+        n=len(opinions),
+        no_opinion=len(rows) - len(opinions),
+        invited=consultation.panel.count(),
+        minimum_cell=rule.minimum_cell,
+        method=rule.quantile,
+        scale=(*rule.scale, rule.step),
+        is_hidden=len(opinions) < rule.minimum_cell,
+        number=item.number,
+        options=tuple(str(option) for option in item.settings.get("options", ())),
+        axes=tuple((str(low), str(high)) for low, high in item.settings.get("axes", ())),
+        unit=str(item.settings.get("unit", "")),
+    )
+    if base.is_hidden:
+        return base
+    feedback = COMPUTE_BY_TYPE[ItemType(item.type)](base, item, opinions, rule)
+    return replace(feedback, groups=_order_groups(feedback.groups, consultation.groups.values_list("name", flat=True)))
+
+
+def _order_groups(lines: Sequence[GroupStats], names: Iterable[str]) -> tuple[GroupStats, ...]:
+    """Sort groups in panel order; a group suppressed from the answers is listed as hidden."""
+    by_name = {line.name: line for line in lines}
+    return tuple(
+        by_name.get(name) or GroupStats(name, None, None, None, None, is_hidden=True) for name in names if lines
+    )
+
+
+def _compute_scale(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+    values: Numbers = [queries.get_rating(item, value) for value, _group in rows]
+    item_rule = queries.fit_rule(item, rule, [value for value in values if value is not None])
+    summary = delphi_summary.summarize(values, item_rule)
+    groups = delphi_groups.summarize_groups(values, [group for _value, group in rows], item_rule)
+    return replace(
+        made,
+        scale=(*item_rule.scale, item_rule.step),
+        distribution=tuple(zip(item_rule.marks, summary.distribution, strict=True)),
+        q1=summary.q1,
+        median=summary.median,
+        q3=summary.q3,
+        groups=tuple(_build_group_stats(group) for group in groups if group.name),
+    )
+
+
+def _build_group_stats(group: delphi_groups.Group) -> GroupStats:
+    summary = group.summary
+    if summary is None:
+        return GroupStats(group.name, None, None, None, None, is_hidden=True)
+    return GroupStats(group.name, summary.n, summary.q1, summary.median, summary.q3, is_hidden=False)
+
+
+def _compute_estimate(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+    all_values = [float(value[part]) for value, _group in rows for part in queries.ESTIMATE_PARTS]
+    fitted_rule = queries.fit_rule(item, rule, all_values)
+    feedback = _compute_scale(made, item, rows, fitted_rule)
+    parts = []
+    for part in queries.ESTIMATE_PARTS:
+        quartiles = quantiles.quartiles([float(value[part]) for value, _group in rows], rule.quantile)
+        parts.append(GroupStats(part, len(rows), quartiles.q1, quartiles.median, quartiles.q3, is_hidden=False))
+    return replace(feedback, scale=(*fitted_rule.scale, fitted_rule.step), parts=tuple(parts))
+
+
+def _compute_choice(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+    counts = [sum(index in value for value, _group in rows) for index in range(len(made.options))]
+    return replace(made, distribution=tuple(zip(made.options, counts, strict=True)))
+
+
+def _compute_ranking(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+    ranking = delphi_kinds.ranking([_list_ranks(value) for value, _group in rows])
+    return replace(made, distribution=tuple(zip(made.options, ranking.mean_ranks, strict=True)), concordance=ranking.w)
+
+
+def _list_ranks(order: Sequence[int]) -> list[float | None]:
+    """Convert an ordering of options to the rank of each option."""
+    return [float(order.index(index) + 1) for index in range(len(order))]
+
+
+def _compute_placement(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+    low, high = queries.PLACEMENT_SCALE
+    plane = replace(rule, scale=(low, high), step=10.0, ipras=False, seventy_fifteen=None)
+    placement = delphi_kinds.placement([value for value, _group in rows], plane)
+    return replace(made, scale=(low, high, 10.0), cloud=placement.cloud)
+
+
+COMPUTE_BY_TYPE: dict[ItemType, Callable[[Feedback, Item, Rows, Rule], Feedback]] = {
+    ItemType.SCALE: _compute_scale,
+    ItemType.ESTIMATE: _compute_estimate,
+    ItemType.CHOICE: _compute_choice,
+    ItemType.RANKING: _compute_ranking,
+    ItemType.PLACEMENT: _compute_placement,
+}

@@ -1,0 +1,257 @@
+"""Format a Delphi's numbers, verdicts and explanations."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from django.utils.formats import number_format
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.together.consultations.delphi.item_stats import Feedback
+from boucle.together.consultations.delphi.verdicts import DECISIVE_VERDICTS, JudgedItem
+from boucle.together.consultations.engine.delphi_summary import Summary
+from boucle.together.consultations.engine.delphi_types import Rule, Verdict
+
+MAX_DECIMALS = 2
+
+
+def format_number(number: float | None) -> str:
+    """Format in the current locale; a dash for None."""
+    if number is None:
+        return "–"
+    rounded = round(number, MAX_DECIMALS)
+    decimals = 0 if rounded == int(rounded) else len(f"{rounded:g}".partition(".")[2])
+    return number_format(rounded, decimals, use_l10n=True, force_grouping=True)
+
+
+def format_share(share: float | None) -> str:
+    return "–" if share is None else _("%(share)s %%") % {"share": format_number(round(100 * share))}
+
+
+def get_part_label(name: str) -> str:
+    return {"low": _("Lowest"), "best": _("Most likely"), "high": _("Highest")}[name]
+
+
+def format_answer_count(count: int) -> str:
+    return ngettext("%(count)s answer", "%(count)s answers", count) % {"count": count}
+
+
+def format_round_summary(feedback: Feedback) -> str:
+    if feedback.invited:
+        values = {"round": feedback.round, "answers": format_answer_count(feedback.n), "invited": feedback.invited}
+        return _("Round %(round)s, %(answers)s of %(invited)s people invited.") % values
+    return _("Round %(round)s, %(answers)s.") % {"round": feedback.round, "answers": format_answer_count(feedback.n)}
+
+
+@dataclass(frozen=True)
+class VerdictBadge:
+    """A label and its CSS class."""
+
+    word: str
+    style: str
+
+
+@dataclass(frozen=True)
+class VerdictPart:
+    """One aspect of a verdict: consensus, stability or dropouts."""
+
+    name: str
+    mark: VerdictBadge
+    text: str
+
+
+def get_item_badge(judged: JudgedItem) -> VerdictBadge:
+    if judged.is_fragile:
+        return VerdictBadge(
+            _("Fragile agreement") if judged.verdict == Verdict.AGREED else _("Fragile rejection"), "soon"
+        )
+    if judged.verdict == Verdict.NO_CONSENSUS and judged.is_stable:
+        return VerdictBadge(_("Disagreement"), "stuck")
+    return get_verdict_badge(judged.verdict)
+
+
+def get_verdict_badge(verdict: Verdict) -> VerdictBadge:
+    return {
+        Verdict.AGREED: VerdictBadge(_("Agreement"), "published"),
+        Verdict.REJECTED: VerdictBadge(_("Rejection"), "rejected"),
+        Verdict.UNDECIDED: VerdictBadge(_("Neither for nor against"), "archived"),
+        Verdict.NO_CONSENSUS: VerdictBadge(_("Not yet"), "closed"),
+        Verdict.TOO_FEW: VerdictBadge(_("Too few opinions"), "stale"),
+    }[verdict]
+
+
+def summarize_items(judged_items: Sequence[JudgedItem]) -> str:
+    """Summarize all verdicts in a sentence: "Of 12 proposals: 5 agreements, 2 of them fragile, …"."""
+    parts = list(filter(None, _list_verdict_counts(judged_items)))
+    first = ngettext("Of %(count)s proposal", "Of %(count)s proposals", len(judged_items)) % {
+        "count": len(judged_items)
+    }
+    return _("%(first)s: %(parts)s.") % {"first": first, "parts": ", ".join(parts)}
+
+
+def _list_verdict_counts(judged_items: Sequence[JudgedItem]) -> Iterator[str]:
+    agreed = [judged_item for judged_item in judged_items if judged_item.verdict == Verdict.AGREED]
+    fragile = sum(judged_item.is_fragile for judged_item in agreed)
+    if agreed:
+        yield ngettext("%(count)s agreement", "%(count)s agreements", len(agreed)) % {"count": len(agreed)}
+    if fragile:
+        yield ngettext("%(count)s of them fragile", "%(count)s of them fragile", fragile) % {"count": fragile}
+    split = [judged_item for judged_item in judged_items if judged_item.verdict == Verdict.NO_CONSENSUS]
+    stable = sum(judged_item.is_stable is True for judged_item in split)
+    moving = len(split) - stable
+    rejected = sum(judged_item.verdict == Verdict.REJECTED for judged_item in judged_items)
+    middle = sum(judged_item.verdict == Verdict.UNDECIDED for judged_item in judged_items)
+    few = sum(judged_item.verdict == Verdict.TOO_FEW for judged_item in judged_items)
+    if stable:
+        yield ngettext("%(count)s steady disagreement", "%(count)s steady disagreements", stable) % {"count": stable}
+    if rejected:
+        yield ngettext("%(count)s rejection", "%(count)s rejections", rejected) % {"count": rejected}
+    if middle:
+        yield ngettext("%(count)s neither for nor against", "%(count)s neither for nor against", middle) % {
+            "count": middle
+        }
+    if moving:
+        yield ngettext("%(count)s not settled", "%(count)s not settled", moving) % {"count": moving}
+    if few:
+        yield ngettext("%(count)s with too few opinions", "%(count)s with too few opinions", few) % {"count": few}
+
+
+def format_stability(judged: JudgedItem) -> str:
+    if judged.is_stable is None:
+        return _("not known")
+    return _("steady") if judged.is_stable else _("moving")
+
+
+def explain_verdict(judged: JudgedItem, rule: Rule) -> list[VerdictPart]:
+    return [_explain_consensus(judged, rule), _explain_stability(judged, rule), _explain_dropouts(judged)]
+
+
+def _explain_consensus(judged: JudgedItem, rule: Rule) -> VerdictPart:
+    summary = judged.last.item.summary
+    is_met = judged.verdict in (*DECISIVE_VERDICTS, Verdict.UNDECIDED)
+    if judged.verdict == Verdict.TOO_FEW:
+        values = {"count": format_number(summary.n), "least": format_number(rule.minimum_answers)}
+        text = _("%(count)s opinions, where the rule asks for %(least)s.") % values
+        return VerdictPart(_("Consensus"), VerdictBadge(_("Not known"), "stale"), text)
+    badge = VerdictBadge(_("Reached"), "published") if is_met else VerdictBadge(_("Not reached"), "closed")
+    return VerdictPart(
+        _("Consensus"), badge, _("; ").join([*_list_conditions(summary, rule), *_describe_interval(judged)]) + "."
+    )
+
+
+def _list_conditions(summary: Summary, rule: Rule) -> Iterator[str]:
+    """Yield each statistic with the rule's threshold for it."""
+    consensus, bands = rule.consensus, rule.seventy_fifteen
+    if bands:
+        values = {"share": format_share(summary.high_share), "asked": format_share(bands.in_at_least)}
+        values |= {"from": format_number(bands.high[0]), "to": format_number(bands.high[1])}
+        yield _("%(share)s from %(from)s to %(to)s, for %(asked)s asked") % values
+        yield _("%(share)s from %(from)s to %(to)s") % {
+            "share": format_share(summary.low_share),
+            "from": format_number(bands.low[0]),
+            "to": format_number(bands.low[1]),
+        }
+    yield _("median %(mark)s") % {"mark": format_number(summary.median)}
+    limits = (
+        (_("middle half as wide as %(value)s, for %(asked)s allowed"), summary.iqr, consensus.iqr_at_most),
+        (_("standard deviation %(value)s, for %(asked)s allowed"), summary.sd, consensus.sd_at_most),
+        (
+            _("coefficient of variation %(value)s, for %(asked)s allowed"),
+            summary.coefficient_of_variation,
+            rule.coefficient_at_most,
+        ),
+    )
+    for message, value, limit in limits:
+        if limit is not None:
+            yield message % {"value": format_number(value), "asked": format_number(limit)}
+    if consensus.share_at_least is not None:
+        values = {"share": format_share(summary.commonest_share), "asked": format_share(consensus.share_at_least)}
+        yield _("%(share)s give the commonest mark, for %(asked)s asked") % values
+    if rule.ipras:
+        is_split = summary.is_ipras_disagreement
+        yield _("two camps by RAND/UCLA's test") if is_split else _("no two camps by RAND/UCLA's test")
+
+
+def _describe_interval(judged: JudgedItem) -> Iterator[str]:
+    interval = judged.last.item.interval
+    if interval is not None:
+        values = {"low": format_number(interval.low), "high": format_number(interval.high)}
+        if values["low"] == values["high"]:
+            yield _("other people like these would put the median at %(low)s too, 95 times in 100") % values
+            return
+        yield _("other people like these would put the median between %(low)s and %(high)s, 95 times in 100") % values
+
+
+def _explain_stability(judged: JudgedItem, rule: Rule) -> VerdictPart:
+    stability, name = judged.last.stability, _("Stability")
+    if stability is None:
+        return VerdictPart(
+            name,
+            VerdictBadge(_("Not known"), "stale"),
+            _("It was asked once: nobody can say whether opinions still move."),
+        )
+    if stability.stable is None:
+        text = _("Too few people answered it twice (%(count)s) to say whether opinions still move.")
+        return VerdictPart(name, VerdictBadge(_("Not known"), "stale"), text % {"count": stability.n})
+    badge = VerdictBadge(_("Steady"), "published") if stability.stable else VerdictBadge(_("Moving"), "soon")
+    values = {"share": format_share(stability.histogram), "changed": stability.changed, "count": stability.n}
+    text = _("%(share)s of the marks moved between the two rounds") % values
+    if rule.stability.histogram_below is not None:
+        text += _(", for less than %(asked)s allowed") % {"asked": format_share(rule.stability.histogram_below)}
+    text += _("; ") + _("%(changed)s of the %(count)s people who answered twice changed their mark") % values
+    if rule.stability.kappa_at_least is not None:
+        values |= {"kappa": format_number(stability.kappa), "asked": format_number(rule.stability.kappa_at_least)}
+        text += _("; ") + _("kappa %(kappa)s, for %(asked)s asked") % values
+    return VerdictPart(name, badge, text + ".")
+
+
+def _explain_dropouts(judged: JudgedItem) -> VerdictPart:
+    name, impact, dropout = _("Departures"), judged.departures, judged.last.dropout
+    if impact is None or dropout is None:
+        text = _("Nobody who had an opinion left.") if dropout else _("It was asked once: nobody can have left.")
+        return VerdictPart(name, VerdictBadge(_("None"), "published"), text)
+    dropout_label = ngettext("%(count)s person left", "%(count)s people left", impact.left) % {"count": impact.left}
+    if impact.is_worst:
+        text = (
+            _("%(gone)s: too few to say what they thought.") % {"gone": dropout_label}
+            + " "
+            + _describe_worst_case(judged)
+        )
+    else:
+        values = {
+            "gone": dropout_label,
+            "left": format_number(dropout.leavers.median),
+            "stayed": format_number(dropout.stayers.median),
+        }
+        text = (
+            _("%(gone)s; their median was %(left)s, that of those who stayed %(stayed)s.") % values
+            + " "
+            + _describe_previous_answers(judged)
+        )
+    return VerdictPart(
+        name,
+        VerdictBadge(_("Of no weight"), "published") if impact.holds else VerdictBadge(_("To be watched"), "stale"),
+        text,
+    )
+
+
+def _describe_worst_case(judged: JudgedItem) -> str:
+    impact = judged.departures
+    assert impact is not None
+    if impact.holds:
+        return _("Even if all of them stood at the other end, the verdict would be the same.")
+    return _("If all of them stood at the other end, the verdict would be another one (%(share)s would agree).") % {
+        "share": format_share(impact.share)
+    }
+
+
+def _describe_previous_answers(judged: JudgedItem) -> str:
+    impact = judged.departures
+    assert impact is not None
+    if impact.holds:
+        return _("With their former answers the verdict would be the same (%(share)s would agree).") % {
+            "share": format_share(impact.share)
+        }
+    return _("With their former answers the agreement would be %(share)s, and the verdict another one.") % {
+        "share": format_share(impact.share)
+    }

@@ -1,0 +1,291 @@
+"""Load a Delphi's rule, answers and turnout, and decide which items the rule applies to."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any
+
+from django.db.models import Count, Q
+
+from boucle.together.consultations.engine import delphi_groups, delphi_rounds, delphi_rule
+from boucle.together.consultations.engine.delphi_types import Rule
+from boucle.together.consultations.enums import ItemType
+from boucle.together.consultations.models import Answer, Asked, Consultation, Group, Item, Panellist, Round, Sheet
+from boucle.together.consultations.opinions import queries as opinions_queries
+from boucle.together.consultations.queries import public
+
+DEFAULT_SCALE = (1.0, 9.0)
+PLACEMENT_SCALE = (-100.0, 100.0)  # both axes
+ESTIMATE_PARTS = ("low", "best", "high")
+MAX_INTEGER_SPAN = 20
+
+
+def parse_rule(consultation: Consultation) -> Rule:
+    """Parse the locked rule, applying the stricter of the two minimum cell sizes.
+
+    Raise TranslatableError if it is invalid.
+    """
+    parsed = delphi_rule.parse(consultation.rule)
+    stated = parsed.minimum_cell if consultation.rule.get("minimum_cell") else 0
+    return replace(parsed, minimum_cell=max(stated, consultation.minimum_cell))
+
+
+def _get_scale(item: Item, rule: Rule) -> tuple[float, float] | None:
+    """Return the item's scale, or None if it has no bounds."""
+    if item.settings.get("scale"):
+        low, high = item.settings["scale"]
+        return float(low), float(high)
+    if item.type == ItemType.PLACEMENT:
+        return PLACEMENT_SCALE
+    return DEFAULT_SCALE if item.type == ItemType.SCALE else None
+
+
+def _is_judged(item: Item, rule: Rule) -> bool:
+    """Return whether the rule applies to the item: its thresholds only make sense on its own scale."""
+    if item.type == ItemType.CHOICE:
+        return True
+    return item.type in (ItemType.SCALE, ItemType.ESTIMATE) and _get_scale(item, rule) == rule.scale
+
+
+def fit_rule(item: Item, rule: Rule, values: Sequence[float]) -> Rule:
+    """Adapt the rule to the item's scale, for statistics on items that get no verdict."""
+    scale = _get_scale(item, rule)
+    if scale == rule.scale:
+        return rule
+    low, high = scale or (min(values, default=0.0), max(values, default=1.0))
+    if values:
+        low, high = min(low, *values), max(high, *values)
+    if low == high:
+        low, high = low - 1, high + 1
+    span = high - low
+    is_integer = span <= MAX_INTEGER_SPAN and span == round(span) and low == round(low)
+    return replace(rule, scale=(low, high), step=1.0 if is_integer else span / 10, ipras=False, seventy_fifteen=None)
+
+
+def get_rating(item: Item, value: Any) -> float | None:
+    """Return a rating or an estimate's best guess as a number; None for no opinion."""
+    if value is None:
+        return None
+    return float(value["best"] if item.type == ItemType.ESTIMATE else value)
+
+
+@dataclass(frozen=True)
+class SubmittedAnswer:
+    """Pseudonymized answer; `who` is the pseudonym, `item` the item number, `group` empty if too small to show."""
+
+    who: int
+    round: int
+    item: int
+    value: Any
+    group: str
+
+
+@dataclass(frozen=True)
+class DelphiAnswers:
+    """A Delphi's closed rounds, their items and the submitted answers, sorted by pseudonym, round and item."""
+
+    consultation: Consultation
+    rule: Rule
+    rounds: tuple[Round, ...]
+    items: tuple[Item, ...]
+    asked: dict[int, tuple[int, ...]]  # item number: rounds in which it was asked and answered
+    said: tuple[SubmittedAnswer, ...]
+
+    @cached_property
+    def participant_count(self) -> int:
+        """Participants in the largest round; across rounds, one person may have two participant rows."""
+        rounds = Counter(number for _who, number in {(line.who, line.round) for line in self.said})
+        return max(rounds.values(), default=0)
+
+    @property
+    def is_hidden(self) -> bool:
+        """Whether so few answered that any statistic would reveal someone's answer."""
+        return self.participant_count < self.rule.minimum_cell
+
+    @cached_property
+    def by_item(self) -> dict[tuple[int, int], list[SubmittedAnswer]]:
+        """Answers keyed by (item number, round number)."""
+        answers: dict[tuple[int, int], list[SubmittedAnswer]] = {}
+        for line in self.said:
+            answers.setdefault((line.item, line.round), []).append(line)
+        return answers
+
+    def rows(self, item: Item, round_: int) -> list[tuple[Any, str]]:
+        return [(line.value, line.group) for line in self.by_item.get((item.number, round_), [])]
+
+    def item(self, number: int) -> Item | None:
+        return next((item for item in self.items if item.number == number), None)
+
+    @cached_property
+    def judged(self) -> frozenset[int]:
+        """Numbers of the items that the rule applies to; only these are exported as CSV."""
+        return frozenset(item.number for item in self.items if self.is_on_scale(item))
+
+    def is_on_scale(self, item: Item) -> bool:
+        if item.type == ItemType.CHOICE or not _is_judged(item, self.rule):
+            return False
+        low, high = self.rule.scale
+        lines = (line for round_ in self.asked[item.number] for line in self.by_item.get((item.number, round_), []))
+        ratings = (get_rating(item, line.value) for line in lines)
+        return all(rating is None or low <= rating <= high for rating in ratings)
+
+    def lines(self) -> list[delphi_rounds.Answer]:
+        """Return the input of `boucle recompute delphi`."""
+        items_by_number = {item.number: item for item in self.items}
+        return [
+            delphi_rounds.Answer(
+                participant=str(line.who),
+                round=line.round,
+                item=str(line.item),
+                value=get_rating(items_by_number[line.item], line.value),
+                group=line.group,
+            )
+            for line in self.said
+            if line.item in self.judged
+        ]
+
+
+def load_answers(consultation: Consultation) -> DelphiAnswers:
+    """Load all answers in three queries. Raise TranslatableError if the rule is invalid."""
+    rule = parse_rule(consultation)
+    rounds = tuple(consultation.rounds.filter(closed_at__isnull=False).order_by("number"))
+    items, rounds_by_item = _list_asked_items(rounds)
+    lines = tuple(_list_submitted_answers(consultation, rounds, rule))
+    return DelphiAnswers(consultation, rule, rounds, items, _find_answered_rounds(rounds_by_item, lines), lines)
+
+
+def _find_answered_rounds(
+    rounds_by_item: dict[int, tuple[int, ...]], lines: Sequence[SubmittedAnswer]
+) -> dict[int, tuple[int, ...]]:
+    """Drop each item's unanswered rounds, unless all are: an empty round must not hide earlier results."""
+    answered = {(line.item, line.round) for line in lines}
+    return {
+        item: tuple(number for number in numbers if (item, number) in answered) or numbers
+        for item, numbers in rounds_by_item.items()
+    }
+
+
+def _list_asked_items(rounds: Sequence[Round]) -> tuple[tuple[Item, ...], dict[int, tuple[int, ...]]]:
+    """Return the asked items and their round numbers, without items withdrawn by moderation."""
+    asked_items = Asked.objects.filter(round__in=rounds, item__is_withdrawn=False).select_related("item", "round")
+    items: dict[int, Item] = {}
+    rounds_by_item: dict[int, tuple[int, ...]] = {}
+    for asked_item in asked_items.order_by("item__number", "round__number"):
+        items[asked_item.item.number] = asked_item.item
+        rounds_by_item[asked_item.item.number] = (
+            *rounds_by_item.get(asked_item.item.number, ()),
+            asked_item.round.number,
+        )
+    return tuple(items.values()), rounds_by_item
+
+
+def _list_submitted_answers(consultation: Consultation, rounds: Sequence[Round], rule: Rule) -> list[SubmittedAnswer]:
+    """Return the answers in pseudonym order, which is random and does not reveal who answered first."""
+    sent = Answer.objects.filter(sheet__round__in=rounds, sheet__is_sent=True, item__is_withdrawn=False)
+    names = ("sheet__voice_id", "sheet__round__number", "item__number", "value", "sheet__voice__group__name")
+    rows = list(sent.order_by().values_list(*names))
+    group_of = {participant: group or "" for participant, _round, _item, _value, group in rows}
+    shown = delphi_groups.select_visible_groups(Counter(filter(None, group_of.values())), rule.minimum_cell)
+    pseudonyms = {
+        participant: opinions_queries.compute_pseudonym(consultation.pk, participant.hex) for participant in group_of
+    }
+    answers = [
+        SubmittedAnswer(pseudonyms[participant], round_, item, value, group if group in shown else "")
+        for participant, round_, item, value, group in rows
+    ]
+    return sorted(answers, key=lambda line: (line.who, line.round, line.item))
+
+
+@dataclass(frozen=True)
+class GroupTurnout:
+    """Turnout of a group, or of everybody if `group` is None; `sent` is per closed round, None if hidden."""
+
+    group: Group | None
+    population: int | None
+    invited: int
+    came: int | None
+    sent: tuple[int | None, ...]
+
+    @property
+    def name(self) -> str:
+        return self.group.name if self.group else ""
+
+    @property
+    def shares(self) -> tuple[float | None, ...]:
+        """Response rate per round, from 0 to 1."""
+        return tuple(None if count is None or not self.invited else count / self.invited for count in self.sent)
+
+
+@dataclass(frozen=True)
+class PanelTurnout:
+    total: GroupTurnout
+    lines: tuple[GroupTurnout, ...]
+    rounds: tuple[int, ...]
+    stopped: int | None  # None: suppressed for anonymity
+
+    @property
+    def has_hidden(self) -> bool:
+        return any(None in line.sent for line in self.lines)
+
+
+Counts = dict[int | None, int]
+
+
+def count_turnout(answers: DelphiAnswers) -> PanelTurnout:
+    """Count turnout by group and round in three queries."""
+    consultation = answers.consultation
+    panel = list(
+        Panellist.objects.filter(consultation=consultation)
+        .order_by()
+        .values("group")
+        .annotate(
+            invited=Count("pk"),
+            came=Count("pk", filter=Q(came_on__isnull=False)),
+            stopped=Count("pk", filter=Q(left_on__isnull=False)),
+        )
+    )
+    invited: Counts = {line["group"]: line["invited"] for line in panel}
+    came: Counts = {line["group"]: line["came"] for line in panel}
+    sent = _count_ballots(answers)
+    groups = list(consultation.groups.all())
+    shown = {
+        name: _suppress_small_groups(counts, answers.rule.minimum_cell) for name, counts in [("", came), *sent.items()]
+    }
+    return PanelTurnout(
+        total=GroupTurnout(
+            None,
+            consultation.population or consultation.contribution.territory.population,
+            sum(invited.values()),
+            sum(came.values()),
+            tuple(sum(counts.values()) for counts in sent.values()),
+        ),
+        lines=tuple(_build_group_turnout(group, invited, shown) for group in groups),
+        rounds=tuple(line.number for line in answers.rounds),
+        stopped=_suppress_small_dropout(consultation, sum(line["stopped"] for line in panel)),
+    )
+
+
+def _suppress_small_dropout(consultation: Consultation, stopped: int) -> int | None:
+    return stopped if public.can_show_count(consultation, stopped) else None
+
+
+def _count_ballots(answers: DelphiAnswers) -> dict[object, Counts]:
+    """Count submitted ballots by closed round and group."""
+    ballots = Sheet.objects.filter(round__in=answers.rounds, is_sent=True).order_by()
+    counts: dict[object, Counts] = {consultation_round.number: {} for consultation_round in answers.rounds}
+    for number, group, count in ballots.values_list("round__number", "voice__group").annotate(Count("pk")):
+        counts[number][group] = count
+    return counts
+
+
+def _suppress_small_groups(counts: Counts, minimum: int) -> Mapping[int | None, int]:
+    visible = delphi_groups.select_visible_groups({str(group): count for group, count in counts.items()}, minimum)
+    return {group: count for group, count in counts.items() if str(group) in visible}
+
+
+def _build_group_turnout(
+    group: Group, invited: Counts, shown: Mapping[object, Mapping[int | None, int]]
+) -> GroupTurnout:
+    came, *sent = (counts.get(group.pk) for counts in shown.values())
+    return GroupTurnout(group, group.population, invited.get(group.pk, 0), came, tuple(sent))

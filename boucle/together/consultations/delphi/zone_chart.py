@@ -1,0 +1,132 @@
+"""Verdict chart: shares of low and high ratings by round, with and without dropouts."""
+
+from collections.abc import Iterator
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.foundation.figures.engine.figure import Figure, Table
+from boucle.together.consultations.delphi import queries
+from boucle.together.consultations.delphi.labels import format_number, format_share
+from boucle.together.consultations.delphi.queries import DelphiAnswers
+from boucle.together.consultations.delphi.verdicts import JudgedItem, build_worst_case_ratings, list_dropout_ratings
+from boucle.together.consultations.engine import delphi_zones
+from boucle.together.consultations.engine.delphi_types import Rule
+from boucle.together.consultations.engine.delphi_zones import Row, ZoneBounds, ZoneChart
+
+
+def draw_zones(answers: DelphiAnswers, judged: JudgedItem) -> Figure | None:
+    """Return the chart, or None if the rule has no agreement threshold."""
+    cut, rule = delphi_zones.get_zone_bounds(answers.rule), answers.rule
+    if cut.high is None:
+        return None
+    rows = list(_build_zone_rows(answers, judged, cut))
+    names = _get_zone_labels(rule, cut)
+    threshold = delphi_zones.get_required_share(rule)
+    number = judged.item.number
+    return Figure(
+        key=f"zones-{number}",
+        headline=_format_zones_headline(judged),
+        reading=_("Share of the marks: %(zones)s.") % {"zones": ", ".join(filter(None, names))},
+        title=_("Share of the marks by zone, proposal %(number)s") % {"number": number},
+        description=" ".join(f"{row.name}: {row.label}." for row in rows),
+        picture=ZoneChart(
+            rows,
+            names,
+            threshold,
+            _("threshold: %(share)s to the right of this line") % {"share": format_share(threshold)},
+        ),
+        table=_build_zones_table(number, rows, names),
+    )
+
+
+def _build_zone_rows(answers: DelphiAnswers, judged: JudgedItem, cut: ZoneBounds) -> Iterator[Row]:
+    last = judged.round
+    if judged.previous_round is not None:
+        yield _build_previous_row(answers, judged, cut)
+    current = _list_ratings(answers, judged, last)
+    yield _build_zone_row(_("Round %(number)s") % {"number": last}, current, cut)
+    impact = judged.departures
+    if impact is None or judged.previous_round is None:
+        return
+    if impact.is_worst:
+        name = ngettext(
+            "At worst, with the %(count)s who left",
+            "At worst, with the %(count)s who left",
+            impact.left,
+        )
+        added = _drop_no_opinions(build_worst_case_ratings(judged.last, answers.rule))
+    else:
+        name = ngettext(
+            "Round %(number)s, with the %(count)s who left",
+            "Round %(number)s, with the %(count)s who left",
+            impact.left,
+        )
+        added = _drop_no_opinions(list_dropout_ratings(answers, judged.item, judged.previous_round, last))
+    yield _build_zone_row(
+        name % {"number": last, "count": impact.left}, current + added, cut, is_alarm=not impact.holds
+    )
+
+
+def _build_previous_row(answers: DelphiAnswers, judged: JudgedItem, cut: ZoneBounds) -> Row:
+    """Build the previous round's row from those who stayed, unless that would reveal a few dropouts' ratings."""
+    assert judged.previous_round is not None
+    earlier = _list_ratings(answers, judged, judged.previous_round)
+    dropout = judged.last.dropout
+    if dropout is None or dropout.is_hidden or not dropout.leavers.n:
+        return _build_zone_row(_("Round %(number)s") % {"number": judged.previous_round}, earlier, cut)
+    dropout_ratings = _drop_no_opinions(list_dropout_ratings(answers, judged.item, judged.previous_round, judged.round))
+    for rating in dropout_ratings:
+        earlier.remove(rating)
+    name = _("Round %(number)s, the %(count)s who stayed") % {"number": judged.previous_round, "count": len(earlier)}
+    return _build_zone_row(name, earlier, cut)
+
+
+def _drop_no_opinions(ratings: object) -> list[float]:
+    return [rating for rating in ratings if rating is not None]  # type: ignore[attr-defined]  # any iterable of ratings
+
+
+def _list_ratings(answers: DelphiAnswers, judged: JudgedItem, round_: int) -> list[float]:
+    rows = answers.rows(judged.item, round_)
+    return _drop_no_opinions(queries.get_rating(judged.item, value) for value, _group in rows)
+
+
+def _build_zone_row(name: str, ratings: list[float], cut: ZoneBounds, *, is_alarm: bool = False) -> Row:
+    counts = cut.count(ratings)
+    values = {
+        "count": counts[2],
+        "total": len(ratings),
+        "share": format_share(counts[2] / len(ratings) if ratings else None),
+    }
+    return Row(name, _("%(count)s of %(total)s, %(share)s") % values, counts, is_alarm)
+
+
+def _get_zone_labels(rule: Rule, cut: ZoneBounds) -> tuple[str, str, str]:
+    """Return labels such as "1 to 3", "4 to 6", "7 to 9"."""
+    low = [rating for rating in rule.marks if cut.low is not None and rating <= cut.low]
+    high = [rating for rating in rule.marks if cut.high is not None and rating >= cut.high]
+    middle = [rating for rating in rule.marks if rating not in low and rating not in high]
+    return _format_range(low), _format_range(middle), _format_range(high)
+
+
+def _format_range(ratings: list[float]) -> str:
+    if len(ratings) < 2:
+        return format_number(ratings[0]) if ratings else ""
+    return _("%(low)s to %(high)s") % {"low": format_number(ratings[0]), "high": format_number(ratings[-1])}
+
+
+def _format_zones_headline(judged: JudgedItem) -> str:
+    impact = judged.departures
+    if impact is None:
+        return _("How the marks share out")
+    if impact.holds:
+        return _("With those who left, the verdict would be the same")
+    if impact.is_worst:
+        return _("If those who left stood at the other end, the verdict would be another one")
+    return _("With those who left, the verdict would be another one")
+
+
+def _build_zones_table(number: int, rows: list[Row], names: tuple[str, str, str]) -> Table:
+    head = [_("Round"), *(name or "–" for name in names), _("Opinions")]
+    cells = [[row.name, *(str(count) for count in row.counts), str(sum(row.counts))] for row in rows]
+    return Table(_("Proposal %(number)s, people.") % {"number": number}, head, cells)

@@ -1,0 +1,75 @@
+"""Match named opinion groups to the groups of a later map.
+
+A group's profile (`Leans`) gives, per statement, its agreements minus disagreements per vote, relative to all groups
+together (-2 to 2), so unanimous statements carry no weight. Two pseudo-votes are added so that a single vote counts
+little. Similarity is the cosine of two profiles on the statements that both voted on.
+
+In the five Polis conversations used by the tests, a group computed from half its members scores 0.67 to 0.98 against
+itself and at most 0.25 against another, hence the threshold.
+"""
+
+import math
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from boucle.together.consultations.engine.votes import Counts
+
+Leans = Mapping[str, float]  # by statement number, a string as in JSON
+
+MIN_SIMILARITY = 0.6
+PSEUDO_VOTES = 2
+MIN_COVERAGE = 0.5  # share of a named profile's squared norm that the new map must cover
+DIGITS = 3
+
+
+@dataclass(frozen=True)
+class Name:
+    name: str
+    sentence: str = ""
+
+
+def compute_leans(counts: Counts, statements: Sequence[int]) -> list[dict[str, float]]:
+    """Return each group's profile from (group, statement) counts, omitting statements it has not seen."""
+    net_votes = counts.agree - counts.disagree
+    everybody, seen_by_all = net_votes.sum(axis=0), counts.seen.sum(axis=0)
+    return [
+        {
+            str(number): round(
+                float(
+                    (group_net[index] - seen[index] * everybody[index] / seen_by_all[index])
+                    / (seen[index] + PSEUDO_VOTES)
+                ),
+                DIGITS,
+            )
+            for index, number in enumerate(statements)
+            if seen[index]
+        }
+        for group_net, seen in zip(net_votes, counts.seen, strict=True)
+    ]
+
+
+def compute_similarity(named: Leans, group: Leans) -> float:
+    """Return the cosine similarity (-1 to 1), or 0 if too little of the named profile can be compared."""
+    both = [(value, group[key]) for key, value in named.items() if key in group]
+    shared_norm, total_norm = sum(a * a for a, _ in both), sum(a * a for a in named.values())
+    group_norm = sum(b * b for _, b in both)
+    if not shared_norm or not group_norm or shared_norm < MIN_COVERAGE * total_norm:
+        return 0.0
+    return sum(a * b for a, b in both) / math.sqrt(shared_norm * group_norm)
+
+
+def match_names(named: Sequence[Leans], groups: Sequence[Leans]) -> dict[int, int]:
+    """Map each group to an index in `named`, one-to-one, most similar first and none under MIN_SIMILARITY.
+
+    Ties go to the first name, then the first group.
+    """
+    pairs = [
+        (compute_similarity(profile, group), index, group_index)
+        for index, profile in enumerate(named)
+        for group_index, group in enumerate(groups)
+    ]
+    matches: dict[int, int] = {}
+    for similarity, index, group_index in sorted(pairs, key=lambda pair: (-pair[0], pair[1], pair[2])):
+        if similarity >= MIN_SIMILARITY and group_index not in matches and index not in matches.values():
+            matches[group_index] = index
+    return matches

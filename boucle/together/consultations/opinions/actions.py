@@ -1,0 +1,98 @@
+"""Submit statements, turn published ones into items, and record votes."""
+
+import uuid
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Transition
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import rules
+from boucle.together.consultations.ballots import validators
+from boucle.together.consultations.enums import ItemType, Method
+from boucle.together.consultations.models import Asked, Consultation, Item, Statement, Voice, Vote
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.setup.actions.consultation import create_item, lock_consultation
+
+MAX_STATEMENT_LENGTH = 120
+ITEM_TYPE_BY_METHOD = {
+    Method.OPINIONS: ItemType.STATEMENT,
+    Method.BUDGET: ItemType.OPTION,
+    Method.VOTE: ItemType.OPTION,
+}
+
+
+@transaction.atomic
+def submit_statement(
+    *, consultation: Consultation, text: str, form_key: uuid.UUID | None = None
+) -> lifecycle_actions.ProposalResult:
+    """Submit a statement for moderation; idempotent per `form_key`.
+
+    Raise NotAllowedError if the consultation accepts none, or the text is empty or too long.
+    """
+    rules.check_running(consultation)
+    if not consultation.is_open_to_statements:
+        raise NotAllowedError(_("This consultation takes no new statements."))
+    line = core_text.clean_line(text)
+    if not line or len(line) > MAX_STATEMENT_LENGTH:
+        raise NotAllowedError(_("Say one idea in one sentence of 120 signs at most."))
+    content = {"title": line, "text": "", "consultation": consultation.contribution.reference}
+    return lifecycle_actions.propose(
+        kind="statement",
+        territory=consultation.contribution.territory,
+        content=content,
+        by=lifecycle_rules.ANONYMOUS,
+        situation=consultation.contribution.situation,
+        form_key=form_key,
+    )
+
+
+@transaction.atomic
+def sync_statement_item(transition_id: int) -> None:
+    """Ask a published statement, or withdraw an unpublished one while retaining its answers."""
+    transition = Transition.objects.select_related("contribution").get(pk=transition_id)
+    statement = Statement.objects.select_related("consultation__contribution", "contribution").filter(
+        contribution=transition.contribution_id
+    )
+    row = statement.first()
+    if row is None:
+        return
+    item = Item.objects.filter(source=row.contribution).first()
+    if row.contribution.state != State.PUBLISHED:
+        Item.objects.filter(source=row.contribution).update(is_withdrawn=True)
+        return
+    if item is None:
+        _create_statement_item(row)
+    else:
+        Item.objects.filter(pk=item.pk).update(is_withdrawn=False)
+
+
+def _create_statement_item(statement: Statement) -> None:
+    consultation = lock_consultation(statement.consultation)
+    kind = ITEM_TYPE_BY_METHOD.get(Method(consultation.method), ItemType.OPEN)
+    item = create_item(consultation, kind, statement.contribution.title, source=statement.contribution)
+    round_ = lookups.find_open_round(consultation)
+    if round_ is not None:
+        Asked.objects.get_or_create(round=round_, item=item, defaults={"position": item.number})
+
+
+def cast_vote(*, participant: Voice, item: Item, value: object) -> Vote:
+    """Append a vote, unless it repeats the participant's latest one on this statement.
+
+    Raise NotAllowedError after the close, or if the statement is withdrawn or belongs to another consultation.
+    """
+    if item.consultation_id != participant.consultation_id or item.is_withdrawn:
+        raise NotAllowedError(_("This statement is no longer asked."))
+    rules.check_accepts_votes(participant.consultation)
+    checked = validators.clean_value(item, value)
+    vote_value = 0 if checked is None else checked
+    last = Vote.objects.filter(voice=participant, item=item).order_by("-id").first()
+    if last is not None and last.value == vote_value:
+        return last
+    return Vote.objects.create(
+        consultation_id=participant.consultation_id, voice=participant, item=item, value=vote_value
+    )

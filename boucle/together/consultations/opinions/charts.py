@@ -1,0 +1,395 @@
+"""Charts of an opinion map, with their tables and captions."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+import numpy as np
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+from numpy.typing import NDArray
+
+from boucle.foundation.figures.engine.figure import Figure, Table
+from boucle.foundation.figures.engine.scatter import Cloud, Point, ScatterPlot
+from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
+from boucle.together.consultations.engine import clusters, convex_hull
+from boucle.together.consultations.engine.bridges import Bridge
+from boucle.together.consultations.engine.representative import DISAGREE
+from boucle.together.consultations.engine.votes import Counts
+from boucle.together.consultations.models import Item
+from boucle.together.consultations.opinions.maps import OpinionMap, OwnPosition
+from boucle.together.consultations.queries import formatting
+
+GROUP_LETTERS = "ABCDE"
+MAX_POINTS = 2000  # more would add weight but no information
+SCALE_PERCENTILE = 99  # of distances from the centre; points beyond it are clipped to the edge
+MAX_STATEMENTS_PER_GROUP = 2
+MAX_SHARED_STATEMENTS = 6
+
+
+@dataclass(frozen=True)
+class StatementChart:
+    """A statement with its stacked bars and a note."""
+
+    key: str
+    text: str
+    picture: StackedBarChart
+    description: str
+    note: str = ""
+
+
+@dataclass(frozen=True)
+class GroupProfile:
+    """A group and its distinguishing statements; `name` includes its letter."""
+
+    letter: str
+    name: str
+    sentence: str
+    size: int
+    said: list[StatementChart]
+
+
+def get_group_label(opinion_map: OpinionMap, group: int) -> str:
+    """Return `Group A`, or `Group A: those who want shelters first` if it has a name."""
+    name = opinion_map.names.get(group)
+    if name is None:
+        return _("Group %(letter)s") % {"letter": GROUP_LETTERS[group]}
+    return _("Group %(letter)s: %(name)s") % {"letter": GROUP_LETTERS[group], "name": name.name}
+
+
+def _compute_map_scale(opinion_map: OpinionMap) -> float:
+    lengths = (
+        np.abs(opinion_map.places[opinion_map.found.people]).max(axis=1)
+        if len(opinion_map.found.people)
+        else np.empty(0)
+    )
+    return float(np.percentile(lengths, SCALE_PERCENTILE)) if len(lengths) and lengths.any() else 1.0
+
+
+def _scale_points(opinion_map: OpinionMap, rows: NDArray[np.int64]) -> list[Point]:
+    places = np.clip(opinion_map.places[rows] / _compute_map_scale(opinion_map), -1, 1)
+    return [(float(x), float(y)) for x, y in places]
+
+
+def draw_map(opinion_map: OpinionMap, own: OwnPosition | None = None) -> Figure:
+    sample = clusters.sample_indexes(opinion_map.participants.tolist(), MAX_POINTS, opinion_map.limits.seed)
+    labels = opinion_map.labels
+    clouds = [
+        _build_cloud(opinion_map, group, sample[labels[sample] == group]) for group in range(opinion_map.found.count)
+    ]
+    ungrouped_rows = sample[labels[sample] < 0]
+    others_count = opinion_map.people - sum(opinion_map.sizes)
+    own_point = (
+        tuple(np.clip(np.array(own.place) / _compute_map_scale(opinion_map), -1, 1).tolist())
+        if own is not None
+        else None
+    )
+    chart = ScatterPlot(
+        clouds,
+        ungrouped=_scale_points(opinion_map, ungrouped_rows),
+        ungrouped_name=_("%(count)s without a group") % {"count": formatting.format_integer(others_count)}
+        if others_count and clouds
+        else "",
+        mine=own_point,
+        mine_name=_("you"),
+    )
+    return Figure(
+        key="carte",
+        headline=_format_map_headline(opinion_map),
+        reading=_explain_map(opinion_map),
+        title=_("Opinion map"),
+        description=_describe_map(opinion_map, others_count),
+        picture=chart,
+        table=build_groups_table(opinion_map, others_count),
+    )
+
+
+def _build_cloud(opinion_map: OpinionMap, group: int, rows: NDArray[np.int64]) -> Cloud:
+    everybody = _scale_points(opinion_map, np.flatnonzero(opinion_map.labels == group))
+    size = opinion_map.sizes[group]
+    return Cloud(
+        name=get_group_label(opinion_map, group),
+        short=_("Group %(letter)s") % {"letter": GROUP_LETTERS[group]},
+        size=format_people_count(size),
+        points=_scale_points(opinion_map, rows),
+        outline=convex_hull.compute_hull(everybody),
+    )
+
+
+def format_people_count(count: int) -> str:
+    return ngettext("%(count)s person", "%(count)s people", count) % {"count": formatting.format_integer(count)}
+
+
+def _format_map_headline(opinion_map: OpinionMap) -> str:
+    if not opinion_map.found.count:
+        return _("%(people)s, no clear groups") % {"people": format_people_count(opinion_map.people)}
+    template = _("%(people)s, %(count)s ways of seeing it")
+    return template % {
+        "people": format_people_count(opinion_map.people),
+        "count": formatting.spell_out(opinion_map.found.count),
+    }
+
+
+def _explain_map(opinion_map: OpinionMap) -> str:
+    text = _(
+        "Two people who are close voted alike. The axes have no name: the map sums up %(statements)s statements and "
+        "keeps %(share)s of their differences."
+    ) % {
+        "statements": len(opinion_map.statements),
+        "share": formatting.format_percentage(sum(opinion_map.found.axes.shares)),
+    }
+    if opinion_map.people > MAX_POINTS:
+        text += " " + _("%(count)s points are drawn, by lot.") % {"count": formatting.format_integer(MAX_POINTS)}
+    return text
+
+
+def _describe_map(opinion_map: OpinionMap, others_count: int) -> str:
+    parts = [
+        f"{get_group_label(opinion_map, group)}, {format_people_count(size)}"
+        for group, size in enumerate(opinion_map.sizes)
+    ]
+    if others_count:
+        parts.append(_("%(count)s without a group") % {"count": formatting.format_integer(others_count)})
+    return " ; ".join(parts) + "."
+
+
+def build_groups_table(opinion_map: OpinionMap, others_count: int) -> Table:
+    rows = [_build_group_row(opinion_map, group) for group in range(opinion_map.found.count)]
+    if others_count:
+        seen = opinion_map.seen[opinion_map.labels < 0]
+        rows.append(
+            (
+                _("Without a group"),
+                formatting.format_integer(others_count),
+                "",
+                formatting.format_integer(float(np.mean(seen))),
+                "",
+            )
+        )
+    caption = _("Intervals: 5th and 95th percentiles of %(draws)s draws, seed %(seed)s.")
+    return Table(
+        caption % {"draws": opinion_map.sureness.draws, "seed": opinion_map.limits.seed},
+        [_("Group"), _("People"), _("Between"), _("Votes per person"), _("Draws in which it holds")],
+        rows,
+    )
+
+
+def _build_group_row(opinion_map: OpinionMap, group: int) -> tuple[str, ...]:
+    seen = float(np.mean(opinion_map.seen[opinion_map.labels == group]))
+    name = get_group_label(opinion_map, group)
+    stability = opinion_map.sureness
+    if not stability.sizes:
+        return name, formatting.format_integer(opinion_map.sizes[group]), "", formatting.format_integer(seen), ""
+    low, high = stability.sizes[group]
+    between = _("%(low)s and %(high)s") % {
+        "low": formatting.format_integer(low),
+        "high": formatting.format_integer(high),
+    }
+    return (
+        name,
+        formatting.format_integer(opinion_map.sizes[group]),
+        between,
+        formatting.format_integer(seen),
+        formatting.format_percentage(stability.held[group]),
+    )
+
+
+def draw_bridging_statements(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:
+    """Chart the statements on which all groups vote alike, by decreasing consensus."""
+    return [
+        _draw_bridging_statement(opinion_map, items[opinion_map.statements[bridge.statement]], bridge, interval)
+        for bridge, interval in zip(opinion_map.ties, opinion_map.intervals, strict=True)
+        if not items[opinion_map.statements[bridge.statement]].is_withdrawn
+    ]
+
+
+def _draw_bridging_statement(
+    opinion_map: OpinionMap, item: Item, bridge: Bridge, interval: tuple[float, float]
+) -> StatementChart:
+    lines = [
+        (GROUP_LETTERS[group], _get_counts(opinion_map.counts, group, bridge.statement))
+        for group in range(opinion_map.found.count)
+    ]
+    values = {"value": bridge.consensus, "low": interval[0], "high": interval[1]}
+    note = _("Common agreement: %(value)s, between %(low)s and %(high)s")
+    if bridge.way == DISAGREE:
+        note = _("Common refusal: %(value)s, between %(low)s and %(high)s")
+    formatted_note = note % {name: formatting.format_decimal(value) for name, value in values.items()}
+    return _draw_statement(f"pont-{item.number}", item, lines, formatted_note)
+
+
+def build_bridging_table(opinion_map: OpinionMap, items: dict[int, Item]) -> Table | None:
+    rows = []
+    for bridge, (low, high) in zip(opinion_map.ties, opinion_map.intervals, strict=True):
+        item = items[opinion_map.statements[bridge.statement]]
+        if not item.is_withdrawn:
+            shares = [
+                _format_agreeing_share(opinion_map, group, bridge.statement) for group in range(opinion_map.found.count)
+            ]
+            between = _("%(low)s to %(high)s") % {
+                "low": formatting.format_decimal(low),
+                "high": formatting.format_decimal(high),
+            }
+            rows.append(
+                (
+                    _("“%(text)s”") % {"text": item.text},
+                    *shares,
+                    formatting.format_decimal(bridge.consensus),
+                    between,
+                )
+            )
+    caption = _("Share of “agree” by group; common agreement: the product of the smoothed shares, on the same side.")
+    head = [_("Statement"), *GROUP_LETTERS[: opinion_map.found.count], _("Common agreement"), _("Interval")]
+    return Table(caption, head, rows) if rows else None
+
+
+def _format_agreeing_share(opinion_map: OpinionMap, group: int, column: int) -> str:
+    agree, passed, disagree = _get_counts(opinion_map.counts, group, column)
+    total = agree + passed + disagree
+    return formatting.format_percentage(agree / total) if total else "–"
+
+
+def build_statements_table(opinion_map: OpinionMap, items: dict[int, Item]) -> Table:
+    """Tabulate the latest votes on every statement, in item order."""
+    rows = []
+    for column, number in enumerate(opinion_map.statements):
+        item = items[number]
+        text = _("Set aside by moderation") if item.is_withdrawn else _("“%(text)s”") % {"text": item.text}
+        counts = [
+            int(part[column])
+            for part in (opinion_map.totals.agree, opinion_map.totals.passed, opinion_map.totals.disagree)
+        ]
+        rows.append((f"{number}. {text}", *(formatting.format_integer(count) for count in counts)))
+    caption = _("Last votes of everybody, people without a group included.")
+    return Table(caption, [_("Statement"), _("agree"), _("pass"), _("disagree")], rows)
+
+
+def draw_group_profiles(opinion_map: OpinionMap, items: dict[int, Item]) -> list[GroupProfile]:
+    """Chart up to two distinguishing statements per group."""
+    profiles = []
+    for group, chosen in enumerate(opinion_map.chosen):
+        columns = [
+            chosen_statement.statement
+            for chosen_statement in chosen
+            if not items[opinion_map.statements[chosen_statement.statement]].is_withdrawn
+        ]
+        own = [
+            _draw_representative_statement(opinion_map, items, group, column)
+            for column in columns[:MAX_STATEMENTS_PER_GROUP]
+        ]
+        text = opinion_map.names[group].sentence if group in opinion_map.names else ""
+        profiles.append(
+            GroupProfile(GROUP_LETTERS[group], get_group_label(opinion_map, group), text, opinion_map.sizes[group], own)
+        )
+    return profiles
+
+
+def _draw_representative_statement(
+    opinion_map: OpinionMap, items: dict[int, Item], group: int, column: int
+) -> StatementChart:
+    item = items[opinion_map.statements[column]]
+    others = [other for other in range(opinion_map.found.count) if other != group]
+    inside = (_("Group %(letter)s") % {"letter": GROUP_LETTERS[group]}, _get_counts(opinion_map.counts, group, column))
+    cells = zip(*(_get_counts(opinion_map.counts, other, column) for other in others), strict=True)
+    others_count = (_("The others"), tuple(sum(cell) for cell in cells))
+    return _draw_statement(f"g{GROUP_LETTERS[group]}-{item.number}", item, [inside, others_count])
+
+
+def draw_shared_statements(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:
+    """Chart the majority statements of a map without groups."""
+    columns = [
+        shared_statement.statement
+        for shared_statement in opinion_map.shared
+        if not items[opinion_map.statements[shared_statement.statement]].is_withdrawn
+    ]
+    totals = [
+        np.array(part) for part in (opinion_map.totals.agree, opinion_map.totals.passed, opinion_map.totals.disagree)
+    ]
+    return [
+        _draw_statement(
+            f"tous-{column}",
+            items[opinion_map.statements[column]],
+            [(_("Everybody"), [int(part[column]) for part in totals])],
+        )
+        for column in columns[:MAX_SHARED_STATEMENTS]
+    ]
+
+
+def _draw_statement(key: str, item: Item, lines: Iterable[tuple[str, Sequence[int]]], note: str = "") -> StatementChart:
+    stacks = [_build_stack(name, counts) for name, counts in lines]
+    described = " ; ".join(f"{stack.name} : {stack.label}" for stack in stacks) + "."
+    names = (_("agree"), _("pass"), _("disagree"))
+    return StatementChart(key, item.text, StackedBarChart(stacks, names), described, note)
+
+
+def _build_stack(name: str, counts: Sequence[int]) -> Stack:
+    """`counts` is (agree, pass, disagree)."""
+    total = sum(counts)
+    shares = [count / total if total else 0.0 for count in counts]
+    label = _("%(agree)s agree · %(disagree)s disagree")
+    return Stack(
+        name,
+        shares,
+        label % {"agree": formatting.format_percentage(shares[0]), "disagree": formatting.format_percentage(shares[2])},
+    )
+
+
+def _get_counts(counts: Counts, group: int, column: int) -> tuple[int, int, int]:
+    return int(counts.agree[group, column]), int(counts.passed[group, column]), int(counts.disagree[group, column])
+
+
+def draw_stability(opinion_map: OpinionMap) -> Figure | None:
+    """Chart the share of resamples in which each number of groups holds; None without resamples."""
+    if not opinion_map.sureness.trials:
+        return None
+    chosen_count = opinion_map.found.count
+    stacks = [
+        Stack(
+            _("%(count)s groups, kept") % {"count": trial.count}
+            if trial.count == chosen_count
+            else _format_group_count(trial.count),
+            [trial.holds],
+            _("%(share)s of the draws") % {"share": formatting.format_percentage(trial.holds)},
+            is_marked=trial.count == chosen_count,
+            styles=("f-loop",) if trial.count == chosen_count else ("f-soft",),
+        )
+        for trial in opinion_map.sureness.trials
+    ]
+    method_note = _(
+        "The map is made again %(draws)s times with participants drawn by lot, and we look whether the same groups "
+        "come back."
+    )
+    return Figure(
+        key="tirages",
+        headline=_format_stability_headline(opinion_map),
+        reading=method_note % {"draws": opinion_map.sureness.draws},
+        title=_("Share of the draws in which each number of groups holds"),
+        description=" ; ".join(f"{stack.name} : {stack.label}" for stack in stacks) + ".",
+        picture=StackedBarChart(stacks, has_track=True),
+        table=_build_trials_table(opinion_map),
+    )
+
+
+def _format_group_count(count: int) -> str:
+    return ngettext("%(count)s group", "%(count)s groups", count) % {"count": count}
+
+
+def _format_stability_headline(opinion_map: OpinionMap) -> str:
+    held = next((trial.holds for trial in opinion_map.sureness.trials if trial.count == opinion_map.found.count), None)
+    if held is None:
+        return _("No number of groups is kept")
+    name = formatting.spell_out(opinion_map.found.count)
+    values = {"groups": name[:1].upper() + name[1:], "share": formatting.format_percentage(held)}
+    return _("%(groups)s groups hold in %(share)s of the draws") % values
+
+
+def _build_trials_table(opinion_map: OpinionMap) -> Table:
+    rows = [
+        (
+            _format_group_count(trial.count),
+            "" if trial.silhouette is None else formatting.format_decimal(trial.silhouette),
+            formatting.format_percentage(trial.holds),
+        )
+        for trial in opinion_map.sureness.trials
+    ]
+    caption = _("A grouping holds when the adjusted Rand index reaches 0.65; a dash: groups too small to be shown.")
+    return Table(caption, [_("Groups"), _("Silhouette"), _("Draws that hold")], [(a, b or "–", c) for a, b, c in rows])

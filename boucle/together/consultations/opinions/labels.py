@@ -1,0 +1,183 @@
+"""Summaries and caveats on an opinion map's page."""
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.together.consultations.engine.opinions import Why
+from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.opinions.charts import GROUP_LETTERS, StatementChart, get_group_label
+from boucle.together.consultations.opinions.maps import OpinionMap, OwnPosition
+from boucle.together.consultations.queries import formatting, public
+
+MAX_RELATIVE_INTERVAL = 0.5  # a group whose size interval is wider than this share of its size is unstable
+MIN_HOLD_SHARE = 0.8  # a group that holds in fewer resamples is unstable
+SKEW_RATIO = 1.25  # over- or under-representation from which a group is mentioned
+
+
+def summarize_map(opinion_map: OpinionMap, bridging: list[StatementChart]) -> str:
+    if not opinion_map.found.count:
+        return explain_no_groups(opinion_map)
+    return f"{describe_group_count(opinion_map.found.count)} {_describe_bridging_statements(bridging)}"
+
+
+def describe_group_count(count: int) -> str:
+    return {
+        2: _("Two groups do not see it the same way."),
+        3: _("Three groups do not see it the same way."),
+        4: _("Four groups do not see it the same way."),
+        5: _("Five groups do not see it the same way."),
+    }[count]
+
+
+def _describe_bridging_statements(bridging: list[StatementChart]) -> str:
+    if not bridging:
+        return _("No statement joins them yet.")
+    message = ngettext(
+        "Yet they agree on one thing: “%(first)s”",
+        "Yet they agree on %(count)s things, beginning with: “%(first)s”",
+        len(bridging),
+    )
+    return message % {"count": formatting.spell_out(len(bridging)), "first": bridging[0].text}
+
+
+def explain_no_groups(opinion_map: OpinionMap) -> str:
+    values = {"votes": opinion_map.limits.votes, "smallest": opinion_map.limits.smallest}
+    sentences = {
+        Why.FEW_PEOPLE: _(
+            "Not enough votes yet: a map needs at least two groups of %(smallest)s people who voted on %(votes)s "
+            "statements or more."
+        ),
+        Why.SAME_VOTES: _("Everybody votes the same: there is nothing to tell groups by."),
+        Why.SMALL_GROUPS: _(
+            "No clear groups: a few people stand apart, fewer than %(smallest)s, and they are not shown by themselves."
+        ),
+        Why.NOT_APART: _("No clear groups: opinions form one cloud, and any border would cut through it."),
+        Why.NOT_STABLE: _("No clear groups: other people like these would have given other groups."),
+    }
+    return sentences[opinion_map.found.why or Why.FEW_PEOPLE] % values
+
+
+def format_map_counts(consultation: Consultation, opinion_map: OpinionMap) -> str:
+    """For example "412 people, 58 statements, 14,930 votes"."""
+    message = ngettext("%(count)s statement", "%(count)s statements", len(opinion_map.statements))
+    cast = ngettext("%(count)s vote", "%(count)s votes", opinion_map.cast)
+    people = ngettext("%(count)s person", "%(count)s people", opinion_map.people)
+    parts = [(people, opinion_map.people), (message, len(opinion_map.statements)), (cast, opinion_map.cast)]
+    return ", ".join(text % {"count": formatting.format_integer(number)} for text, number in parts) + "."
+
+
+def list_caveats(opinion_map: OpinionMap) -> list[str]:
+    """Return warnings about unstable groups and unplaced participants."""
+    caveats = [
+        message for group in range(opinion_map.found.count) if (message := _describe_unstable_group(opinion_map, group))
+    ]
+    if opinion_map.unplaced_count:
+        few = ngettext(
+            "%(count)s person voted on fewer than %(votes)s statements and has no group.",
+            "%(count)s people voted on fewer than %(votes)s statements and have no group.",
+            opinion_map.unplaced_count,
+        )
+        caveats.append(
+            few % {"count": formatting.format_integer(opinion_map.unplaced_count), "votes": opinion_map.limits.votes}
+        )
+    return caveats
+
+
+def _describe_unstable_group(opinion_map: OpinionMap, group: int) -> str:
+    if not opinion_map.sureness.sizes:
+        return ""
+    (low, high), size, held = (
+        opinion_map.sureness.sizes[group],
+        opinion_map.sizes[group],
+        opinion_map.sureness.held[group],
+    )
+    if high - low <= MAX_RELATIVE_INTERVAL * size and held >= MIN_HOLD_SHARE:
+        return ""
+    message = _(
+        "Group %(letter)s moves: between %(low)s and %(high)s people depending on the draw; it holds in %(held)s of "
+        "the draws."
+    )
+    values = {
+        "low": formatting.format_integer(low),
+        "high": formatting.format_integer(high),
+        "held": formatting.format_percentage(held),
+    }
+    return message % {"letter": GROUP_LETTERS[group], **values}
+
+
+def describe_sample(consultation: Consultation, turnout: public.PublicTurnout) -> str:
+    """Warn that participants are self-selected, and compare them with the population."""
+    sentences = [_("This is not a poll: participants chose themselves.")]
+    if turnout.population and turnout.taking:
+        share = formatting.format_small_percentage(turnout.taking / turnout.population)
+        message = _("%(people)s took part, of %(population)s who live here: %(share)s.")
+        people = ngettext("%(count)s person", "%(count)s people", turnout.taking) % {
+            "count": formatting.format_integer(turnout.taking)
+        }
+        sentences.append(
+            message % {"people": people, "population": formatting.format_integer(turnout.population), "share": share}
+        )
+    return " ".join([*sentences, *_describe_skewed_groups(turnout)])
+
+
+def _describe_skewed_groups(turnout: public.PublicTurnout) -> list[str]:
+    """Describe the two stakeholder groups furthest from their population share, if all shares are known."""
+    groups = [entry for entry in turnout.families if entry.group.population and entry.answered is not None]
+    everybody = sum(entry.group.population or 0 for entry in turnout.families)
+    if not everybody or any(not entry.group.population for entry in turnout.families):
+        return []
+    distances = []
+    for entry in groups:
+        sample_share, population_share = (
+            (entry.answered or 0) / turnout.taking,
+            (entry.group.population or 0) / everybody,
+        )
+        distances.append(
+            (
+                max(
+                    sample_share / population_share, population_share / sample_share if sample_share else 2 * SKEW_RATIO
+                ),
+                entry.group.name,
+                sample_share,
+                population_share,
+            )
+        )
+    message = _("%(name)s: %(came)s of those who took part, %(lives)s of those it concerns.")
+    return [
+        message
+        % {
+            "name": name,
+            "came": formatting.format_percentage(sample_share),
+            "lives": formatting.format_percentage(population_share),
+        }
+        for ratio, name, sample_share, population_share in sorted(distances, key=lambda item: (-item[0], item[1]))[:2]
+        if ratio >= SKEW_RATIO
+    ]
+
+
+def describe_own_position(opinion_map: OpinionMap, position: OwnPosition | None) -> str:
+    """Describe the participant's group and how certain it is."""
+    if position is None:
+        return _("You have not voted yet, or your votes are not in this map yet: it is made again every few seconds.")
+    votes = ngettext("You voted on %(count)s statement", "You voted on %(count)s statements", position.seen)
+    voted = votes % {"count": formatting.format_integer(position.seen)}
+    if position.group < 0:
+        return _("%(votes)s: too few to be in a group.") % {"votes": voted} if opinion_map.found.count else f"{voted}."
+    message = _("%(votes)s: you are in group %(letter)s.") % {"votes": voted, "letter": GROUP_LETTERS[position.group]}
+    if position.shares:
+        message = _("%(votes)s: you are in group %(letter)s, in %(share)s of the draws.") % {
+            "votes": voted,
+            "letter": GROUP_LETTERS[position.group],
+            "share": formatting.format_percentage(position.shares[position.group]),
+        }
+    return (
+        f"{message} {get_group_label(opinion_map, position.group)}." if position.group in opinion_map.names else message
+    )
+
+
+def build_recompute_command(consultation: Consultation, opinion_map: OpinionMap) -> str:
+    limits, file = opinion_map.limits, f"{consultation.contribution.reference}-votes.csv"
+    return (
+        f"boucle recompute opinions {file} --seed {limits.seed} --least-votes {limits.votes} "
+        f"--smallest {limits.smallest} --resamples {limits.resamples}"
+    )

@@ -1,0 +1,134 @@
+"""Facilitator's pages to name, rename and unname the groups of an opinion map."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.enums import Method, Stage
+from boucle.together.consultations.models import Consultation, GroupName
+from boucle.together.consultations.opinions import charts, group_names, labels, maps
+from boucle.together.consultations.queries import public
+from boucle.together.consultations.results import access
+from boucle.together.consultations.views.facilitate import layout
+
+
+@dataclass(frozen=True)
+class NamedGroup:
+    """A group with its naming form."""
+
+    portrait: charts.GroupProfile
+    size: str
+    given: GroupName | None
+    form: group_names.GroupNameForm
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@layout.private_login_required
+def group_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """List and name the opinion groups. Names that no longer match a group are listed too."""
+    consultation, user = _get_opinion_consultation_or_404(request, reference)
+    bound_form = (
+        group_names.GroupNameForm(request.POST, consultation=consultation) if request.method == "POST" else None
+    )
+    if bound_form is not None and form_actions.run_form_action(
+        bound_form, lambda: _name_group_from_form(consultation, user, bound_form)
+    ):
+        messages.success(request, _("The group has its name. It follows the group for as long as it resembles itself."))
+        return layout.redirect_to_route("groups", consultation)
+    return _render_groups(request, consultation, bound_form)
+
+
+def _get_opinion_consultation_or_404(request: HttpRequest, reference: str) -> tuple[Consultation, User]:
+    consultation, user = layout.get_facilitated(request, reference)
+    if consultation.method != Method.OPINIONS:
+        raise Http404
+    return consultation, user
+
+
+def _name_group_from_form(consultation: Consultation, user: User, form: group_names.GroupNameForm) -> None:
+    data = form.cleaned_data
+    group_names.name_group(
+        consultation=consultation, user=user, name=data["name"], sentence=data["sentence"], leans=data["seen"]
+    )
+
+
+def _render_groups(
+    request: HttpRequest, consultation: Consultation, bound_form: group_names.GroupNameForm | None
+) -> HttpResponse:
+    opinion_map = _find_visible_map(consultation)
+    names = (
+        group_names.match_group_names(consultation, opinion_map)
+        if opinion_map is not None
+        else group_names.GroupNames({}, [])
+    )
+    context: dict[str, Any] = {
+        "found": opinion_map,
+        "is_shown": access.are_results_public(consultation),
+        "why": labels.explain_no_groups(opinion_map) if opinion_map is not None and not opinion_map.found.count else "",
+        "groups": _list_named_groups(consultation, opinion_map, names, bound_form) if opinion_map is not None else [],
+        "fallen": names.orphaned,
+        "form": bound_form,
+        "may_name": consultation.opened_at is not None and consultation.stage != Stage.DECIDED,
+    }
+    return layout.render_page(
+        request, consultation, "groups", context, status=layout.HTTP_UNPROCESSABLE if bound_form is not None else 200
+    )
+
+
+def _find_visible_map(consultation: Consultation) -> maps.OpinionMap | None:
+    """Return the map only if it is public: the facilitator sees no more of it, and no sooner."""
+    if (
+        consultation.opened_at is None
+        or not access.are_results_public(consultation)
+        or public.count_respondents(consultation) < consultation.minimum_cell
+    ):
+        return None
+    return maps.find_map(consultation)
+
+
+def _list_named_groups(
+    consultation: Consultation,
+    opinion_map: maps.OpinionMap,
+    names: group_names.GroupNames,
+    bound_form: group_names.GroupNameForm | None,
+) -> list[NamedGroup]:
+    items = {item.number: item for item in consultation.items.all()}
+    portraits = charts.draw_group_profiles(group_names.add_names(opinion_map, names), items)
+    return [
+        NamedGroup(
+            portrait,
+            charts.format_people_count(portrait.size),
+            names.by_group.get(group),
+            bound_form
+            if bound_form is not None and bound_form.data.get("letter") == portrait.letter
+            else _build_name_form(consultation, portrait.letter, leans, names.by_group.get(group)),
+        )
+        for group, (portrait, leans) in enumerate(zip(portraits, group_names.list_leans(opinion_map), strict=True))
+    ]
+
+
+def _build_name_form(
+    consultation: Consultation, letter: str, leans: Any, group_name: GroupName | None
+) -> group_names.GroupNameForm:
+    initial = {"letter": letter, "seen": group_names.sign_leans(consultation, leans)}
+    if group_name is not None:
+        initial |= {"name": group_name.name, "sentence": group_name.sentence}
+    return group_names.GroupNameForm(initial=initial, consultation=consultation, auto_id=f"id_{letter}_%s")
+
+
+@require_POST
+@layout.private_login_required
+def delete_group_name(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Delete a group's name, so that only its letter identifies it."""
+    consultation, user = _get_opinion_consultation_or_404(request, reference)
+    message = _("The name is taken back.")
+    form_actions.run_with_message(
+        request, message, lambda: group_names.delete_group_name(consultation=consultation, user=user, number=number)
+    )
+    return layout.redirect_to_route("groups", consultation)

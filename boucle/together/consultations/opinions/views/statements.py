@@ -1,0 +1,96 @@
+"""Submit a statement for moderation and follow it through its private link."""
+
+import uuid
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.foundation.core import page_cache
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations import rules
+from boucle.together.consultations.ballots.views import participant
+from boucle.together.consultations.models import Statement, Voice
+from boucle.together.consultations.opinions import actions
+from boucle.together.consultations.opinions.actions import MAX_STATEMENT_LENGTH
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.views import layout
+
+HTTP_UNPROCESSABLE = 422
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@participant.participant_required
+def submit_statement(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+    """Submit a statement. After moderation it is put to all participants."""
+    consultation = layout.set_page_context(request, voice.consultation)
+    text = request.POST.get("text", "")
+    context: dict[str, Any] = {
+        "row": consultation,
+        "code": code,
+        "typed": text[:600],
+        "most": MAX_STATEMENT_LENGTH,
+        "said": "",
+    }
+    if request.method != "POST":
+        return render(request, "consultations/participate/bring.html", context | {"key": uuid.uuid4()})
+    key = _parse_form_key(request.POST.get("key", ""))
+    if not rules.can_submit_statement(request):
+        message = _("A great many statements came from your network this hour. Try again in an hour.")
+        return render(
+            request, "consultations/participate/bring.html", context | {"said": message, "key": key}, status=429
+        )
+    try:
+        submission = actions.submit_statement(consultation=consultation, text=text, form_key=key)
+    except NotAllowedError as error:
+        context |= {"said": str(error), "key": key}
+        return render(request, "consultations/participate/bring.html", context, status=HTTP_UNPROCESSABLE)
+    context["text"] = submission.contribution.title
+    context["follow_url"] = reverse("consultations:brought", args=[submission.secret]) if submission.secret else ""
+    return render(request, "consultations/participate/brought.html", context)
+
+
+def _parse_form_key(text: str) -> uuid.UUID:
+    try:
+        return uuid.UUID(text)
+    except ValueError:
+        return uuid.uuid4()
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD"])
+def follow_statement(request: HttpRequest, secret: str) -> HttpResponseBase:
+    """Show a statement's moderation status and reason to the holder of its private link."""
+    contribution = lifecycle_queries.find_by_secret(secret)
+    statement = getattr(contribution, "statement", None)
+    consultation = (
+        lookups.select_consultations().filter(pk=statement.consultation_id).first() if statement is not None else None
+    )
+    if contribution is None or consultation is None:
+        raise Http404
+    layout.set_page_context(request, consultation)
+    context = {
+        "row": consultation,
+        "statement": contribution,
+        "last": lifecycle_queries.get_last_transition(contribution),
+    }
+    return page_cache.mark_private(render(request, "consultations/participate/follow.html", context))
+
+
+@require_safe
+def redirect_to_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Redirect from a published statement to its consultation."""
+    statements = Statement.objects.select_related("consultation__contribution").filter(
+        contribution__reference=reference, contribution__state=State.PUBLISHED
+    )
+    statement = statements.first()
+    if statement is None:
+        raise Http404
+    return redirect("consultations:consultation", statement.consultation.contribution.reference)

@@ -1,0 +1,98 @@
+"""Vote on an opinion map, one statement at a time."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.foundation.core import text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.consultations.ballots.actions import answers
+from boucle.together.consultations.ballots.views import participant
+from boucle.together.consultations.enums import Access
+from boucle.together.consultations.models import Item, Voice
+from boucle.together.consultations.opinions import actions, queries
+from boucle.together.consultations.views import layout
+
+HTTP_UNPROCESSABLE, HTTP_CONFLICT = 422, 409
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@participant.participant_required
+def vote_on_statement(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+    """Show a statement and record a vote on it. An htmx request gets the next statement as a fragment."""
+    if request.method != "POST":
+        return _render_statement(request, voice, code)
+    number = request.POST.get("item", "")
+    item = Item.objects.filter(consultation=voice.consultation, number=number).first() if number.isdecimal() else None
+    error_message = _try_vote(voice, item, request.POST.get("value", ""))
+    if error_message:
+        return _render_statement(request, voice, code, message=error_message, status=HTTP_UNPROCESSABLE)
+    if request.POST.get("back"):
+        return redirect("consultations:votes", code)
+    if request.headers.get("HX-Request"):
+        return _render_statement(request, voice, code)
+    return redirect("consultations:vote", code)
+
+
+def _try_vote(voice: Voice, item: Item | None, value: str) -> str:
+    """Cast the vote and return "", or the error message."""
+    if item is None:
+        return str(participant.NOT_ASKED_ERROR)
+    try:
+        actions.cast_vote(participant=voice, item=item, value=value or "?")
+    except NotAllowedError as error:
+        return str(error)
+    return ""
+
+
+def _render_statement(
+    request: HttpRequest, voice: Voice, code: str, *, message: str = "", status: int = 200
+) -> HttpResponse:
+    is_partial = bool(request.headers.get("HX-Request"))
+    consultation = (
+        voice.consultation if is_partial else layout.set_page_context(request, voice.consultation)
+    )  # a fragment has no layout
+    queue = queries.get_next_statements(voice)
+    ahead = [{"number": item.number, "text": text.apply_french_spacing(item.text)} for item in queue.ahead]
+    context: dict[str, Any] = {
+        "row": consultation,
+        "voice": voice,
+        "code": code,
+        "turn": queue,
+        "said": message,
+        "ahead": ahead,
+    }
+    context |= {"may_vote": participant.can_vote(consultation), "is_invited": consultation.access != Access.PUBLIC}
+    template = "consultations/participate/vote_one.html" if is_partial else "consultations/participate/vote.html"
+    return render(request, template, context, status=200 if is_partial else status)
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD"])
+@participant.participant_required
+def own_vote_list(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+    """List the participant's votes so that they can change one."""
+    consultation = layout.set_page_context(request, voice.consultation)
+    context = {
+        "row": consultation,
+        "code": code,
+        "own": queries.list_own_votes(voice),
+        "may_change": participant.can_vote(consultation),
+    }
+    return render(request, "consultations/participate/votes.html", context)
+
+
+@never_cache
+@require_POST
+@participant.participant_required
+def stop_voting(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+    """Mark the participant as finished, which stops reminders."""
+    try:
+        answers.finish_voting(participant=voice, code=code)
+    except NotAllowedError as error:
+        return participant.render_ballot(request, voice, code, message=str(error), status=HTTP_CONFLICT)
+    return redirect("consultations:take_part", code)

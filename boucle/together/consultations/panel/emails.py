@@ -1,0 +1,152 @@
+"""Emails to the panel; each has its own private link, so losing earlier ones does not matter."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils import translation
+
+from boucle.foundation.core import clock
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.queries import format_datetime
+from boucle.together.consultations.ballots.actions import participants
+from boucle.together.consultations.enums import ConsentStep, Method
+from boucle.together.consultations.models import Consultation, Panellist, Round
+from boucle.together.consultations.queries import lookups
+
+RESEND_INTERVAL_MINUTES = 10
+
+
+def _select_reachable(consultation: Consultation) -> QuerySet[Panellist]:
+    """Return the panellists who have an email address and have not left."""
+    staying = consultation.panel.filter(left_on=None, contact__isnull=False).exclude(contact__email="")
+    return staying.select_related("contact", "consultation__contribution__territory").order_by("id")
+
+
+def list_deliveries(consultation: Consultation, people: list[Panellist]) -> list[tuple[Panellist, Letter | None]]:
+    """Each person with their latest email. Under anonymity, their first: later ones reveal who answered or left."""
+    emails = Letter.objects.filter(contact__in=[panellist.contact_id for panellist in people]).defer("context", "once")
+    if consultation.is_anonymous:
+        emails = emails.exclude(template=Template.PANEL_REMINDER).reverse()
+    by_contact = {email.contact_id: email for email in emails}
+    return [(panellist, by_contact.get(panellist.contact_id)) for panellist in people]
+
+
+def _send_panel_email(
+    panellist: Panellist, code: str, template: Template, *, dedupe_key: str, context: Mapping[str, Any] | None = None
+) -> None:
+    """Queue an email if the panellist has an address; the code is stored nowhere else."""
+    contact, consultation = panellist.contact, panellist.consultation
+    if contact is None or not contact.email:
+        return
+    route = "consultations:consent_part" if consultation.method == Method.CONSENT else "consultations:take_part"
+    email_context = {
+        **messages_actions.build_contribution_context(consultation.contribution),
+        "lost_path": reverse("consultations:lost"),
+        **(context or {}),
+    }
+    messages_actions.enqueue_email(
+        template=template,
+        dedupe=f"{template}:{panellist.pk}:{dedupe_key}",
+        contact=contact,
+        context=email_context,
+        once={"private_path": reverse(route, args=[code])} if code else {},
+        language=consultation.contribution.language,
+    )
+
+
+def send_invitation(panellist: Panellist, code: str, round_: Round | None) -> None:
+    """Send the invitation only if a round is open, so that its link leads to something to do."""
+    if round_ is not None:
+        _send_panel_email(
+            panellist,
+            code,
+            Template.PANEL_INVITATION,
+            dedupe_key=panellist.code_hash[:16],
+            context=_build_round_context(round_),
+        )
+
+
+def notify_round_opened(consultation: Consultation, round_: Round) -> None:
+    """Announce a new round, or send an invitation to those who have not come yet."""
+    people = list(_select_reachable(consultation))
+    access_codes = participants.issue_codes(people)
+    context = _build_round_context(round_)
+    for panellist in people:
+        has_come = round_.number > 1 and panellist.came_on is not None
+        template = Template.PANEL_ROUND if has_come else Template.PANEL_INVITATION
+        _send_panel_email(
+            panellist, access_codes[panellist.pk], template, dedupe_key=f"round:{round_.number}", context=context
+        )
+
+
+def notify_consent_step(consultation: Consultation) -> None:
+    people = list(_select_reachable(consultation))
+    access_codes = participants.issue_codes(people)
+    dedupe_key = f"{consultation.step}:{consultation.versions.count()}:{clock.now():%Y%m%d%H%M%S}"
+    for panellist in people:
+        _send_panel_email(
+            panellist,
+            access_codes[panellist.pk],
+            Template.PANEL_ROUND,
+            dedupe_key=dedupe_key,
+            context={"step": consultation.step},
+        )
+
+
+def send_reminders(people: Iterable[Panellist], round_: Round) -> None:
+    """On an opinion map, those who have started get no new code: it would create a second participant."""
+    nonrespondents = list(people)
+    access_codes = participants.issue_codes(nonrespondents) if nonrespondents else {}
+    for panellist in nonrespondents:
+        has_begun = panellist.consultation.method == Method.OPINIONS and panellist.has_said
+        code = "" if has_begun else access_codes[panellist.pk]
+        dedupe_key = f"{round_.number}:{clock.today()}"
+        _send_panel_email(
+            panellist, code, Template.PANEL_REMINDER, dedupe_key=dedupe_key, context=_build_round_context(round_)
+        )
+
+
+@transaction.atomic
+def resend_links(*, email: str) -> None:
+    """Send a new link for each running consultation that this address is invited to; earlier links remain valid.
+
+    Return nothing, so that the response does not reveal whether the address is known.
+    """
+    panellists = Panellist.objects.filter(
+        contact__email__iexact=email.strip(), left_on=None, consultation__closed_at=None
+    ).exclude(consultation__opened_at=None)
+    for panellist in panellists.select_related("contact", "consultation__contribution__territory").order_by("id"):
+        send_new_link(panellist)
+
+
+def send_new_link(panellist: Panellist) -> None:
+    """Send at most one per ten-minute slot, to prevent harassment."""
+    now = clock.now()
+    slot = f"again:{now:%Y%m%d%H}:{now.minute // RESEND_INTERVAL_MINUTES}"
+    send_code(panellist, participants.issue_codes([panellist])[panellist.pk], dedupe_key=slot)
+
+
+def send_code(panellist: Panellist, code: str, *, dedupe_key: str) -> None:
+    """Send a code as a reminder, so that it is purged with them and leaves no trace of who lost an email."""
+    is_map = panellist.consultation.method == Method.OPINIONS and panellist.has_said
+    round_ = lookups.find_open_round(panellist.consultation)
+    context = {"again": True, **(_build_round_context(round_) if round_ is not None else {})}
+    _send_panel_email(
+        panellist, "" if is_map else code, Template.PANEL_REMINDER, dedupe_key=dedupe_key, context=context
+    )
+
+
+def _build_round_context(round_: Round) -> dict[str, Any]:
+    consultation = round_.consultation
+    context: dict[str, Any] = {"round": round_.number, "shows_group": consultation.method == Method.DELPHI}
+    if consultation.method == Method.CONSENT:
+        context["step"] = consultation.step or ConsentStep.CLARIFY
+    if round_.closes_at is not None:
+        with translation.override(consultation.contribution.language):
+            context["until"] = format_datetime(round_.closes_at)
+    return context

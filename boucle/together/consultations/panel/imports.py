@@ -1,0 +1,153 @@
+"""Parse an uploaded or pasted list of people, and invite them without duplicates."""
+
+import io
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import BinaryIO
+
+from django.core.exceptions import ValidationError
+from django.core.validators import validate_email
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.foundation import files
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.together.consultations import rules
+from boucle.together.consultations.models import Consultation, Group, Panellist
+from boucle.together.consultations.panel import actions
+from boucle.together.consultations.setup.actions import consultation as setup_consultation
+
+MAX_ROWS, MAX_NAME_LENGTH, MAX_GROUP_LENGTH = 2000, 80, 80
+COLUMN_ALIASES = {
+    "first_name": ("prenom", "first name"),
+    "name": ("name", "nom", "nom de famille", "last name", "nom et prenom", "prenom nom", "prenom et nom", "personne"),
+    "email": ("email", "e mail", "mail", "courriel", "adresse electronique", "adresse mail", "adresse e mail"),
+    "group": ("group", "groupe", "famille", "famille d acteurs", "college"),
+}
+
+
+class InvalidListError(Exception):
+    """The file is not a list of people; the message says what to fix."""
+
+
+@dataclass(frozen=True)
+class ListedPerson:
+    """A parsed row; `problem` is why it is skipped."""
+
+    line: int
+    name: str = ""
+    email: str = ""
+    group: str = ""
+    problem: str = ""
+
+
+def parse_people(file: BinaryIO) -> list[ListedPerson]:
+    """Parse the rows in order. Raise InvalidListError if the file is unreadable, empty, too long or has no header."""
+    try:
+        table = files.read_table(file, known=[alias for aliases in COLUMN_ALIASES.values() for alias in aliases])
+        columns = _find_person_columns(table.columns)
+        people = [_parse_person(row, columns) for row in table.rows]
+    except files.UnreadableFileError as error:
+        if error.code == "columns":
+            raise InvalidListError(_("The first line names at least two columns, such as name and email.")) from error
+        raise InvalidListError(_(error.message) % error.values) from error
+    if len(people) > MAX_ROWS:
+        raise InvalidListError(_("This list has more than %(most)s rows: cut it in two.") % {"most": MAX_ROWS})
+    if not people:
+        raise InvalidListError(_("The list has a first line and nobody under it."))
+    return people
+
+
+def text_to_file(text: str) -> BinaryIO:
+    return io.BytesIO(text.encode())
+
+
+def _find_person_columns(columns: list[str]) -> dict[str, str]:
+    """Map our column names to the file's. Raise InvalidListError without a name or email column."""
+    person_columns = match_columns(columns)
+    if not {"name", "email"} & set(person_columns):
+        raise InvalidListError(
+            _("The first line names the columns: name, email, group. A name or an e-mail is needed.")
+        )
+    return person_columns
+
+
+def match_columns(columns: list[str]) -> dict[str, str]:
+    """Map our column names to those in the file, in French or English."""
+    matches = {}
+    for name, aliases in COLUMN_ALIASES.items():
+        matching = [column for column in columns if " ".join(core_text.tokenize(column)) in aliases]
+        if matching:
+            matches[name] = matching[0]
+    return matches
+
+
+def _parse_person(row: files.Row, columns: dict[str, str]) -> ListedPerson:
+    cells = {name: core_text.clean_line(row.cells.get(column, "")) for name, column in columns.items()}
+    name = " ".join(cells[part] for part in ("first_name", "name") if cells.get(part))
+    person = ListedPerson(row.line, name, cells.get("email", ""), cells.get("group", ""))
+    problem = next(_list_person_problems(row, person), "")
+    return ListedPerson(person.line, person.name, person.email, person.group, problem)
+
+
+def _list_person_problems(row: files.Row, person: ListedPerson) -> Iterator[str]:
+    if row.problem == "quote":
+        yield _("A quotation mark is opened and never closed.")
+    if row.problem == "cells":
+        yield _("This row has more cells than the first line has columns.")
+    if not (person.name or person.email):
+        yield _("Neither a name nor an e-mail address.")
+    if len(person.name) > MAX_NAME_LENGTH or len(person.group) > MAX_GROUP_LENGTH:
+        yield _("Shorten the name, or the group: 80 signs at most.")
+    if person.email and not _is_valid_email(person.email):
+        yield _("“%(email)s” is not an e-mail address.") % {"email": person.email[:60]}
+
+
+def _is_valid_email(value: str) -> bool:
+    try:
+        validate_email(value)
+    except ValidationError:
+        return False
+    return True
+
+
+@dataclass(frozen=True)
+class InvitedRow:
+    """Result of importing a row: invited, already on the panel, or skipped for `person.problem`."""
+
+    person: ListedPerson
+    panellist: Panellist | None = None
+    is_new: bool = False
+
+
+@transaction.atomic
+def invite_many(*, consultation: Consultation, user: User, people: Sequence[ListedPerson]) -> list[InvitedRow]:
+    """Invite every valid row, creating missing groups."""
+    rules.check_facilitate(consultation, user)
+    rules.check_running(consultation)
+    groups = {group.name.lower(): group for group in consultation.groups.all()}
+    return [_invite_row(consultation, user, person, groups) for person in people]
+
+
+def _invite_row(consultation: Consultation, user: User, person: ListedPerson, groups: dict[str, Group]) -> InvitedRow:
+    if person.problem:
+        return InvitedRow(person)
+    details = ContactDetails(name=person.name, email=person.email)
+    invitation = actions.invite_person(
+        consultation=consultation,
+        user=user,
+        details=details,
+        group=_get_or_create_group(consultation, user, person.group, groups),
+    )
+    return InvitedRow(person, invitation.panellist, invitation.is_new)
+
+
+def _get_or_create_group(consultation: Consultation, user: User, name: str, groups: dict[str, Group]) -> Group | None:
+    if not name:
+        return None
+    key = name.lower()
+    if key not in groups:
+        groups[key] = setup_consultation.add_group(consultation=consultation, user=user, name=name)
+    return groups[key]

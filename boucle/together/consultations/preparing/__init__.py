@@ -1,1 +1,0 @@
-"""A consultation before its first round: its method, its items, its rule."""

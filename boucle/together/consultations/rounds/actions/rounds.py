@@ -1,0 +1,186 @@
+"""Plan, open and close rounds. Opening the first locks the rule; closing the consultation publishes the results."""
+
+import hashlib
+from collections.abc import Iterable
+from datetime import datetime
+
+import orjson
+from django.db import transaction
+from django.db.models import Max
+from django.utils.translation import gettext as _
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories import actions as territories_actions
+from boucle.together.consultations import rules
+from boucle.together.consultations.ballots.actions import attendance
+from boucle.together.consultations.delphi import verdicts
+from boucle.together.consultations.enums import Access, Method, Stage
+from boucle.together.consultations.models import Asked, Consultation, Item, Round
+from boucle.together.consultations.panel import emails
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.setup import decision_rule
+from boucle.together.consultations.setup.actions.consultation import lock_consultation
+
+MIN_PANEL_SIZE = 2
+
+
+@transaction.atomic
+def plan_round(
+    *,
+    consultation: Consultation,
+    user: User,
+    items: Iterable[Item],
+    introduction: str = "",
+    opens_at: datetime | None = None,
+    closes_at: datetime | None = None,
+) -> Round:
+    """Create the next round with these items, in order.
+
+    Raise NotAllowedError without items, if it ends before it begins, if one is already planned or if the rule says to
+    stop.
+    """
+    locked = lock_consultation(consultation)
+    rules.check_facilitate(locked, user)
+    rules.check_running(locked)
+    asked = list(items)
+    if not asked:
+        raise NotAllowedError(_("A round asks at least one thing."))
+    if opens_at and closes_at and closes_at <= opens_at:
+        raise NotAllowedError(_("A round ends after it begins."))
+    if locked.rounds.filter(opened_at=None).exists():
+        raise NotAllowedError(_("The next round is already planned: open it, or change it."))
+    rules.check_not_stopped(locked)
+    number = (locked.rounds.aggregate(last=Max("number"))["last"] or 0) + 1
+    round_ = Round.objects.create(
+        consultation=locked,
+        number=number,
+        introduction=text.clean(introduction),
+        opens_at=opens_at,
+        closes_at=closes_at,
+    )
+    Asked.objects.bulk_create(
+        Asked(round=round_, item=item, position=position) for position, item in enumerate(asked, start=1)
+    )
+    return round_
+
+
+@transaction.atomic
+def open_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa: A002  # the model's name
+    """Open a planned round and email the panel; the first round locks the rule and publishes the consultation.
+
+    Raise NotAllowedError if another round is open, it has no items, the rule says to stop, or the panel is too small.
+    """
+    consultation = lock_consultation(round.consultation)
+    _check_principal(consultation, by)
+    rules.check_running(consultation)
+    if round.opened_at is not None:
+        raise NotAllowedError(_("This round was opened already."))
+    if lookups.find_open_round(consultation) is not None:
+        raise NotAllowedError(_("Another round is open: close it first."))
+    rules.check_not_stopped(consultation)
+    if not lookups.list_round_items(round):
+        raise NotAllowedError(_("A round asks at least one thing."))
+    _check_panel_size(consultation)
+    if consultation.rule_locked_at is None:
+        _lock_rule(consultation)
+    _publish_consultation(consultation, by)
+    now = clock.now()
+    round.opened_at = now
+    round.save(update_fields=["opened_at"])
+    consultation.stage, consultation.opened_at, consultation.closes_at = (
+        Stage.OPEN,
+        consultation.opened_at or now,
+        round.closes_at,
+    )
+    consultation.save()
+    emails.notify_round_opened(consultation, round)
+    territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
+    return round
+
+
+def _check_principal(consultation: Consultation, by: lifecycle_rules.Principal) -> None:
+    if by.is_system:
+        return
+    if by.user is None:
+        raise lifecycle_rules.ForbiddenError(_("This page is for whoever facilitates this consultation."))
+    rules.check_facilitate(consultation, by.user)
+
+
+def _check_panel_size(consultation: Consultation) -> None:
+    """Reject a panel of one, whose answers could not stay anonymous."""
+    if consultation.access == Access.PANEL and consultation.panel.filter(left_on=None).count() < MIN_PANEL_SIZE:
+        raise NotAllowedError(_("Invite at least two people: the answers of a panel of one could not stay anonymous."))
+
+
+def _lock_rule(consultation: Consultation) -> None:
+    consultation.rule = decision_rule.validate_rule(Method(consultation.method), consultation.rule)
+    consultation.rule_hash = hashlib.sha256(orjson.dumps(consultation.rule, option=orjson.OPT_SORT_KEYS)).hexdigest()
+    consultation.rule_locked_at = clock.now()
+
+
+def _publish_consultation(consultation: Consultation, by: lifecycle_rules.Principal) -> None:
+    """Publish as the user, or as the facilitator when a scheduled round opens automatically."""
+    if consultation.contribution.state == State.PROPOSED:
+        publisher = by if by.user is not None else lifecycle_rules.Principal(user=consultation.facilitator)
+        lifecycle_actions.publish(contribution=consultation.contribution, by=publisher)
+        consultation.contribution.refresh_from_db()
+
+
+@transaction.atomic
+def close_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa: A002  # the model's own name
+    """Close the round, settle a Delphi's items and, if anonymous, delete who attended."""
+    consultation = lock_consultation(round.consultation)
+    _check_principal(consultation, by)
+    if not round.is_open:
+        raise NotAllowedError(_("This round is not open."))
+    round.closed_at = clock.now()
+    round.save(update_fields=["closed_at"])
+    consultation.stage = Stage.BETWEEN
+    consultation.save(update_fields=["stage"])
+    if consultation.method == Method.DELPHI:
+        verdicts.settle_round(consultation=consultation, round=round)
+    attendance.anonymize_attendance(round)
+    territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
+    return round
+
+
+@transaction.atomic
+def close_consultation(*, consultation: Consultation, by: lifecycle_rules.Principal) -> Consultation:
+    """Close the consultation and its open round, which makes the results public."""
+    locked = lock_consultation(consultation)
+    _check_principal(locked, by)
+    rules.check_running(locked)
+    if locked.opened_at is None:
+        raise NotAllowedError(_("Nothing was asked yet: there is nothing to close."))
+    current_round = lookups.find_open_round(locked)
+    if current_round is not None:
+        close_round(round=current_round, by=by)
+    locked.stage, locked.closed_at = Stage.CLOSED, clock.now()
+    locked.save(update_fields=["stage", "closed_at"])
+    territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
+    return locked
+
+
+def process_due_rounds() -> int:
+    """Open and close the rounds that are due; return how many. Safe with concurrent workers."""
+    now, count = clock.now(), 0
+    due_to_close = Round.objects.filter(opened_at__isnull=False, closed_at=None, closes_at__lte=now)
+    due_to_open = Round.objects.filter(opened_at=None, opens_at__lte=now, consultation__closed_at=None)
+    for consultation_rounds, action in ((due_to_close, close_round), (due_to_open, open_round)):
+        for round_ in consultation_rounds.select_related("consultation"):
+            count += _try_transition(action, round_)
+    return count
+
+
+def _try_transition(action: object, round_: Round) -> int:
+    assert callable(action)
+    try:
+        action(round=round_, by=lifecycle_rules.SYSTEM)
+    except (NotAllowedError, lifecycle_rules.ForbiddenError):
+        return 0  # another worker was faster, or the facilitator must act: the page says why
+    return 1

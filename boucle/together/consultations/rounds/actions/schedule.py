@@ -1,0 +1,64 @@
+"""Edit a planned round, or change the deadline of an open one."""
+
+from collections.abc import Iterable
+from datetime import datetime
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories import actions as territories_actions
+from boucle.together.consultations import rules
+from boucle.together.consultations.models import Asked, Item, Round
+from boucle.together.consultations.setup.actions.consultation import lock_consultation
+
+
+@transaction.atomic
+def update_round(
+    *,
+    round: Round,  # noqa: A002  # the model's name
+    user: User,
+    items: Iterable[Item],
+    introduction: str = "",
+    opens_at: datetime | None = None,
+    closes_at: datetime | None = None,
+) -> Round:
+    """Replace a planned round's items and dates. Raise NotAllowedError once it has been opened."""
+    consultation = lock_consultation(round.consultation)
+    rules.check_facilitate(consultation, user)
+    current = Round.objects.get(pk=round.pk)
+    if current.opened_at is not None:
+        raise NotAllowedError(_("This round was opened: what it asks can no longer change."))
+    asked = list(items)
+    if not asked:
+        raise NotAllowedError(_("A round asks at least one thing."))
+    if opens_at and closes_at and closes_at <= opens_at:
+        raise NotAllowedError(_("A round ends after it begins."))
+    current.introduction, current.opens_at, current.closes_at = text.clean(introduction), opens_at, closes_at
+    current.save()
+    current.asked.all().delete()
+    Asked.objects.bulk_create(
+        Asked(round=current, item=item, position=position) for position, item in enumerate(asked, start=1)
+    )
+    return current
+
+
+@transaction.atomic
+def extend_round(*, round: Round, user: User, closes_at: datetime | None) -> Round:  # noqa: A002  # the model's own name
+    """Change the open round's deadline; None leaves it open until closed by hand.
+
+    Raise NotAllowedError for a past date.
+    """
+    consultation = lock_consultation(round.consultation)
+    rules.check_facilitate(consultation, user)
+    if not round.is_open:
+        raise NotAllowedError(_("This round is not open."))
+    if closes_at is not None and closes_at <= clock.now():
+        raise NotAllowedError(_("This end is already past: choose a later one, or close the round."))
+    round.closes_at = consultation.closes_at = closes_at
+    round.save(update_fields=["closes_at"])
+    consultation.save(update_fields=["closes_at"])
+    territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
+    return round

@@ -1,0 +1,317 @@
+"""List a territory's consultations, create one and edit its settings."""
+
+from typing import Any
+from uuid import uuid4
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+from boucle.together.consultations.enums import Access, Method
+from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.models.consultation import MIN_CELL_SIZE
+from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.setup import decision_rule
+from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.views.facilitate import layout as facilitate_layout
+
+METHOD_DESCRIPTIONS = {
+    Method.DELPHI: gettext_lazy(
+        "People who know the matter answer in several rounds, without seeing who says what. From the second round on,"
+        " each sees their own answer beside the group’s, and may change it."
+    ),
+    Method.OPINIONS: gettext_lazy(
+        "Everybody answers short statements: agree, disagree, pass. A map then shows what joins people and what divides"
+        " them, without deciding anything."
+    ),
+    Method.BUDGET: gettext_lazy(
+        "Each person places dots, points or a basket on a list of options. A rule written beforehand says which ones"
+        " are kept, and why."
+    ),
+    Method.CONSENT: gettext_lazy(
+        "A group works on one proposal until nobody objects to it any more. An objection is a reason that helps to mend"
+        " the proposal."
+    ),
+    Method.VOTE: gettext_lazy(
+        "A question, a vote, a majority that is known beforehand. Also good for a straw poll in a meeting."
+    ),
+}
+METHODS_WITH_STATEMENTS = frozenset({Method.OPINIONS, Method.BUDGET, Method.VOTE})
+MAX_COUNT = 10**9
+
+
+class SettingsForm(forms.Form):
+    """Settings that can change until the first round opens."""
+
+    title = forms.CharField(
+        label=gettext_lazy("The question, as people will read it"),
+        help_text=gettext_lazy("One sentence that everybody understands: “What should be done before a power cut?”"),
+        max_length=120,
+    )
+    text = forms.CharField(
+        label=gettext_lazy("Why it is asked, and what becomes of the answers"),
+        help_text=gettext_lazy("Who decides in the end, when, and what is not open to discussion."),
+        max_length=4000,
+        widget=forms.Textarea(attrs={"rows": 6}),
+    )
+    is_hidden = forms.BooleanField(
+        label=gettext_lazy("Hide the results until the close"),
+        help_text=gettext_lazy("Nobody is steered by the first answers. How many took part stays visible."),
+        required=False,
+    )
+    is_open_to_statements = forms.BooleanField(
+        label=gettext_lazy("People may bring their own statements"),
+        help_text=gettext_lazy("Each is read by a referent before it is asked. For a map, dots or a vote."),
+        required=False,
+    )
+    minimum_cell = forms.IntegerField(
+        label=gettext_lazy("Smallest group that is shown"),
+        help_text=gettext_lazy("The figures of fewer people than this are hidden everywhere."),
+        min_value=MIN_CELL_SIZE,
+        max_value=50,
+    )
+    quorum = forms.IntegerField(
+        label=gettext_lazy("Quorum: people who must take part"), min_value=1, max_value=MAX_COUNT, required=False
+    )
+    population = forms.IntegerField(
+        label=gettext_lazy("How many people it concerns"),
+        help_text=gettext_lazy("Empty: everybody in the territory."),
+        min_value=1,
+        max_value=MAX_COUNT,
+        required=False,
+    )
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.fields["title"].error_messages["required"] = _("Write the question.")
+        self.fields["text"].error_messages["required"] = _(
+            "Say why it is asked: people decide by it whether to answer."
+        )
+
+    def model_fields(self) -> dict[str, Any]:
+        names = ("is_hidden", "is_open_to_statements", "minimum_cell", "quorum", "population")
+        return {name: self.cleaned_data[name] for name in names}
+
+
+class CreateConsultationForm(SettingsForm):
+    """The settings, plus the choices that can never change."""
+
+    method = forms.ChoiceField(
+        label=gettext_lazy("Method"),
+        choices=[(method.value, method.label) for method in Method],
+        widget=forms.RadioSelect,
+    )
+    is_fast = forms.BooleanField(
+        label=gettext_lazy("In a crisis: one session and two short rounds"),
+        help_text=gettext_lazy("For a Delphi: two rounds at most, in hours or days."),
+        required=False,
+    )
+    access = forms.ChoiceField(
+        label=gettext_lazy("Who takes part"),
+        choices=[
+            (Access.PANEL, gettext_lazy("The people whom I invite, each by a private link or a letter")),
+            (
+                Access.MAIL,
+                gettext_lazy("Everybody who has an e-mail address: a code by mail, one answer for each address"),
+            ),
+            (
+                Access.PUBLIC,
+                gettext_lazy("Everybody who comes to the page: one answer for each device, which is easily got round"),
+            ),
+        ],
+        widget=forms.RadioSelect,
+    )
+    anonymity = forms.ChoiceField(
+        label=gettext_lazy("Anonymity"),
+        choices=[
+            (
+                "yes",
+                gettext_lazy(
+                    "Anonymous: nobody, not even you, will be able to find who said what. There is no way back."
+                ),
+            ),
+            (
+                "no",
+                gettext_lazy(
+                    "With a key: each new letter finds somebody’s earlier answers again. Answers stay without a name on"
+                    " every page."
+                ),
+            ),
+        ],
+        widget=forms.RadioSelect,
+    )
+    situation = forms.ChoiceField(label=gettext_lazy("Situation"), required=False)
+    about = forms.CharField(
+        label=gettext_lazy("What it may change"),
+        help_text=gettext_lazy("The reference of a section of a plan, of a lesson, of a fiche: 7K4P-92."),
+        max_length=20,
+        required=False,
+    )
+    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False)
+
+    def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
+        initial = {
+            "access": Access.PANEL,
+            "anonymity": "yes",
+            "is_hidden": True,
+            "minimum_cell": 5,
+            "form_key": uuid4(),
+            **(options.pop("initial", None) or {}),
+        }
+        super().__init__(*args, initial=initial, **options)
+        self.running = situations_queries.list_active_situations(territory)
+        field = self.fields["situation"]
+        assert isinstance(field, forms.ChoiceField)
+        none = pgettext_lazy("situation", "None: outside a crisis")
+        field.choices = [("", none), *((str(situation.pk), situation.name) for situation in self.running)]
+        self.fields["method"].error_messages["required"] = _("Choose a method.")
+
+    def clean_situation(self) -> Any:
+        return next(
+            (situation for situation in self.running if str(situation.pk) == self.cleaned_data["situation"]), None
+        )
+
+    def clean_about(self) -> Any:
+        reference = self.cleaned_data["about"].strip().upper()
+        if not reference:
+            return None
+        contribution = lifecycle_queries.find_by_reference(reference)
+        if contribution is None:
+            raise ValidationError(_("Nothing has the reference “%(name)s”: check its signs.") % {"name": reference})
+        return contribution
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean() or self.cleaned_data
+        if data.get("is_open_to_statements") and data.get("method") and data["method"] not in METHODS_WITH_STATEMENTS:
+            self.add_error("is_open_to_statements", _("This method takes no statements from people: untick it."))
+        if data.get("is_fast") and data.get("method") not in (None, Method.DELPHI):
+            self.add_error("is_fast", _("The short way is for a Delphi: untick it, or choose the Delphi."))
+        return data
+
+    def explained(self) -> list[tuple[Any, Any]]:
+        """Return each method's radio button with its description."""
+        return [(button, METHOD_DESCRIPTIONS[Method(str(button.data["value"]))]) for button in self["method"]]
+
+
+MAX_LISTED = 200
+MAX_REFERENCE_LENGTH = 20
+
+
+def _get_coordinated_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+    """Raise Http404 for an unknown territory, and a permission error unless the user coordinates it."""
+    territory = territories_queries.find_by_slug(slug)
+    if territory is None:
+        raise Http404
+    accounts_rules.check_coordinate(request.user, territory.pk)
+    assert isinstance(request.user, User)
+    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
+    return territory, request.user
+
+
+@require_safe
+@facilitate_layout.private_login_required
+def consultation_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List a territory's draft, running and closed consultations for its coordinators."""
+    territory, _user = _get_coordinated_territory(request, slug)
+    public = list(lookups.list_public(territory)[:MAX_LISTED])
+    context = {
+        "place": territory,
+        "drafts": list(lookups.list_drafts(territory)[:MAX_LISTED]),
+        "running": [consultation for consultation in public if not consultation.is_over],
+        "over": [consultation for consultation in public if consultation.is_over],
+    }
+    return render(request, "consultations/facilitate/list.html", context)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@facilitate_layout.private_login_required
+def create_consultation(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Create a consultation. Its method, access and anonymity can never change."""
+    territory, user = _get_coordinated_territory(request, slug)
+    form = CreateConsultationForm(
+        form_actions.get_post_data(request), territory=territory, initial=_get_initial_from_query(request)
+    )
+    created: list[Consultation] = []
+    if form_actions.run_form_action(
+        form, lambda: created.append(_create_from_form(territory, user, form.cleaned_data, form))
+    ):
+        messages.success(request, _("It is created. Nobody sees it before its first round opens."))
+        return facilitate_layout.redirect_to_route("facilitate", created[0])
+    context = {"place": territory, "form": form}
+    return render(
+        request,
+        "consultations/facilitate/new.html",
+        context,
+        status=facilitate_layout.HTTP_UNPROCESSABLE if form.is_bound else 200,
+    )
+
+
+def _get_initial_from_query(request: HttpRequest) -> dict[str, str]:
+    """Read `?method=` and `?about=` (the reference of what the consultation may change)."""
+    params = {"method": request.GET.get("method", ""), "about": request.GET.get("about", "")[:MAX_REFERENCE_LENGTH]}
+    return {name: value for name, value in params.items() if value}
+
+
+def _create_from_form(
+    territory: Territory, user: User, data: dict[str, Any], form: CreateConsultationForm
+) -> Consultation:
+    method = Method(data["method"])
+    created = setup_consultation.create_consultation(
+        territory=territory,
+        user=user,
+        title=data["title"],
+        text=data["text"],
+        method=method,
+        access=Access(data["access"]),
+        situation=data["situation"],
+        about=data["about"],
+        form_key=data["form_key"],
+        is_anonymous=data["anonymity"] == "yes",
+        is_fast=data["is_fast"],
+        **form.model_fields(),
+    )
+    if created.is_fast:
+        rule = {**decision_rule.DEFAULT_RULES[method], "stop": {"rounds_at_most": 2}}
+        setup_consultation.update_rule(consultation=created, user=user, rule=rule)
+    return created
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@facilitate_layout.private_login_required
+def edit_settings(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Edit a consultation's settings before its first round."""
+    consultation, user = facilitate_layout.get_facilitated(request, reference)
+    names = ("is_hidden", "is_open_to_statements", "minimum_cell", "quorum", "population")
+    settings = {name: getattr(consultation, name) for name in names}
+    initial = {"title": consultation.contribution.title, "text": consultation.contribution.text, **settings}
+    form = SettingsForm(form_actions.get_post_data(request), initial=initial)
+    if form_actions.run_form_action(form, lambda: _update_settings_from_form(consultation, user, form)):
+        facilitate_layout.flash_saved(request)
+        return redirect("consultations:facilitate", reference)
+    return facilitate_layout.render_page(
+        request,
+        consultation,
+        "settings",
+        {"form": form},
+        status=facilitate_layout.HTTP_UNPROCESSABLE if form.is_bound else 200,
+    )
+
+
+def _update_settings_from_form(consultation: Consultation, user: User, form: SettingsForm) -> None:
+    data = form.cleaned_data
+    setup_consultation.update_settings(
+        consultation=consultation, user=user, title=data["title"], text=data["text"], **form.model_fields()
+    )

@@ -1,0 +1,332 @@
+"""Add, edit, reorder and import items before they are asked."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.core.exceptions import ValidationError
+from django.db.models import Exists, OuterRef, QuerySet
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.foundation.core import text
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.enums import BallotType, ItemType, Method
+from boucle.together.consultations.models import Asked, Consultation, Item
+from boucle.together.consultations.setup.actions import consultation as setup_consultation
+from boucle.together.consultations.setup.actions import items
+from boucle.together.consultations.views.facilitate import layout
+
+ITEM_TYPES_BY_METHOD: dict[Method, tuple[ItemType, ...]] = {
+    Method.DELPHI: (
+        ItemType.SCALE,
+        ItemType.OPEN,
+        ItemType.ESTIMATE,
+        ItemType.CHOICE,
+        ItemType.RANKING,
+        ItemType.PLACEMENT,
+    ),
+    Method.OPINIONS: (ItemType.STATEMENT,),
+    Method.BUDGET: (ItemType.OPTION,),
+    Method.CONSENT: (ItemType.PROPOSAL,),
+    Method.VOTE: (ItemType.PROPOSAL, ItemType.CHOICE, ItemType.OPTION),
+}
+FIELDS_BY_TYPE: dict[ItemType, tuple[str, ...]] = {
+    ItemType.SCALE: ("low", "high", "left", "right"),
+    ItemType.ESTIMATE: ("unit",),
+    ItemType.CHOICE: ("options", "most"),
+    ItemType.RANKING: ("options",),
+    ItemType.PLACEMENT: ("across_low", "across_high", "up_low", "up_high"),
+    ItemType.OPTION: ("cost",),
+}
+TYPE_SPECIFIC_FIELDS = tuple(dict.fromkeys(name for names in FIELDS_BY_TYPE.values() for name in names))
+MAX_SCALE_POINTS, MAX_OPTIONS, MAX_LINES, MAX_TEXT_LENGTH = 21, 40, 500, 600
+
+
+def _split_lines(value: str) -> list[str]:
+    return [line for line in map(text.clean_line, value.splitlines()) if line]
+
+
+class ItemForm(forms.Form):
+    """Item form, with only the fields of its type."""
+
+    text = forms.CharField(
+        label=gettext_lazy("What is asked"),
+        help_text=gettext_lazy(
+            "One idea in one sentence, without “and”: whoever agrees with half of it cannot answer."
+        ),
+        max_length=MAX_TEXT_LENGTH,
+        widget=forms.Textarea(attrs={"rows": 2}),
+    )
+    detail = forms.CharField(
+        label=gettext_lazy("What one should know to answer"),
+        max_length=4000,
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 3}),
+    )
+    low = forms.IntegerField(label=gettext_lazy("Scale from"), min_value=-100, max_value=100)
+    high = forms.IntegerField(label=pgettext_lazy("scale", "to"), min_value=-100, max_value=100)
+    left = forms.CharField(label=gettext_lazy("Words at the low end"), max_length=60, required=False)
+    right = forms.CharField(label=gettext_lazy("Words at the high end"), max_length=60, required=False)
+    unit = forms.CharField(
+        label=gettext_lazy("Unit"), help_text=gettext_lazy("Hours, euros, households…"), max_length=40, required=False
+    )
+    options = forms.CharField(
+        label=gettext_lazy("Answers that are proposed"),
+        help_text=gettext_lazy("One per line."),
+        widget=forms.Textarea(attrs={"rows": 6}),
+    )
+    most = forms.IntegerField(label=gettext_lazy("How many each person may choose"), min_value=1, max_value=MAX_OPTIONS)
+    across_low = forms.CharField(label=gettext_lazy("Across: words on the left"), max_length=60)
+    across_high = forms.CharField(label=gettext_lazy("Across: words on the right"), max_length=60)
+    up_low = forms.CharField(label=gettext_lazy("Up: words at the bottom"), max_length=60)
+    up_high = forms.CharField(label=gettext_lazy("Up: words at the top"), max_length=60)
+    cost = forms.IntegerField(
+        label=gettext_lazy("What it costs, in euros"), min_value=0, max_value=10**12, required=False
+    )
+
+    def __init__(self, *args: Any, type: ItemType, needs_cost: bool = False, **options: Any) -> None:  # noqa: A002  # the model's own name
+        self.type = type
+        initial = {"low": 1, "high": 9, "most": 1, **(options.pop("initial", None) or {})}
+        super().__init__(*args, **{**options, "initial": initial})
+        for name in set(TYPE_SPECIFIC_FIELDS) - set(FIELDS_BY_TYPE.get(type, ())):
+            del self.fields[name]
+        if needs_cost and "cost" in self.fields:
+            self.fields["cost"].required = True
+        self.fields["text"].error_messages["required"] = _("Write what is asked.")
+
+    def own(self) -> list[forms.BoundField]:
+        return [self[name] for name in FIELDS_BY_TYPE.get(self.type, ())]
+
+    def clean_options(self) -> list[str]:
+        lines = _split_lines(self.cleaned_data["options"])
+        if not 2 <= len(lines) <= MAX_OPTIONS:
+            raise ValidationError(_("Propose from 2 to %(most)s answers, one per line.") % {"most": MAX_OPTIONS})
+        if len({text.fold(line) for line in lines}) < len(lines):
+            raise ValidationError(_("Two lines say the same: remove one."))
+        return lines
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean() or self.cleaned_data
+        low, high = data.get("low"), data.get("high")
+        if low is not None and high is not None and not 1 <= high - low < MAX_SCALE_POINTS:
+            self.add_error("high", _("The scale goes up, over %(most)s marks at most.") % {"most": MAX_SCALE_POINTS})
+        if data.get("most", 1) > len(data.get("options") or "x" * MAX_OPTIONS):
+            self.add_error("most", _("There are fewer answers than that."))
+        return data
+
+    def settings(self) -> dict[str, Any]:
+        return SETTINGS_BUILDERS[self.type](self.cleaned_data) if self.type in SETTINGS_BUILDERS else {}
+
+    def item_fields(self) -> dict[str, Any]:
+        fields = {
+            "text": text.clean_line(self.cleaned_data["text"]),
+            "detail": text.clean(self.cleaned_data["detail"]),
+        }
+        return {**fields, "settings": self.settings(), "cost": self.cleaned_data.get("cost")}
+
+
+def _build_scale_settings(data: Mapping[str, Any]) -> dict[str, Any]:
+    ends = {"ends": [data["left"], data["right"]]} if data["left"] or data["right"] else {}
+    return {"scale": [data["low"], data["high"]], **ends}
+
+
+def _build_axes_settings(data: Mapping[str, Any]) -> dict[str, Any]:
+    return {"axes": [[data["across_low"], data["across_high"]], [data["up_low"], data["up_high"]]]}
+
+
+SETTINGS_BUILDERS = {
+    ItemType.SCALE: _build_scale_settings,
+    ItemType.ESTIMATE: lambda data: {"unit": data["unit"]},
+    ItemType.CHOICE: lambda data: {"options": data["options"], "most": data["most"]},
+    ItemType.RANKING: lambda data: {"options": data["options"]},
+    ItemType.PLACEMENT: _build_axes_settings,
+}
+
+
+def _build_initial(item: Item) -> dict[str, Any]:
+    settings = item.settings
+    fields: dict[str, Any] = {
+        "text": item.text,
+        "detail": item.detail,
+        "cost": item.cost,
+        "most": settings.get("most", 1),
+    }
+    fields |= dict(zip(("low", "high"), settings.get("scale", (1, 9)), strict=False))
+    fields |= dict(zip(("left", "right"), settings.get("ends", ("", "")), strict=False))
+    fields |= {"unit": settings.get("unit", ""), "options": "\n".join(map(str, settings.get("options", [])))}
+    ends = [end for axis in settings.get("axes", []) for end in axis]
+    return fields | dict(zip(("across_low", "across_high", "up_low", "up_high"), ends, strict=False))
+
+
+class ImportItemsForm(forms.Form):
+    """A list of items, one per line."""
+
+    lines = forms.CharField(
+        label=gettext_lazy("One per line"),
+        help_text=gettext_lazy("What is there already, in the same words, is not added again."),
+        widget=forms.Textarea(attrs={"rows": 8}),
+    )
+
+    def clean_lines(self) -> list[str]:
+        results = _split_lines(self.cleaned_data["lines"])
+        if len(results) > MAX_LINES:
+            raise ValidationError(_("At most %(count)d lines: shorten the list.") % {"count": MAX_LINES})
+        too_long = next((line for line in results if len(line) > MAX_TEXT_LENGTH), None)
+        if too_long:
+            raise ValidationError(_("“%(line)s…” is too long: 600 signs at most.") % {"line": too_long[:40]})
+        return results
+
+
+MAX_LISTED = 500
+
+
+def _list_items(consultation: Consultation) -> QuerySet[Item]:
+    """Return the items, annotated with `is_asked` if an opened round includes them."""
+    asked_items = Asked.objects.filter(item=OuterRef("pk"), round__opened_at__isnull=False)
+    return consultation.items.annotate(is_asked=Exists(asked_items)).order_by("number")
+
+
+def _parse_item_type(consultation: Consultation, value: str) -> ItemType:
+    types = ITEM_TYPES_BY_METHOD[Method(consultation.method)]
+    return next((item_type for item_type in types if item_type == value), types[0])
+
+
+def _build_item_form(consultation: Consultation, type_: ItemType, data: Any = None) -> ItemForm:
+    low, high = consultation.rule.get("scale", (1, 9))
+    return ItemForm(data, type=type_, needs_cost=_needs_cost(consultation), initial={"low": low, "high": high})
+
+
+def _needs_cost(consultation: Consultation) -> bool:
+    return consultation.method == Method.BUDGET and (
+        consultation.rule.get("ballot") == BallotType.KNAPSACK or consultation.rule.get("allocation") != "most-votes"
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@layout.private_login_required
+def item_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """List a consultation's items and add one. `?type=scale` selects the form."""
+    consultation, user = layout.get_facilitated(request, reference)
+    type_ = _parse_item_type(consultation, request.POST.get("type") or request.GET.get("type", ""))
+    form = _build_item_form(consultation, type_, form_actions.get_post_data(request))
+    if form_actions.run_form_action(form, lambda: _add_item_from_form(consultation, user, type_, form)):
+        messages.success(request, _("It is added. You may add another one."))
+        return layout.redirect_to_url(reverse("consultations:items", args=[reference]) + f"?type={type_}#ajouter")
+    return _render_items(request, consultation, type_, form, ImportItemsForm())
+
+
+def _add_item_from_form(consultation: Consultation, user: Any, type_: ItemType, form: ItemForm) -> None:
+    setup_consultation.add_item(consultation=consultation, user=user, type=type_, **form.item_fields())
+
+
+def _render_items(
+    request: HttpRequest, consultation: Consultation, type_: ItemType, form: ItemForm, import_form: ImportItemsForm
+) -> HttpResponseBase:
+    context = {
+        "items": list(_list_items(consultation)[:MAX_LISTED]),
+        "types": [ItemType(item_type) for item_type in ITEM_TYPES_BY_METHOD[Method(consultation.method)]],
+        "type": type_,
+        "form": form,
+        "many": import_form,
+    }
+    return layout.render_page(
+        request,
+        consultation,
+        "items",
+        context,
+        status=layout.HTTP_UNPROCESSABLE if form.is_bound or import_form.is_bound else 200,
+    )
+
+
+@require_POST
+@layout.private_login_required
+def import_items(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Add one item per line, skipping duplicates."""
+    consultation, user = layout.get_facilitated(request, reference)
+    type_ = _parse_item_type(consultation, request.POST.get("type", ""))
+    form = ImportItemsForm(request.POST)
+    results: list[items.ImportResult] = []
+    if not form_actions.run_form_action(
+        form, lambda: results.append(_import_from_form(consultation, user, type_, form))
+    ):
+        return _render_items(request, consultation, type_, _build_item_form(consultation, type_), form)
+    created, duplicates = len(results[0].created), len(results[0].duplicates)
+    message = ngettext("%(count)s line is added.", "%(count)s lines are added.", created) % {"count": created}
+    if duplicates:
+        message += " " + ngettext("%(count)s was there already.", "%(count)s were there already.", duplicates) % {
+            "count": duplicates
+        }
+    messages.success(request, message)
+    return layout.redirect_to_route("items", consultation)
+
+
+def _import_from_form(
+    consultation: Consultation, user: Any, type_: ItemType, form: ImportItemsForm
+) -> items.ImportResult:
+    settings: dict[str, Any] = {"scale": consultation.rule.get("scale", [1, 9])} if type_ == ItemType.SCALE else {}
+    return items.import_items(
+        consultation=consultation, user=user, type=type_, lines=form.cleaned_data["lines"], settings=settings
+    )
+
+
+def _get_item_or_404(consultation: Consultation, number: int) -> Item:
+    item = _list_items(consultation).filter(number=number).first()
+    if item is None:
+        raise Http404
+    return item
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@layout.private_login_required
+def edit_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Edit an item that has not been asked yet."""
+    consultation, user = layout.get_facilitated(request, reference)
+    item = _get_item_or_404(consultation, number)
+    form = ItemForm(
+        form_actions.get_post_data(request),
+        type=ItemType(item.type),
+        needs_cost=_needs_cost(consultation),
+        initial=_build_initial(item),
+    )
+    if form_actions.run_form_action(
+        form, lambda: setup_consultation.update_item(item=item, user=user, **form.item_fields())
+    ):
+        layout.flash_saved(request)
+        return layout.redirect_to_route("items", consultation)
+    return layout.render_page(
+        request,
+        consultation,
+        "item",
+        {"item": item, "form": form},
+        status=layout.HTTP_UNPROCESSABLE if form.is_bound else 200,
+    )
+
+
+@require_POST
+@layout.private_login_required
+def delete_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Delete an item that has not been asked yet."""
+    consultation, user = layout.get_facilitated(request, reference)
+    item = _get_item_or_404(consultation, number)
+    form_actions.run_with_message(
+        request, _("It is removed."), lambda: setup_consultation.delete_item(item=item, user=user)
+    )
+    return layout.redirect_to_route("items", consultation)
+
+
+@require_POST
+@layout.private_login_required
+def move_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Move an item one position up or down."""
+    consultation, user = layout.get_facilitated(request, reference)
+    item = _get_item_or_404(consultation, number)
+    is_up = request.POST.get("way") == "up"
+    form_actions.run_with_message(
+        request, _("The order has changed."), lambda: items.move_item(item=item, user=user, is_up=is_up)
+    )
+    return layout.redirect_to_route("items", consultation)

@@ -1,1 +1,0 @@
-"""Sheets: a code opens one, answers are kept on it, sent, and proved by a receipt."""

@@ -1,0 +1,29 @@
+"""Facilitator's dashboard for one consultation."""
+
+from django.http import HttpRequest, HttpResponseBase
+from django.views.decorators.http import require_safe
+
+from boucle.together.consultations.panel import turnout
+from boucle.together.consultations.rounds import next_step
+from boucle.together.consultations.setup import rule_text
+from boucle.together.consultations.views.facilitate import layout
+
+
+@require_safe
+@layout.private_login_required
+def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Show the facilitator's next step, the turnout and the rounds."""
+    consultation, _user = layout.get_facilitated(request, reference)
+    rounds = list(consultation.rounds.all())
+    opened = [consultation_round for consultation_round in rounds if consultation_round.opened_at is not None]
+    current_round = opened[-1] if opened else None
+    context = {
+        "step": next_step.get_next_step(consultation, rounds),
+        "ready": next_step.list_setup_checks(consultation, rounds) if consultation.opened_at is None else [],
+        "rounds": rounds,
+        "here": current_round,
+        "people": turnout.get_display_turnout(consultation, current_round),
+        "late": turnout.format_nonrespondent_count(consultation),
+        "rule": rule_text.describe_rule(consultation),
+    }
+    return layout.render_page(request, consultation, "desk", context)

@@ -1,0 +1,36 @@
+"""Load a consultation and set its page context."""
+
+from django.http import Http404, HttpRequest
+
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.views import layout
+from boucle.together.consultations.enums import Stage
+from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.queries import lookups
+
+EXERCISE_NATURES = frozenset({Nature.EXERCISE, Nature.TEST})
+
+
+def set_page_context(request: HttpRequest, consultation: Consultation) -> Consultation:
+    """Set the layout's territory and, for an exercise or test, its ribbon and watermark. Return the consultation."""
+    contribution = consultation.contribution
+    layout.set_nearest_page_context(request, contribution.territory)
+    if contribution.nature in EXERCISE_NATURES and contribution.situation is not None:
+        layout.set_page_context(request, layout.get_request_territory(request), contribution.situation)
+    return consultation
+
+
+def get_or_404(reference: str) -> Consultation:
+    consultation = lookups.find_consultation(reference)
+    if consultation is None:
+        raise Http404
+    return consultation
+
+
+def get_public_or_404(reference: str) -> Consultation:
+    """Raise Http404 for a draft or a consultation that is no longer public."""
+    consultation = get_or_404(reference)
+    if consultation.stage == Stage.DRAFT or consultation.contribution.state not in (State.PUBLISHED, State.ARCHIVED):
+        raise Http404
+    return consultation

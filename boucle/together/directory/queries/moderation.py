@@ -1,0 +1,11 @@
+"""Moderation panel that shows a pending actor's consents."""
+
+from boucle.foundation.actors.queries import fields
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.registry import Panel
+
+
+def build_consent_panel(contribution: Contribution) -> Panel | None:
+    """Return None if the actor has been erased."""
+    actor = fields.get_actor(contribution)
+    return Panel("directory/deciding.html", {"actor": actor}) if actor is not None else None

@@ -1,0 +1,80 @@
+"""Public pages: an actor, their map card, how to meet them, and the network chart."""
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.template.loader import render_to_string
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.commons.maps.queries import static_map
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.actors.queries import lookups
+from boucle.foundation.core import page_cache
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.situations.views import layout
+from boucle.together.directory.forms.requests import PrivateLinkForm
+from boucle.together.directory.queries import charts, detail
+from boucle.together.directory.views import base
+
+HTTP_UNPROCESSABLE = 422
+
+
+@require_safe
+def actor_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Show an actor. 301 after a merge or for a non-canonical reference, 404 if not visible."""
+    contribution = lifecycle_queries.find_by_reference(reference)
+    if (
+        contribution is not None
+        and contribution.kind == "actor"
+        and (contribution.merged_into is not None or contribution.reference != reference)
+    ):
+        return redirect("directory:actor", lifecycle_queries.resolve_merged(contribution).reference, permanent=True)
+    actor = base.get_visible_actor(request, reference)
+    row = actor.contribution
+    context = {
+        "actor": actor,
+        "row": row,
+        "shown": detail.get_actor_detail(actor),
+        "map": static_map.build_detail_map(row.territory, row.lat, row.lon, row.title),
+        "is_mine": row.author_id is not None and row.author_id == request.user.pk,
+    }
+    return layout.cache_if_anonymous(request, layout.render_page(request, "directory/actor.html", context))
+
+
+@require_safe
+def actor_card(request: HttpRequest, reference: str) -> HttpResponse:
+    """Return an actor's map card as an HTML fragment."""
+    actor = base.get_visible_actor(request, reference)
+    if not actor.contribution.is_public:
+        raise Http404
+    response = HttpResponse(render_to_string("directory/card.html", {"actor": actor, "row": actor.contribution}))
+    response["X-Robots-Tag"] = "noindex"
+    return page_cache.mark_public(response, actor.contribution.territory)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def start_meeting_request(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Ask for the visitor's own private link before a meeting request. The link is not stored."""
+    actor = base.get_visible_actor(request, reference)
+    if not actor.contribution.is_public:
+        raise Http404
+    form = PrivateLinkForm(request.POST if request.method == "POST" else None)
+    if form.is_bound and form.is_valid():
+        if lookups.find_by_contribution(lifecycle_queries.find_by_secret(form.secret)) is not None:
+            return redirect("directory:ask_to_meet", form.secret, actor.contribution.reference)
+        form.add_error("link", form.get_invalid_link_error())
+    own_actors = [
+        candidate
+        for candidate in lookups.list_user_actors(current_user.get_member_or_none(request))
+        if candidate.pk != actor.pk
+    ]
+    context = {"actor": actor, "row": actor.contribution, "form": form, "mine": own_actors}
+    status = HTTP_UNPROCESSABLE if form.is_bound else 200
+    return page_cache.mark_private(layout.render_page(request, "directory/meet.html", context, status=status))
+
+
+@require_safe
+def ties_chart(request: HttpRequest, slug: str) -> HttpResponse | HttpResponseBase:
+    """Show the chart of confirmed ties in a territory."""
+    territory = layout.enter_territory(request, slug)
+    context = {"place": territory, "figure": charts.build_ties_figure(territory)}
+    return layout.cache_if_anonymous(request, layout.render_page(request, "directory/picture.html", context))

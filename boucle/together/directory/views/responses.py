@@ -1,0 +1,82 @@
+"""Accept or decline a request from an emailed link. Only a POST answers, because mail scanners open links."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django.http import HttpRequest, HttpResponseBase
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation.actors import actions, rules
+from boucle.foundation.actors.enums import RequestStatus
+from boucle.foundation.actors.models import Meeting, Tie
+from boucle.foundation.actors.queries import lookups, requests
+from boucle.foundation.core import page_cache
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.views import layout
+from boucle.together.directory.queries import private
+from boucle.together.directory.views.private import PAGES
+
+HTTP_CONFLICT = 409
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def answer_meeting(request: HttpRequest, secret: str) -> HttpResponseBase:
+    """Accept or decline a meeting request."""
+    row = requests.find_by_secret(Meeting, secret)
+    if row is None:
+        return PAGES.render_invalid_link(request)
+    return _handle_answer(
+        request,
+        row,
+        "directory/answer/meeting.html",
+        accept=lambda: actions.accept_meeting(meeting=row),
+        decline=lambda: actions.decline_meeting(meeting=row),
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def answer_tie(request: HttpRequest, secret: str) -> HttpResponseBase:
+    """Confirm or decline a working relationship."""
+    row = requests.find_by_secret(Tie, secret)
+    if row is None:
+        return PAGES.render_invalid_link(request)
+    return _handle_answer(
+        request,
+        row,
+        "directory/answer/tie.html",
+        accept=lambda: actions.accept_tie(tie=row),
+        decline=lambda: actions.decline_tie(tie=row),
+    )
+
+
+def _handle_answer(
+    request: HttpRequest, row: Any, template: str, *, accept: Callable[[], Any], decline: Callable[[], Any]
+) -> HttpResponseBase:
+    """Handle `answer=yes` or `no`; a request that is already answered just shows its status."""
+    layout.set_nearest_page_context(request, lookups.find_home_territory(row.asked.contribution))
+    status, error_message = 200, ""
+    if request.method == "POST":
+        try:
+            row = accept() if request.POST.get("answer") == "yes" else decline()
+        except NotAllowedError as error:
+            status, error_message = HTTP_CONFLICT, str(error)
+            row.refresh_from_db(fields=["answer", "answered_at"])
+    state = _get_display_status(row)
+    is_settled = state in {RequestStatus.ACCEPTED, RequestStatus.DECLINED}  # the page already shows it
+    context: dict[str, Any] = {
+        "question": row,
+        "other": row.asker,
+        "said": "" if is_settled else error_message,
+        "state": state,
+    }
+    if state == RequestStatus.ASKED:
+        context["reasons"] = private.list_match_reasons(row.asked, row.asker)
+    return page_cache.mark_private(layout.render_page(request, template, context, status=status))
+
+
+def _get_display_status(row: Tie | Meeting) -> RequestStatus:
+    """Return the request's status, showing it as expired if it can no longer be accepted."""
+    if row.answer in {RequestStatus.ACCEPTED, RequestStatus.DECLINED}:
+        return RequestStatus(row.answer)
+    are_both_public = row.asker.contribution.is_public and row.asked.contribution.is_public
+    return RequestStatus.ASKED if are_both_public and rules.is_request_open(row) else RequestStatus.EXPIRED
