@@ -82,9 +82,9 @@ def _compare(port: int, requests: Iterator[bytes]) -> None:
 
 def _count_rows() -> list[int]:
     from boucle.foundation.lifecycle.models import Contact, Contribution, Delivery, Revision, Transition
-    from boucle.foundation.messages.models import Letter
+    from boucle.foundation.messages.models import OutgoingEmail
 
-    return [table.objects.count() for table in (Contribution, Revision, Transition, Contact, Delivery, Letter)]
+    return [table.objects.count() for table in (Contribution, Revision, Transition, Contact, Delivery, OutgoingEmail)]
 
 
 def _report_results(ours: float, baseline: float, failures: int) -> None:

@@ -93,14 +93,14 @@ def _seed_consultation() -> Any:
 def _seed_participants(consultation: Any, items: list[Any]) -> None:
     """Bulk-insert participants and their votes; only the later votes, cast through the action, are measured."""
     from boucle.together.consultations.ballots import codes
-    from boucle.together.consultations.models import Voice, Vote
+    from boucle.together.consultations.models import Participant, Vote
 
     rng = random.Random(ground.SEED)
     participants = [
-        Voice(consultation=consultation, code_hash=codes.hash_for_participant(codes.generate_code()))
+        Participant(consultation=consultation, code_hash=codes.hash_for_participant(codes.generate_code()))
         for _ in range(PARTICIPANTS)
     ]
-    Voice.objects.bulk_create(participants)
+    Participant.objects.bulk_create(participants)
     cast = [
         Vote(consultation=consultation, voice=participant, item=item, value=rng.choice((1, 0, -1)))
         for participant in participants

@@ -68,6 +68,7 @@ INSTALLED_APPS = [
     "boucle.together.directory",
     "boucle.together.workshops",
     "boucle.site",
+    "boucle.demo",
 ]
 
 MIDDLEWARE = [

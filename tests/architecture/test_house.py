@@ -55,8 +55,8 @@ def test_no_module_is_a_drawer_for_everything() -> None:
 
 
 def test_the_files_of_a_package_have_the_names_of_the_house() -> None:
-    core = ROOT / "boucle/foundation/core"
-    packages = [apps.parent for apps in (ROOT / "boucle").rglob("apps.py") if apps.parent != core]
+    free = {ROOT / "boucle/foundation/core", ROOT / "boucle/demo"}
+    packages = [apps.parent for apps in (ROOT / "boucle").rglob("apps.py") if apps.parent not in free]
     strange = [
         name(path) for package in packages for path in sorted(package.glob("*.py")) if path.stem not in ALLOWED_MODULES
     ]

@@ -9,7 +9,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
-from boucle.together.consultations.models import Consultation, Item, Round, Voice
+from boucle.together.consultations.models import Consultation, Item, Participant, Round
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
@@ -82,12 +82,12 @@ def invited(row: Consultation, number: int = 2, **fields: Any) -> list[panel_act
     ]
 
 
-def voice(row: Consultation, **fields: Any) -> tuple[Voice, str]:
+def voice(row: Consultation, **fields: Any) -> tuple[Participant, str]:
     """Somebody who joins an open consultation, and their code."""
     return answers.join_consultation(consultation=row, **fields)
 
 
-def answered(round_: Round, value: Any, *, reason: str = "", **fields: Any) -> Voice:
+def answered(round_: Round, value: Any, *, reason: str = "", **fields: Any) -> Participant:
     """A new voice that gives the same answer to everything that a round asks, and sends it."""
     made, code = voice(round_.consultation, **fields)
     for asked in round_.asked.select_related("item"):

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from boucle.together.consultations.ballots.actions import answers
-from boucle.together.consultations.models import Consultation, Group, Item, Round, Voice
+from boucle.together.consultations.models import Consultation, Group, Item, Participant, Round
 from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations
 
@@ -20,7 +20,7 @@ def families(row: Consultation, *names: str) -> list[Group]:
 
 
 def answer(
-    round_: Round, items: Sequence[Item], people: Sequence[tuple[Voice, str]], columns: Sequence[Column]
+    round_: Round, items: Sequence[Item], people: Sequence[tuple[Participant, str]], columns: Sequence[Column]
 ) -> None:
     """Sheets sent by those who are not away, then the close of the round."""
     for place, (voice, code) in enumerate(people):

@@ -3,9 +3,9 @@
 from datetime import timedelta
 from functools import cache
 
-from boucle.before.dominos.actions import demo as dominos_demo
 from boucle.before.plans.models import Plan
 from boucle.commons.moderation.actions import close
+from boucle.demo import dominos, preparedness, seed
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -17,7 +17,6 @@ from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories import data
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.models import Territory
-from boucle.site.actions import demo, demo_plan
 
 ENOUGH = 40  # fiches for every state and every root theme
 FLOOD = "Crue du Rhône"
@@ -28,14 +27,14 @@ FLOOD_FICHES = ("Repas chauds au gymnase", "Pompe à prêter")
 def places() -> list[Place]:
     """Nine communes with whatever they lie in; reading the list of France takes a second."""
     near = data.list_places(countries=["FR"], departments=["69"])
-    return [each for each in near if each.level != "commune" or each.code in demo.COMMUNES]
+    return [each for each in near if each.level != "commune" or each.code in seed.COMMUNES]
 
 
 @cache
 def belgian_places() -> list[Place]:
     """The six communes of the winter with whatever they lie in."""
     found = data.list_places(countries=["BE"])
-    return [each for each in found if each.level != "commune" or each.code in dominos_demo.COMMUNES]
+    return [each for each in found if each.level != "commune" or each.code in dominos.COMMUNES]
 
 
 def winter_lists() -> None:
@@ -46,12 +45,12 @@ def winter_lists() -> None:
 
 def told_winter() -> Plan:
     winter_lists()
-    return demo_plan.seed_plan()
+    return preparedness.seed_plan()
 
 
 def winter_plan() -> Plan:
     """Of a demo that is told: see the fixtures `demo` and `own_demo`."""
-    return Plan.objects.get(territory__code=demo_plan.TROOZ)
+    return Plan.objects.get(territory__code=preparedness.TROOZ)
 
 
 def lists() -> None:
@@ -63,7 +62,7 @@ def lists() -> None:
 
 def told(limit: int | None = ENOUGH) -> Situation:
     lists()
-    return demo.seed_fiches(limit=limit)
+    return seed.seed_fiches(limit=limit)
 
 
 def whole() -> None:
@@ -71,9 +70,9 @@ def whole() -> None:
     the fixtures `demo` and `own_demo`."""
     lists()
     winter_lists()
-    demo.seed_fiches(limit=ENOUGH)
-    demo.seed_together()
-    demo_plan.seed_plan()
+    seed.seed_fiches(limit=ENOUGH)
+    seed.seed_together()
+    preparedness.seed_plan()
     tell_flood()
     while jobs.process_outbox():
         pass
@@ -81,9 +80,9 @@ def whole() -> None:
 
 def tell_flood() -> Situation:
     """Closed for a week, with a fiche that was published and one that nobody had decided about."""
-    coordinator = User.objects.get(email=demo.MEMBERS[0].email)
-    basin = Territory.objects.get(name=demo.BASIN_NAME)
-    commune = Territory.objects.get(code=demo.COMMUNES[0])
+    coordinator = User.objects.get(email=seed.MEMBERS[0].email)
+    basin = Territory.objects.get(name=seed.BASIN_NAME)
+    commune = Territory.objects.get(code=seed.COMMUNES[0])
     with clock.freeze(clock.now() - timedelta(days=20)):
         situation = situations_actions.activate(
             territory=basin, by=coordinator, name=FLOOD, themes=situations_queries.list_root_themes()

@@ -3,7 +3,7 @@
 import uuid
 from typing import Any
 
-from boucle.after.library.models import Draft, Sheet
+from boucle.after.library.models import Article, Draft
 from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.enums import State
@@ -92,10 +92,10 @@ def place(name: str = "Bron") -> Territory:
     return territories_actions.open_territory(territory=contributions.commune(name))
 
 
-def sheet(state: State = State.PUBLISHED, *, territory: Territory | None = None, **changes: Any) -> Sheet:
+def sheet(state: State = State.PUBLISHED, *, territory: Territory | None = None, **changes: Any) -> Article:
     """A sheet of the library in a state."""
     row = contributions.contribution(state, kind="sheet", territory=territory or place(), **changes)
-    return Sheet.objects.select_related("contribution__territory").get(pk=row.pk)
+    return Article.objects.select_related("contribution__territory").get(pk=row.pk)
 
 
 def draft(words: str = REPORT, *, territory: Territory | None = None, user: User | None = None) -> Draft:
@@ -104,14 +104,14 @@ def draft(words: str = REPORT, *, territory: Territory | None = None, user: User
     return drafts.create_draft(territory=here, user=keeper, words=words, form_key=uuid.uuid4())
 
 
-def session(*, territory: Territory | None = None, agreed: bool = True) -> Sheet:
+def session(*, territory: Territory | None = None, agreed: bool = True) -> Article:
     """The invented report in the library, everybody in it having agreed or nobody."""
     here = territory or place()
     keeper = accounts.coordinator(here)
     made = draft(territory=here, user=keeper)
     corrected(made, keeper, agreed=agreed)
     row = publish.publish_draft(draft=made, user=keeper)
-    return Sheet.objects.select_related("contribution__territory").get(pk=row.pk)
+    return Article.objects.select_related("contribution__territory").get(pk=row.pk)
 
 
 def corrected(made: Draft, keeper: User, *, agreed: bool) -> Draft:

@@ -19,6 +19,7 @@ from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.commons.moderation import jobs as moderation_jobs
 from boucle.commons.moderation.actions import situation_review
+from boucle.demo import preparedness, seed
 from boucle.during.initiatives import actions as initiatives_actions
 from boucle.during.initiatives.actions import proposals
 from boucle.during.watch import actions as watch_actions
@@ -42,10 +43,9 @@ from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages import queries
 from boucle.foundation.messages.actions.deliver import build_email_message
 from boucle.foundation.messages.enums import Frequency, Template
-from boucle.foundation.messages.models import Letter, Subscription
+from boucle.foundation.messages.models import OutgoingEmail, Subscription
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
-from boucle.site.actions import demo, demo_plan
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.workshops.meeting import dates
 from boucle.together.workshops.people import actions as people_actions
@@ -72,11 +72,11 @@ class Read:
 
 def written() -> Iterator[Read]:
     """Some of each kind that no crisis room writes, those of the demo among them."""
-    basin = Territory.objects.get(name=demo.BASIN_NAME)
-    coordinator = User.objects.get(email=demo.MEMBERS[0].email)
+    basin = Territory.objects.get(name=seed.BASIN_NAME)
+    coordinator = User.objects.get(email=seed.MEMBERS[0].email)
     of_a_fiche(basin, rules.Principal(user=coordinator))
     of_visitors(basin, coordinator)
-    of_plans_and_lessons(User.objects.get(email=demo_plan.MEMBERS[0].email))
+    of_plans_and_lessons(User.objects.get(email=preparedness.MEMBERS[0].email))
     of_members(basin, coordinator)
     of_panels(basin)
     of_workshops(basin, coordinator)
@@ -90,9 +90,9 @@ def written() -> Iterator[Read]:
 
 
 def write_room_letters() -> Iterator[Read]:
-    basin = Territory.objects.get(name=demo.BASIN_NAME)
-    coordinator = User.objects.get(email=demo.MEMBERS[0].email)
-    Letter.objects.all().delete()
+    basin = Territory.objects.get(name=seed.BASIN_NAME)
+    coordinator = User.objects.get(email=seed.MEMBERS[0].email)
+    OutgoingEmail.objects.all().delete()
     of_reports(basin, coordinator)
     of_rooms(basin, coordinator)
     return read_mailbox()
@@ -100,7 +100,7 @@ def write_room_letters() -> Iterator[Read]:
 
 def read_mailbox() -> Iterator[Read]:
     with mail.get_connection() as connection:
-        for letter in Letter.objects.select_related("contact", "user", "reply_to").order_by("template", "pk"):
+        for letter in OutgoingEmail.objects.select_related("contact", "user", "reply_to").order_by("template", "pk"):
             text = str(build_email_message(letter, queries.get_recipient_email(letter), connection).body)
             yield Read(letter.template, letter.user, text)
     for ready in mail.outbox:

@@ -12,10 +12,10 @@ from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.plans.activation.actions import injects
 from boucle.before.plans.models import Activation
+from boucle.demo import crisis_room
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
-from boucle.site.actions import demo_exercise
 from tests.conftest import opened
 from tests.during.watch.test_alert_files import SCHEMA
 from tests.journeys.test_links import sign_in
@@ -51,7 +51,7 @@ def test_four_roles_play_from_the_first_signal_to_the_second_report(browser: Bro
     with ExitStack() as stack:
         size = {"width": 375, "height": 800}
         windows = [stack.enter_context(opened(browser, live_server, viewport=size)) for _role in ROLES]
-        for page, member in zip(windows, demo_exercise.MEMBERS, strict=True):
+        for page, member in zip(windows, crisis_room.MEMBERS, strict=True):
             page.context.set_default_timeout(PATIENCE)
             sign_in(page, live_server, User.objects.get(email=member.email))
             page.goto("/account/")

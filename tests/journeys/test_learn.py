@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from boucle.after.lessons.models import Lesson, Review
 from boucle.before.plans.models import Activation, Plan
-from boucle.site.actions import demo, demo_plan
+from boucle.demo import preparedness, seed
 from tests.factories import demo as demo_factories
 from tests.site import axe
 from tests.site.reading import read
@@ -69,7 +69,7 @@ def say_what_was_seen(page: Page, place: str) -> None:
 
 
 def read_the_section(page: Page, plan: Plan) -> None:
-    water = demo_plan.get_section(plan, demo_plan.WATER_SECTION).contribution.reference
+    water = preparedness.get_section(plan, preparedness.WATER_SECTION).contribution.reference
     page.goto(f"/s/{water}/")
     expect(page.get_by_role("heading", name="Ce qu’on en a appris")).to_be_visible()
     page.get_by_role("link", name=TITLE).click()
@@ -79,8 +79,8 @@ def read_the_section(page: Page, plan: Plan) -> None:
 def take_further(page: Page, place: str) -> None:
     """The coordinator has a lesson decided; a refusal without its reason is sent back."""
     page.goto(f"/account/login/?next=/t/{place}/lessons/work/")
-    page.fill("input[name=login]", demo_plan.MEMBERS[0].email)
-    page.fill("input[name=password]", demo.PASSWORD)
+    page.fill("input[name=login]", preparedness.MEMBERS[0].email)
+    page.fill("input[name=password]", seed.PASSWORD)
     page.locator("form:has([name=password]) button").first.click()
     page.get_by_role("link", name="Le dernier bus passe avant l’ouverture de la salle").click()
     page.get_by_role("link", name="Le faire décider").click()

@@ -11,6 +11,8 @@ from playwright.sync_api import Page, Response
 from pytest_django.fixtures import Settings
 from pytest_django.live_server_helper import LiveServer
 
+from boucle.demo import preparedness, seed
+from boucle.demo.consultations import consent, short_rounds
 from boucle.during.watch.models import Signal
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
@@ -23,8 +25,6 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-from boucle.site.actions import demo, demo_plan
-from boucle.together.consultations.actions.demo import consent, short_rounds
 from tests.journeys import letters
 from tests.journeys.walking import INCOMPLETE, Walk, view_of
 
@@ -55,28 +55,28 @@ def member(email: str) -> User:
 
 def referent() -> Reader:
     """In charge of one commune, which has no home of its own."""
-    return member(demo.MEMBERS[1].email), [reverse("moderation:queue")]
+    return member(seed.MEMBERS[1].email), [reverse("moderation:queue")]
 
 
 def coordinator() -> Reader:
-    return member(demo.MEMBERS[0].email), [reverse("moderation:queue")]
+    return member(seed.MEMBERS[0].email), [reverse("moderation:queue")]
 
 
 def keeper() -> Reader:
     """Coordinates the basin whose plan, exercises and lessons are told."""
-    return member(demo_plan.MEMBERS[0].email), [reverse("moderation:queue")]
+    return member(preparedness.MEMBERS[0].email), [reverse("moderation:queue")]
 
 
 def service() -> Reader:
-    return member(demo_plan.MEMBERS[1].email), [reverse("tasks:mine")]
+    return member(preparedness.MEMBERS[1].email), [reverse("tasks:mine")]
 
 
 def staff() -> Reader:
     """Sits in the crisis staff of a commune: sees everything there, decides on nothing."""
     user = accounts_actions.create_member(
-        email="cellule@boucle.example", name="Cellule de crise", password=demo.PASSWORD
+        email="cellule@boucle.example", name="Cellule de crise", password=seed.PASSWORD
     )
-    trooz = Territory.objects.get(code=demo_plan.TROOZ)
+    trooz = Territory.objects.get(code=preparedness.TROOZ)
     accounts_actions.grant_scope(
         user=user, offer=accounts_rules.ScopeOffer(territory=trooz, rights=frozenset({Right.SEE}))
     )
@@ -85,7 +85,7 @@ def staff() -> Reader:
 
 def crisis_room() -> Reader:
     """The others stop at the door of a room; this walk goes through one that has a signal and a report."""
-    basin, user = Territory.objects.get(name=demo.BASIN_NAME), member(demo.MEMBERS[0].email)
+    basin, user = Territory.objects.get(name=seed.BASIN_NAME), member(seed.MEMBERS[0].email)
     letters.of_reports(basin, user)
     letters.of_rooms(basin, user)
     return user, [reverse("watch:board", args=[Signal.objects.latest("pk").room_id])]

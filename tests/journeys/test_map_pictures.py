@@ -10,10 +10,10 @@ from PIL import Image
 from playwright.sync_api import Page, expect
 from pytest_django import Settings
 
+from boucle.demo import seed
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.territories.basemap import loader, tilefile
 from boucle.foundation.territories.models import Territory
-from boucle.site.actions import demo
 from tests.factories import demo as demo_factories
 from tests.journeys.test_screenshots import FOLDER, IS_FOR_README, PLAIN
 
@@ -33,8 +33,8 @@ def territory(request: pytest.FixtureRequest, settings: Settings, tmp_path: Path
     else:
         request.getfixturevalue("own_demo")
     settings.DATA = tmp_path
-    loader.load_basemap(demo.DATA_DIR / "streets.geojson.gz", lambda *said: None)
-    yield Territory.objects.get(name=demo.BASIN_NAME)
+    loader.load_basemap(seed.DATA_DIR / "streets.geojson.gz", lambda *said: None)
+    yield Territory.objects.get(name=seed.BASIN_NAME)
     tilefile.clear_basemap_cache()
 
 

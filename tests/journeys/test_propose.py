@@ -12,7 +12,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 from config import translations
 from tests.factories import accounts
@@ -157,7 +157,7 @@ def test_on_a_warm_network_without_scripts_the_link_of_a_mail_confirms(page_with
     fill(page)
     page.get_by_role("button", name="Envoyer ma fiche").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Encore un pas : ouvrez votre courriel")
-    page.goto(Letter.objects.get().once["private_path"])
+    page.goto(OutgoingEmail.objects.get().once["private_path"])
     page.get_by_role("button", name="Envoyer ma fiche").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée")
 

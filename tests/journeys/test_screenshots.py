@@ -13,12 +13,12 @@ from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.dominos.models import Inventory
 from boucle.before.plans.models import Plan
+from boucle.demo import preparedness, seed
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
-from boucle.site.actions import demo, demo_plan
 from config import translations
 from tests.factories import demo as demo_factories
 
@@ -46,7 +46,7 @@ def plan(request: pytest.FixtureRequest, transactional_db: None) -> Plan:
 def test_the_pictures_of_the_readme_come_from_the_story(
     page: Page, live_server: LiveServer, tmp_path: Path, plan: Plan
 ) -> None:
-    territory = Territory.objects.get(name=demo.BASIN_NAME)
+    territory = Territory.objects.get(name=seed.BASIN_NAME)
     page.set_viewport_size({"width": WIDTH, "height": HEIGHT})
     folder = FOLDER if IS_FOR_README else tmp_path
     take(page, "/", folder / "home.png")
@@ -56,7 +56,7 @@ def test_the_pictures_of_the_readme_come_from_the_story(
     take(page, "/moderation/", folder / "moderation.png")
     page.context.clear_cookies()
     take(page, f"/plans/{plan.slug}/", folder / "plan.png")
-    take(page, reverse("dominos:run", args=[dominos_slug(), demo_plan.SCHEDULE_SLUG]), folder / "dominos.png")
+    take(page, reverse("dominos:run", args=[dominos_slug(), preparedness.SCHEDULE_SLUG]), folder / "dominos.png")
     basin = plan.shared_with.get()
     take(page, reverse("lessons:loop", args=[basin.slug]), folder / "loop.png")
     take(page, reverse("library:list", args=[basin.slug]), folder / "library.png", top="form.filters")
@@ -74,7 +74,7 @@ def seen_lately() -> Contribution:
 
 def sign_in(page: Page, live_server: LiveServer) -> None:
     client = Client()
-    client.force_login(User.objects.get(email=demo.MEMBERS[0].email))
+    client.force_login(User.objects.get(email=seed.MEMBERS[0].email))
     value = client.cookies[settings.SESSION_COOKIE_NAME].value
     page.context.add_cookies([{"name": settings.SESSION_COOKIE_NAME, "value": value, "url": live_server.url}])
 

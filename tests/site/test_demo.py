@@ -5,8 +5,9 @@ from collections import Counter
 import pytest
 from django.core.management import CommandError, call_command
 
-from boucle.before.plans.demo import plan
 from boucle.before.plans.models import Plan
+from boucle.demo import preparedness, seed
+from boucle.demo.plans import plan
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.lifecycle.enums import State
@@ -15,7 +16,6 @@ from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-from boucle.site.actions import demo, demo_plan
 from tests.factories import demo as demo_factories
 
 
@@ -28,34 +28,34 @@ def interrupt(sentence: str) -> None:
 
 
 def test_the_story_has_at_least_one_hundred_and_fifty_fiches_none_of_them_twice() -> None:
-    titles = [row["title"] for row in demo.iter_fiche_rows()]
+    titles = [row["title"] for row in seed.iter_fiche_rows()]
     assert len(titles) >= 150
     assert [title for title, count in Counter(titles).items() if count > 1] == []
 
 
 def test_a_part_of_the_story_is_spread_over_all_of_it() -> None:
-    rows = list(demo.iter_fiche_rows())
-    assert demo.sample_evenly(rows, None) == rows
-    assert demo.sample_evenly(rows, 2) == [rows[0], rows[len(rows) // 2]]
-    assert demo.sample_evenly(rows, 10_000) == rows
+    rows = list(seed.iter_fiche_rows())
+    assert seed.sample_evenly(rows, None) == rows
+    assert seed.sample_evenly(rows, 2) == [rows[0], rows[len(rows) // 2]]
+    assert seed.sample_evenly(rows, 10_000) == rows
 
 
 def test_the_whole_story_speaks_of_every_theme(db: None) -> None:
     situations_actions.load_themes()
     leaves = Theme.objects.filter(children__isnull=True)
-    assert {row["theme"] for row in demo.iter_fiche_rows()} == set(leaves.values_list("slug", flat=True))
+    assert {row["theme"] for row in seed.iter_fiche_rows()} == set(leaves.values_list("slug", flat=True))
 
 
 def test_the_story_is_told_whole_or_not_at_all_and_once(db: None) -> None:
     demo_factories.lists()
     with pytest.raises(Interrupted):
-        demo.seed_fiches(progress=interrupt)
-    assert not demo.is_seeded()
+        seed.seed_fiches(progress=interrupt)
+    assert not seed.is_seeded()
     assert not Situation.objects.exists()
-    situation = demo.seed_fiches(limit=3)
-    assert demo.is_seeded()
-    assert demo.seed_fiches(limit=3) == situation
-    assert (Contribution.objects.count(), Scope.objects.count()) == (3, len(demo.MEMBERS))
+    situation = seed.seed_fiches(limit=3)
+    assert seed.is_seeded()
+    assert seed.seed_fiches(limit=3) == situation
+    assert (Contribution.objects.count(), Scope.objects.count()) == (3, len(seed.MEMBERS))
 
 
 def test_the_winter_is_told_whole_or_not_at_all(db: None) -> None:
@@ -65,7 +65,7 @@ def test_the_winter_is_told_whole_or_not_at_all(db: None) -> None:
 
     demo_factories.winter_lists()
     with pytest.raises(Interrupted):
-        demo_plan.seed_plan(progress=break_off)
+        preparedness.seed_plan(progress=break_off)
     assert (Plan.objects.count(), User.objects.count()) == (0, 0)
 
 

@@ -2,11 +2,10 @@
 
 import pytest
 
-from boucle.before.dominos.actions import demo as dominos_demo
+from boucle.demo import directory, dominos
 from boucle.foundation.actors.models import Actor, Meeting, Tie
 from boucle.foundation.actors.queries import suggestions
-from boucle.foundation.messages.models import Letter
-from boucle.site.actions import demo_directory
+from boucle.foundation.messages.models import OutgoingEmail
 from tests.factories import accounts, demo
 
 pytestmark = pytest.mark.django_db
@@ -14,12 +13,12 @@ pytestmark = pytest.mark.django_db
 
 def test_the_directory_of_the_demo_is_told_once_with_a_meeting_and_a_suggestion() -> None:
     demo.winter_lists()
-    basin = dominos_demo.seed_basin()
+    basin = dominos.seed_basin()
     for _time in range(2):
-        demo_directory.seed_actors(territory=basin, user=accounts.coordinator(basin))
-    assert (Actor.objects.count(), Tie.objects.filter(answer="accepted").count()) == (7, len(demo_directory.TIES))
+        directory.seed_actors(territory=basin, user=accounts.coordinator(basin))
+    assert (Actor.objects.count(), Tie.objects.filter(answer="accepted").count()) == (7, len(directory.TIES))
     assert list(Meeting.objects.values_list("answer", "words")) == [("accepted", "")]
-    assert Letter.objects.filter(template="meeting_made").count() == 2
+    assert OutgoingEmail.objects.filter(template="meeting_made").count() == 2
     assert not Actor.objects.filter(is_person=True, is_shared=True).exists()
     team = Actor.objects.get(contribution__title="Atelier Eaux basses")
     found = [each.actor.contribution.title for each in suggestions.list_suggestions(team)]

@@ -16,7 +16,7 @@ class LibraryConfig(AppConfig):
         from boucle.after.library.articles import queries as articles_queries
         from boucle.after.library.articles.views import listing
         from boucle.after.library.exports import columns
-        from boucle.after.library.models import Sheet
+        from boucle.after.library.models import Article
         from boucle.after.library.queries import fields
         from boucle.foundation.core import page_cache
         from boucle.foundation.lifecycle import registry
@@ -27,7 +27,7 @@ class LibraryConfig(AppConfig):
                 number=9,
                 label=_("sheet of the library"),
                 plural=_("sheets of the library"),
-                model=Sheet,
+                model=Article,
                 content=fields.get_article_content,
                 apply=content.apply_article,
                 labels=exports.LABELS,

@@ -15,7 +15,7 @@ from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.models import Territory
 
 
-class Shelf(models.Model):
+class IndexRow(models.Model):
     lane = models.IntegerField()  # see engine.compute_lane
     territory_id = models.IntegerField()  # the contribution's own, or an enclosing one
     theme_id = models.IntegerField()  # its own, an ancestor, or 0 for all themes
@@ -24,6 +24,7 @@ class Shelf(models.Model):
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="shelves")
 
     class Meta:
+        db_table = "search_shelf"
         ordering = ["-rank", "-contribution"]
         indexes = [
             models.Index(

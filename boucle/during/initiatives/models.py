@@ -132,7 +132,7 @@ class Claim(models.Model):
         return self.organisation
 
 
-class Waiting(models.Model):
+class PendingProposal(models.Model):
     """A proposal awaiting confirmation by an emailed link: the no-JavaScript path when a network sends many forms.
 
     If it is not confirmed in time, it is deleted with its contact.
@@ -148,6 +148,7 @@ class Waiting(models.Model):
     created_at = models.DateTimeField()
 
     class Meta:
+        db_table = "initiatives_waiting"
         ordering = ["id"]
         indexes = [models.Index(fields=["created_at"], name="waiting_created")]
 

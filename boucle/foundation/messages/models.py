@@ -19,7 +19,7 @@ from boucle.foundation.territories.models import Territory
 MAX_PENDING = timedelta(minutes=2)  # a stopped worker or a hanging server records no error
 
 
-class Letter(models.Model):
+class OutgoingEmail(models.Model):
     uid = models.UUIDField(unique=True, default=ids.uuid7, editable=False)  # in the Message-ID, to deduplicate resends
     template = models.CharField(max_length=20)  # a value of enums.Template; no choices, so a new one needs no migration
     language = models.CharField(max_length=5)
@@ -38,6 +38,7 @@ class Letter(models.Model):
     taken_by = models.CharField(max_length=120, blank=True)  # host and pid of the worker that claimed it
 
     class Meta:
+        db_table = "outgoing_letter"
         ordering = ["id"]
         constraints = [
             models.CheckConstraint(

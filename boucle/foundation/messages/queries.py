@@ -15,7 +15,7 @@ from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import registry
 from boucle.foundation.messages.enums import ErrorType, Template
-from boucle.foundation.messages.models import Letter, Subscription
+from boucle.foundation.messages.models import OutgoingEmail, Subscription
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
@@ -26,22 +26,22 @@ MAX_DIGEST_ITEMS = 200
 CLOCK_SKEW_THRESHOLD = timedelta(days=2)  # longer than any retry delay, so only a wrong clock schedules beyond it
 
 
-def list_due_emails() -> QuerySet[Letter]:
-    return Letter.objects.filter(next_at__lte=clock.now()).order_by("next_at", "id")
+def list_due_emails() -> QuerySet[OutgoingEmail]:
+    return OutgoingEmail.objects.filter(next_at__lte=clock.now()).order_by("next_at", "id")
 
 
 def seconds_until_next() -> float:
     """Return the delay until the next email is due; infinite if there is none."""
-    found = Letter.objects.filter(next_at__isnull=False).aggregate(next=Min("next_at"))["next"]
+    found = OutgoingEmail.objects.filter(next_at__isnull=False).aggregate(next=Min("next_at"))["next"]
     return math.inf if found is None else max(0.0, (found - clock.now()).total_seconds())
 
 
-def list_skewed_emails() -> QuerySet[Letter]:
-    return Letter.objects.filter(next_at__gt=clock.now() + CLOCK_SKEW_THRESHOLD)
+def list_skewed_emails() -> QuerySet[OutgoingEmail]:
+    return OutgoingEmail.objects.filter(next_at__gt=clock.now() + CLOCK_SKEW_THRESHOLD)
 
 
-def list_failed_emails() -> QuerySet[Letter]:
-    return Letter.objects.exclude(trouble="").order_by("trouble", "id")
+def list_failed_emails() -> QuerySet[OutgoingEmail]:
+    return OutgoingEmail.objects.exclude(trouble="").order_by("trouble", "id")
 
 
 def count_failures_by_type() -> dict[str, tuple[int, str]]:
@@ -52,21 +52,21 @@ def count_failures_by_type() -> dict[str, tuple[int, str]]:
 
 def is_mail_server_down() -> bool:
     """Return whether the last attempt failed to reach the server."""
-    return Letter.objects.filter(trouble=ErrorType.CONNECTION, next_at__isnull=False).exists()
+    return OutgoingEmail.objects.filter(trouble=ErrorType.CONNECTION, next_at__isnull=False).exists()
 
 
 def has_sent_since(timestamp: datetime) -> bool:
-    return Letter.objects.filter(sent_at__gt=timestamp).exists()
+    return OutgoingEmail.objects.filter(sent_at__gt=timestamp).exists()
 
 
-def get_recipient_email(email: Letter) -> str:
+def get_recipient_email(email: OutgoingEmail) -> str:
     """Return the recipient's current address, or "" if it is gone."""
     if email.contact is not None:
         return text.clean_email(email.contact.email)
     return text.clean_email(email.user.email) if email.user is not None and email.user.is_active else ""
 
 
-def get_recipient_phone(email: Letter) -> tuple[str, str]:
+def get_recipient_phone(email: OutgoingEmail) -> tuple[str, str]:
     """Return `(phone, country)` for a mutual aid contact without an email, else empty strings."""
     contact = email.contact
     if contact is None or contact.email or email.template != Template.HELP:
@@ -74,7 +74,7 @@ def get_recipient_phone(email: Letter) -> tuple[str, str]:
     return contact.phone, contact.contribution.territory.country if contact.contribution else ""
 
 
-def build_unsubscribe_path(email: Letter) -> str:
+def build_unsubscribe_path(email: OutgoingEmail) -> str:
     """Return the one-click unsubscribe path, or "" if the email is not from a subscription."""
     if email.template == Template.SITUATION_REPORT:
         return str(email.once.get("leave_path", ""))

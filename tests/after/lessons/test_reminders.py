@@ -9,7 +9,7 @@ from boucle.after.lessons.loop import reminders
 from boucle.foundation.accounts.models import Scope
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from tests.factories import accounts, contributions, lessons
 
 pytestmark = pytest.mark.django_db
@@ -22,7 +22,7 @@ def test_a_decision_without_an_action_is_recalled_after_a_month_once_a_week() ->
         assert [one.lesson.pk for one in reminders.list_stalled_lessons()] == [row.pk]
         assert reminders.send_reminders() == 1
         assert reminders.send_reminders() == 0
-    letter = Letter.objects.get(template="lessons_waiting")
+    letter = OutgoingEmail.objects.get(template="lessons_waiting")
     assert letter.user == lessons.keeper(row)
     assert [line["title"] for line in letter.context["fiches"]] == [row.contribution.title]
     with clock.freeze(clock.now() + timedelta(days=38)):

@@ -20,7 +20,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages import jobs
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, lesson_pages, lessons
@@ -44,8 +44,8 @@ def taught(place: Territory, stage: Stage, *witnessed: models.Testimony, **field
     return lessons.lesson(stage, place, testimonies=witnessed, **fields)
 
 
-def told() -> list[Letter]:
-    return list(Letter.objects.filter(template="testimony_became").order_by("pk"))
+def told() -> list[OutgoingEmail]:
+    return list(OutgoingEmail.objects.filter(template="testimony_became").order_by("pk"))
 
 
 def posted() -> list[Any]:

@@ -14,7 +14,7 @@ from django.test import Client
 from boucle.after.library.actions import content
 from boucle.after.library.articles import queries as articles_queries
 from boucle.after.library.articles.forms import AuthorsField
-from boucle.after.library.models import Sheet, Subject
+from boucle.after.library.models import Article, Subject
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.models import Contribution
@@ -50,7 +50,7 @@ def propose(place: Territory, status: int = 200, **changes: Any) -> str:
     return answer.content.decode().replace("\xa0", " ")
 
 
-def publish(sheet: Sheet) -> str:
+def publish(sheet: Article) -> str:
     sheet.contribution.refresh_from_db()
     by = rules.Principal(user=accounts.coordinator(sheet.contribution.territory))
     lifecycle_actions.publish(contribution=sheet.contribution, by=by)
@@ -63,7 +63,7 @@ def read(address: str) -> str:
 
 def test_a_sheet_names_its_authors_in_their_order_on_its_page_its_tags_and_its_citation(place: Territory) -> None:
     propose(place, authors=AUTHORS)
-    sheet = Sheet.objects.get()
+    sheet = Article.objects.get()
     assert sheet.authors == NAMES
     page = read(publish(sheet))
     assert "Léa Pré, Jan Van der Berg, Atelier du Pré" in page
@@ -86,12 +86,12 @@ def test_what_is_no_list_of_authors_is_explained_and_kept(place: Territory, auth
     page = propose(place, status=422, authors=authors)
     assert said in page
     assert authors.splitlines()[-1] in page
-    assert Sheet.objects.count() == 0
+    assert Article.objects.count() == 0
 
 
 def test_a_sheet_about_several_themes_is_found_under_each_and_above_it(place: Territory, offered: None) -> None:
     propose(place, theme="chaleur", themes=["eau-potable", "chaleur"])
-    sheet = Sheet.objects.get()
+    sheet = Article.objects.get()
     assert (sheet.contribution.theme_id is not None, sheet.themes) == (True, ["eau-potable"])
     page = read(publish(sheet))
     for slug in ("chaleur", "eau-potable"):
@@ -107,7 +107,7 @@ def test_a_sheet_about_several_themes_is_found_under_each_and_above_it(place: Te
     assert "Sans rapport" not in read(f"/t/{place.slug}/library/?sujet=eau")
 
 
-def about(sheet: Sheet) -> list[str]:
+def about(sheet: Article) -> list[str]:
     return sorted(sheet.subjects.values_list("theme__slug", flat=True))
 
 
@@ -140,7 +140,7 @@ def test_a_sheet_is_about_a_theme_once(place: Territory, offered: None) -> None:
 def test_sheets_from_before_keep_the_themes_that_they_are_about(place: Territory, offered: None) -> None:
     sheets = [library.sheet(territory=place, themes=each) for each in (["eau", "chaleur"], [])]
     sheets.append(library.sheet(territory=place))
-    Sheet.objects.filter(pk=sheets[2].pk).update(themes=["eau", "ailleurs", "eau"])
+    Article.objects.filter(pk=sheets[2].pk).update(themes=["eau", "ailleurs", "eau"])
     Subject.objects.all().delete()
     import_module("boucle.after.library.migrations.0007_subjects_of_sheets").fill(apps, None)
     assert [about(each) for each in sheets] == [["chaleur", "eau"], [], ["eau"]]
@@ -150,12 +150,12 @@ def test_a_theme_that_nobody_offers_and_too_many_of_them_are_refused(place: Terr
     slugs = ["recharge", "telephones", "manger", "soins", "enfants", "fraicheur", "internet"]
     assert "au plus 6 autres thèmes" in propose(place, status=422, themes=slugs)
     propose(place, status=422, themes=["inconnu"])
-    assert Sheet.objects.count() == 0
+    assert Article.objects.count() == 0
 
 
 def test_a_correction_of_authors_and_themes_shows_what_changes(place: Territory, offered: None) -> None:
     key = secret(propose(place, authors="Pré, Léa", themes=["eau"]))
-    sheet = Sheet.objects.get()
+    sheet = Article.objects.get()
     address = publish(sheet)
     form = read(f"/sheet/{key}/revise/")
     assert ">\nPré, Léa</textarea>" in form
@@ -189,7 +189,7 @@ def test_authors_and_themes_leave_as_columns(place: Territory, offered: None) ->
 def test_a_revision_that_waited_with_its_authors_on_one_line_keeps_them(place: Territory) -> None:
     sheet = library.sheet(territory=place)
     content.apply_article(sheet.contribution, {"byline": "Léa Pré, Atelier du Pré"})
-    assert Sheet.objects.get().authors == [{"literal": "Léa Pré"}, {"literal": "Atelier du Pré"}]
+    assert Article.objects.get().authors == [{"literal": "Léa Pré"}, {"literal": "Atelier du Pré"}]
 
 
 def test_a_program_sends_authors_as_a_list() -> None:

@@ -9,7 +9,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from boucle.after.library.engine import report_parser
-from boucle.after.library.models import Draft, Sheet
+from boucle.after.library.models import Article, Draft
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.after.library.test_references import BIBTEX
@@ -89,7 +89,7 @@ def test_broken_entries_of_a_file_are_there_whole_to_be_mended(place: Territory,
     assert "@book{cassé title={Sans virgule}}" in page
     mended = client.post(address, {"text": "@book{casse, title={Sans virgule}}"})
     assert "1 référence prise" in text(mended)
-    assert Sheet.objects.count() == 4
+    assert Article.objects.count() == 4
 
 
 def test_a_file_without_a_mistake_offers_nothing_to_mend(place: Territory, client: Client) -> None:

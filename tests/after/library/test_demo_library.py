@@ -3,10 +3,10 @@
 import pytest
 from django.test import Client
 
-from boucle.after.library.actions import demo
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
+from boucle.demo import library as demo_library
+from boucle.demo import preparedness
 from boucle.foundation.accounts.models import User
-from boucle.site.actions import demo_plan
 from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import accounts, library, plans, search
@@ -19,29 +19,29 @@ def keeper() -> User:
     """Who told the demo's library, in the territory that they coordinate."""
     place = library.place()
     somebody = accounts.coordinator(place)
-    demo.seed_demo(territory=place, user=somebody)
+    demo_library.seed_demo(territory=place, user=somebody)
     search.work()
     return somebody
 
 
 def test_the_library_of_the_demo_is_told_once_and_whole(keeper: User) -> None:
-    counted = Sheet.objects.count()
-    demo.seed_demo(territory=keeper.scopes.get().territory, user=keeper)
-    assert Sheet.objects.count() == counted
-    whole = Sheet.objects.get(variety="session", session=None)
+    counted = Article.objects.count()
+    demo_library.seed_demo(territory=keeper.scopes.get().territory, user=keeper)
+    assert Article.objects.count() == counted
+    whole = Article.objects.get(variety="session", session=None)
     assert [each.contribution.title for each in whole.parts.order_by("position")] == [
         "L’eau quand la pompe s’arrête",
         "Frapper aux portes",
     ]
-    assert set(Sheet.objects.values_list("contribution__state", flat=True)) == {"published"}
-    assert Sheet.objects.get(reuse_of__isnull=False).reuse_of == Sheet.objects.get(
+    assert set(Article.objects.values_list("contribution__state", flat=True)) == {"published"}
+    assert Article.objects.get(reuse_of__isnull=False).reuse_of == Article.objects.get(
         contribution__title="Mesurer ce que tient un réservoir, un soir sans pompe"
     )
 
 
 @pytest.mark.usefixtures("keeper")
 def test_nobody_of_the_demo_is_named_without_agreement() -> None:
-    second = Sheet.objects.get(contribution__title="Frapper aux portes")
+    second = Article.objects.get(contribution__title="Frapper aux portes")
     page = Client().get(f"/b/{second.contribution.reference}/").content.decode()
     assert "Odile Marchandot" in page
     assert "aide à domicile" in page
@@ -50,9 +50,9 @@ def test_nobody_of_the_demo_is_named_without_agreement() -> None:
 
 def test_a_winter_told_before_the_library_existed_gets_its_sheets_once() -> None:
     plan = plans.plan()
-    accounts.coordinator(plan.territory, email=demo_plan.MEMBERS[0].email)
+    accounts.coordinator(plan.territory, email=preparedness.MEMBERS[0].email)
     said: list[object] = []
     for _time in range(2):
-        demo_plan.seed_library(plan, said.append)
-    count = Sheet.objects.filter(contribution__territory=plan.territory).count()
+        preparedness.seed_library(plan, said.append)
+    count = Article.objects.filter(contribution__territory=plan.territory).count()
     assert said == [insert_no_break_spaces(f"Bibliothèque : {count} fiches")]

@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.after.library import jobs
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
@@ -43,8 +43,8 @@ def share(page: Page, title: str) -> None:
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est arrivée")
 
 
-def publish(title: str) -> Sheet:
-    sheet = Sheet.objects.select_related("contribution__territory").get(contribution__title=title)
+def publish(title: str) -> Article:
+    sheet = Article.objects.select_related("contribution__territory").get(contribution__title=title)
     keeper = accounts.coordinator(sheet.contribution.territory)
     lifecycle_actions.publish(contribution=sheet.contribution, by=rules.Principal(user=keeper))
     search.work()
@@ -129,7 +129,7 @@ def test_no_page_of_the_library_shuts_anybody_out(page: Page, place: Territory) 
 
 @pytest.mark.usefixtures("own_demo")
 def test_the_demo_holds_a_session_read_from_its_text(page: Page) -> None:
-    session = Sheet.objects.get(contribution__title="Frapper aux portes")
+    session = Article.objects.get(contribution__title="Frapper aux portes")
     home = navigation.find_home_territory(session.contribution.territory)
     assert home is not None
     page.goto(f"/t/{home.slug}/library/?type=session")

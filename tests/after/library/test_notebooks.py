@@ -11,7 +11,7 @@ from django.db import IntegrityError, transaction
 from django.test import Client
 
 from boucle.after.lessons.enums import Stage
-from boucle.after.library.models import Entry, Notebook, Sheet
+from boucle.after.library.models import Article, Entry, Notebook
 from boucle.after.library.notebooks import actions as notebooks_actions
 from boucle.after.library.notebooks import queries as notebooks_queries
 from boucle.after.library.publications import documents
@@ -214,10 +214,10 @@ def test_a_notebook_takes_as_many_queries_for_ten_entries_as_for_two(
 # What readers propose for it
 
 
-def proposed(made: Notebook, **changes: Any) -> Sheet:
+def proposed(made: Notebook, **changes: Any) -> Article:
     answer = Client().post(f"/notebooks/{made.slug}/propose/", typed(**changes))
     assert answer.status_code == 200
-    return Sheet.objects.get(contribution__title="Une fontaine par quartier")
+    return Article.objects.get(contribution__title="Une fontaine par quartier")
 
 
 def desk_of(keeper: User) -> Client:
@@ -265,7 +265,7 @@ def test_what_is_left_out_of_a_notebook_stays_in_the_library(place: Territory, k
     sheet = proposed(made)
     entry = made.entries.get(is_kept=False)
     assert desk_of(keeper).post(f"/notebooks/{made.slug}/entries/{entry.pk}/", {"remove": "1"}).status_code == 302
-    assert (made.entries.count(), Sheet.objects.filter(pk=sheet.pk).exists()) == (2, True)
+    assert (made.entries.count(), Article.objects.filter(pk=sheet.pk).exists()) == (2, True)
 
 
 def test_nobody_proposes_for_a_notebook_in_preparation(place: Territory, keeper: User) -> None:

@@ -12,7 +12,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from PIL import Image
 
-from boucle.after.library.models import Notebook, Picture, Sheet
+from boucle.after.library.models import Article, Notebook, Picture
 from boucle.after.library.notebooks import actions as notebooks_actions
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
@@ -43,11 +43,11 @@ def propose(place: Territory, status: int = 200, **changes: Any) -> str:
     return answer.content.decode()
 
 
-def read(sheet: Sheet, client: Client | None = None) -> str:
+def read(sheet: Article, client: Client | None = None) -> str:
     return (client or Client()).get(f"/b/{sheet.contribution.reference}/").content.decode()
 
 
-def publish(sheet: Sheet) -> None:
+def publish(sheet: Article) -> None:
     row = sheet.contribution
     row.refresh_from_db()
     lifecycle_actions.publish(contribution=row, by=rules.Principal(user=accounts.coordinator(row.territory)))
@@ -55,7 +55,7 @@ def publish(sheet: Sheet) -> None:
 
 def test_a_picture_stands_where_the_text_shows_it(place: Territory) -> None:
     propose(place, text="Avant ![Une clé](image:1) après.")
-    sheet = Sheet.objects.get()
+    sheet = Article.objects.get()
     publish(sheet)
     page = read(sheet)
     address = f"/b/{sheet.contribution.reference}/images/{sheet.pictures[0]}.webp"
@@ -67,7 +67,7 @@ def test_a_picture_stands_where_the_text_shows_it(place: Territory) -> None:
 
 def test_a_picture_that_no_text_shows_stands_below_with_its_description(place: Territory) -> None:
     propose(place)
-    sheet = Sheet.objects.get()
+    sheet = Article.objects.get()
     publish(sheet)
     assert 'alt="Une clé au crochet"' in read(sheet)
 
@@ -88,7 +88,7 @@ def test_a_file_that_is_no_picture_is_refused_with_a_sentence(place: Territory) 
 
 def test_a_new_picture_waits_with_its_revision_and_its_referents_see_it(place: Territory) -> None:
     key = secret(propose(place))
-    sheet = Sheet.objects.get()
+    sheet = Article.objects.get()
     publish(sheet)
     page = Client().get(f"/sheet/{key}/revise/").content.decode()
     seen = re.search(r'name="seen" value="(\d+)"', page)
@@ -125,7 +125,7 @@ def test_where_a_picture_was_taken_is_not_kept(place: Territory) -> None:
 
 def test_a_picture_without_words_in_the_text_takes_its_description(place: Territory) -> None:
     propose(place, text="Avant ![](image:1) après.")
-    sheet = Sheet.objects.get()
+    sheet = Article.objects.get()
     publish(sheet)
     assert 'alt="Une clé au crochet"' in read(sheet)
 
@@ -139,7 +139,7 @@ def gathered(place: Territory) -> Notebook:
         file = photo("teal" if number == 1 else "red")
         sent = typed(picture=file, picture_description=f"Une clé {number}", text=text, title=f"Fiche {number}")
         assert Client().post(f"/t/{place.slug}/library/propose/", sent).status_code == 200
-        sheet = Sheet.objects.get(contribution__title=f"Fiche {number}")
+        sheet = Article.objects.get(contribution__title=f"Fiche {number}")
         publish(sheet)
         notebooks_actions.add_entry(notebook=made, user=keeper, reference=sheet.contribution.reference)
     return notebooks_actions.update_notebook(notebook=made, user=keeper, title="L’eau", introduction="", is_open=True)

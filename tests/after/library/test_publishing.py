@@ -9,7 +9,7 @@ from django.db import IntegrityError, transaction
 from django.test import Client
 
 from boucle.after.library import jobs
-from boucle.after.library.models import Draft, Sheet
+from boucle.after.library.models import Article, Draft
 from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
@@ -60,7 +60,9 @@ def test_nothing_of_a_report_bears_a_licence_that_nobody_gave(place: Territory, 
     made.found["licence"] = given
     made.save()
     publish.publish_draft(draft=made, user=keeper)
-    found = {(sheet.variety == "reference", sheet.licence, sheet.contribution.licence) for sheet in Sheet.objects.all()}
+    found = {
+        (sheet.variety == "reference", sheet.licence, sheet.contribution.licence) for sheet in Article.objects.all()
+    }
     own = given or "NOASSERTION"
     assert found == {(True, "NOASSERTION", "NOASSERTION"), (False, own, own)}
 
@@ -68,14 +70,14 @@ def test_nothing_of_a_report_bears_a_licence_that_nobody_gave(place: Territory, 
 def test_each_session_comes_whole_with_the_report_above_it(place: Territory, keeper: User) -> None:
     made = asked(place, keeper)
     assert publish.publish_next(draft_id=made.pk) == 1 + 1 + 6
-    assert Sheet.objects.count() == 8
+    assert Article.objects.count() == 8
     made.refresh_from_db()
     assert (made.stage, made.sessions_done, made.written, made.published_at) == ("waiting", 1, 8, None)
     assert publish.publish_next(draft_id=made.pk) == 4
     made.refresh_from_db()
     assert (made.stage, made.sessions_done, made.written, made.known) == ("done", 2, SHEETS, 0)
     assert publish.publish_next(draft_id=made.pk) == 0
-    assert Sheet.objects.count() == SHEETS
+    assert Article.objects.count() == SHEETS
 
 
 def test_the_worker_publishes_every_report_that_waits(place: Territory, keeper: User) -> None:
@@ -90,7 +92,7 @@ def test_a_round_of_the_worker_is_one_session_and_others_write_before_the_next(p
     for stage, sessions, sheets in (("waiting", 1, 8), ("done", 2, SHEETS)):
         scheduler.run_task(registry.PERIODIC_TASKS["library reports"])
         made.refresh_from_db()
-        assert (made.stage, made.sessions_done, Sheet.objects.count()) == (stage, sessions, sheets)
+        assert (made.stage, made.sessions_done, Article.objects.count()) == (stage, sessions, sheets)
 
 
 def test_a_session_that_stops_in_its_middle_leaves_nothing_and_comes_whole_the_next_time(
@@ -103,12 +105,12 @@ def test_a_session_that_stops_in_its_middle_leaves_nothing_and_comes_whole_the_n
         raise RuntimeError("the power went")
 
     with monkeypatch.context() as patched:
-        patched.setattr("boucle.foundation.lifecycle.actions.link", broken)
+        patched.setattr("boucle.foundation.lifecycle.actions.create_link", broken)
         with pytest.raises(RuntimeError), transaction.atomic():
             publish.publish_next(draft_id=made.pk)
-    assert Sheet.objects.count() == 8
+    assert Article.objects.count() == 8
     assert work() == 4
-    assert Sheet.objects.count() == SHEETS
+    assert Article.objects.count() == SHEETS
 
 
 def test_the_same_report_again_gives_no_double_and_says_what_was_there(place: Territory, keeper: User) -> None:
@@ -118,7 +120,7 @@ def test_the_same_report_again_gives_no_double_and_says_what_was_there(place: Te
     work()
     again.refresh_from_db()
     assert (again.written, again.known) == (SHEETS, SHEETS)
-    assert Sheet.objects.count() == SHEETS
+    assert Article.objects.count() == SHEETS
     page = client_of(keeper).get(f"/library/drafts/{again.key}/").content.decode()
     assert "<dt>déjà là, laissées telles quelles</dt><dd>12</dd>" in page
 
@@ -131,7 +133,7 @@ def test_a_report_completed_since_brings_what_is_new_to_the_same_session(place: 
     work()
     again.refresh_from_db()
     assert (again.written, again.known) == (SHEETS + 1, SHEETS)
-    added = Sheet.objects.get(contribution__title="Une piste de plus")
+    added = Article.objects.get(contribution__title="Une piste de plus")
     assert added.session is not None
     assert added.session.contribution.title == "Boire pendant une coupure"
 
@@ -142,7 +144,7 @@ def test_a_report_with_one_more_session_gathers_it_under_the_same_report(place: 
     third = "\nSESSION 3 – Dormir au sec\n\nOù aller quand l'eau monte.\n"
     asked(place, keeper, library.REPORT + third)
     work()
-    whole = Sheet.objects.get(variety="session", session=None)
+    whole = Article.objects.get(variety="session", session=None)
     assert [each.contribution.title for each in whole.parts.order_by("position")] == [
         "Boire pendant une coupure",
         "Qui prévient qui",
@@ -162,13 +164,13 @@ def test_a_sheet_corrected_since_is_left_as_it_stands(place: Territory, keeper: 
 def test_what_was_erased_does_not_come_back_and_what_is_new_hangs_on_the_report(place: Territory, keeper: User) -> None:
     asked(place, keeper)
     work()
-    session = Sheet.objects.get(contribution__title="Boire pendant une coupure")
+    session = Article.objects.get(contribution__title="Boire pendant une coupure")
     lifecycle_actions.erase(contribution=session.contribution, by=rules.Principal(user=keeper))
     asked(place, keeper, library.REPORT.replace("TERRAINS", "→ Une piste de plus.\n\nTERRAINS", 1))
     work()
-    assert Sheet.objects.filter(contribution__title="Boire pendant une coupure").count() == 0
-    added = Sheet.objects.get(contribution__title="Une piste de plus")
-    assert added.session == Sheet.objects.get(contribution__title="Rencontres de l'eau")
+    assert Article.objects.filter(contribution__title="Boire pendant une coupure").count() == 0
+    added = Article.objects.get(contribution__title="Une piste de plus")
+    assert added.session == Article.objects.get(contribution__title="Rencontres de l'eau")
 
 
 def test_what_a_report_says_twice_in_one_session_is_two_sheets_and_no_more_the_second_time(
@@ -186,7 +188,7 @@ def test_whoever_may_no_longer_decide_gets_the_draft_back_with_a_sentence(place:
     keeper.scopes.all().delete()
     assert jobs.publish_drafts() == 0
     made.refresh_from_db()
-    assert (made.stage, made.problem != "", Sheet.objects.count()) == ("checking", True, 0)
+    assert (made.stage, made.problem != "", Article.objects.count()) == ("checking", True, 0)
     page = client_of(accounts.coordinator(place)).get(f"/library/drafts/{made.key}/").content.decode()
     assert "La publication s’est arrêtée" in page
 
@@ -225,7 +227,7 @@ def test_a_piece_kept_after_all_in_a_session_that_had_come_comes_too(place: Terr
     publish.queue_draft(draft=made, user=keeper)
     assert work() == SHEETS
     made.refresh_from_db()
-    assert (made.stage, made.written, made.known, Sheet.objects.count()) == ("done", SHEETS, 7, SHEETS)
+    assert (made.stage, made.written, made.known, Article.objects.count()) == ("done", SHEETS, 7, SHEETS)
 
 
 def test_a_report_whose_asker_has_left_is_given_back_with_a_sentence(place: Territory, keeper: User) -> None:

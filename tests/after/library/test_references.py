@@ -8,7 +8,7 @@ from django.test import Client
 
 from boucle.after.library.articles.forms import ArticleForm
 from boucle.after.library.engine import citations, formats, items
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
 from boucle.after.library.references import actions as references_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -156,12 +156,12 @@ def test_a_file_of_references_is_taken_and_told_row_by_row(place: Territory) -> 
     assert "3 références prises" in page
     assert "3 ont été écartées, chacune avec sa raison." in page
     assert "il manque une virgule, une accolade ou sa fin" in page
-    assert list(Sheet.objects.order_by("pk").values_list("variety", "link")) == [
+    assert list(Article.objects.order_by("pk").values_list("variety", "link")) == [
         ("reference", ""),
         ("reference", "https://page.example.org/a"),
         ("reference", ""),
     ]
-    assert set(Sheet.objects.values_list("licence", "contribution__licence")) == {("NOASSERTION", "NOASSERTION")}
+    assert set(Article.objects.values_list("licence", "contribution__licence")) == {("NOASSERTION", "NOASSERTION")}
     form = ArticleForm(initial={"licence": "NOASSERTION"}, territory=place)
     assert 'value="NOASSERTION" selected' in str(form["licence"]), "correcting a reference gives it no licence"
 
@@ -171,18 +171,18 @@ def test_the_same_file_again_brings_nothing_twice(place: Territory) -> None:
     client.post(f"/t/{place.slug}/library/references/", {"text": BIBTEX})
     page = client.post(f"/t/{place.slug}/library/references/", {"text": BIBTEX}).content.decode()
     assert "Déjà là" in page
-    assert Sheet.objects.count() == 3
+    assert Article.objects.count() == 3
 
 
 def test_the_notes_of_whoever_kept_a_reference_stay_with_them(place: Territory) -> None:
     """In a file that is brought, and in what was brought before, as the migration mends it."""
     text = "TY  - BOOK\nTI  - La soif\nN1  - zzsecret : son auteur se trompe\nER  -\n"
     keeper(place).post(f"/t/{place.slug}/library/references/", {"text": text})
-    sheet = Sheet.objects.select_related("contribution").get()
+    sheet = Article.objects.select_related("contribution").get()
     answer = Client().get(f"/b/{sheet.contribution.reference}/cite/csl/")
     assert (answer.status_code, b"zzsecret" in answer.content) == (200, False)
     noted = {**sheet.item, "note": "zzsecret"}
-    Sheet.objects.update(item=noted)
+    Article.objects.update(item=noted)
     sheet.contribution.revisions.update(content={"item": noted})
     import_module("boucle.after.library.migrations.0010_notes_of_references").take_out(apps, None)
     sheet.refresh_from_db()

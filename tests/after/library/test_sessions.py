@@ -11,7 +11,7 @@ from django.core.exceptions import PermissionDenied
 from django.test import Client
 
 from boucle.after.library import jobs
-from boucle.after.library.models import Draft, Sheet
+from boucle.after.library.models import Article, Draft
 from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import LinkType, State
@@ -30,7 +30,7 @@ def place() -> Territory:
 
 
 @scenes.scene
-def whole() -> Sheet:
+def whole() -> Article:
     return library.session()
 
 
@@ -58,7 +58,7 @@ def test_whoever_does_not_coordinate_brings_no_report() -> None:
         library.draft(user=accounts.user())
 
 
-def test_a_report_becomes_linked_sheets(whole: Sheet) -> None:
+def test_a_report_becomes_linked_sheets(whole: Article) -> None:
     first, second = whole.parts.order_by("position")
     assert (whole.variety, str(whole.held_on), whole.contribution.state) == ("session", "2031-02-04", "published")
     assert [str(each.held_on) for each in (first, second)] == ["2031-02-04", "2031-02-05"]
@@ -72,7 +72,7 @@ def test_a_report_becomes_linked_sheets(whole: Sheet) -> None:
     ]
     assert Link.objects.filter(target=first.pk, type=LinkType.LEARNT_FROM).count() == 4
     assert Link.objects.filter(target=first.pk, type=LinkType.SUPPORTS).count() == 2
-    assert Sheet.objects.count() == 1 + 2 + 6 + 3
+    assert Article.objects.count() == 1 + 2 + 6 + 3
 
 
 def test_a_report_is_published_once(place: Territory) -> None:
@@ -81,7 +81,7 @@ def test_a_report_is_published_once(place: Territory) -> None:
     publish.publish_draft(draft=made, user=keeper)
     with pytest.raises(NotAllowedError, match="déjà"):
         publish.publish_draft(draft=made, user=keeper)
-    assert Sheet.objects.filter(variety="session", session=None).count() == 1
+    assert Article.objects.filter(variety="session", session=None).count() == 1
 
 
 def test_a_report_with_a_session_of_no_day_waits_for_it_and_publishes_nothing(place: Territory) -> None:
@@ -109,7 +109,7 @@ def test_a_piece_too_long_for_a_sheet_is_named_and_nothing_is_cut(place: Territo
 def test_nobody_is_named_without_their_agreement() -> None:
     library.session(agreed=False)
     said = str(list(Contribution.objects.values_list("title", "text"))) + str(
-        list(Sheet.objects.values_list("speakers"))
+        list(Article.objects.values_list("speakers"))
     )
     assert "Tournebride" not in said
     assert "Loriot" not in said
@@ -135,10 +135,10 @@ def test_what_is_set_aside_does_not_come(place: Territory) -> None:
     made.found["sessions"][0]["pieces"][0]["kept"] = False
     made.save()
     publish.publish_draft(draft=made, user=keeper)
-    assert Sheet.objects.count() == 1 + 2 + 5 + 3
+    assert Article.objects.count() == 1 + 2 + 5 + 3
 
 
-def test_a_draft_is_deleted_on_its_date_and_what_was_published_stays(whole: Sheet) -> None:
+def test_a_draft_is_deleted_on_its_date_and_what_was_published_stays(whole: Article) -> None:
     Draft.objects.update(keep_until=clock.today() - timedelta(days=1))
     assert drafts.purge_drafts() == 1
     assert Draft.objects.count() == 0
@@ -179,11 +179,11 @@ def test_a_report_is_read_checked_and_published_through_its_pages(place: Territo
     assert 'max="11" value="0"' in client.get(answer["Location"]).content.decode()
     while jobs.publish_drafts():
         pass
-    whole = Sheet.objects.get(variety="session", session=None)
+    whole = Article.objects.get(variety="session", session=None)
     assert f'href="/b/{whole.contribution.reference}/"' in client.get(answer["Location"]).content.decode()
     assert whole.contribution.title == "Rencontres de l’eau"
     assert [each["name"] for each in whole.parts.order_by("position")[0].speakers] == ["Zélie Tournebride", ""]
-    assert Sheet.objects.count() == 1 + 2 + 5 + 3
+    assert Article.objects.count() == 1 + 2 + 5 + 3
 
 
 def test_a_draft_without_a_day_says_so_and_keeps_what_was_typed(place: Territory) -> None:
@@ -234,13 +234,13 @@ def test_the_page_of_a_session_shows_its_parts() -> None:
         ("epub", b"PK", "application/epub+zip"),
     ],
 )
-def test_a_report_becomes_one_document_again(whole: Sheet, name: str, start: bytes, type_: str) -> None:
+def test_a_report_becomes_one_document_again(whole: Article, name: str, start: bytes, type_: str) -> None:
     answer = Client().get(f"/b/{whole.contribution.reference}/document/{name}/")
     assert (answer.status_code, answer["Content-Type"]) == (200, type_)
     assert answer.content.lstrip().startswith(start) or start in answer.content[:400]
 
 
-def test_the_documents_hold_every_piece(whole: Sheet) -> None:
+def test_the_documents_hold_every_piece(whole: Article) -> None:
     address = f"/b/{whole.contribution.reference}/document/"
     odt = zipfile.ZipFile(io.BytesIO(Client().get(address + "odt/").content)).read("content.xml").decode()
     epub = zipfile.ZipFile(io.BytesIO(Client().get(address + "epub/").content))

@@ -11,7 +11,7 @@ from django.test import Client
 from django.utils import timezone
 
 from boucle.after.library.articles import actions as articles_actions
-from boucle.after.library.models import Check, Picture, Sheet
+from boucle.after.library.models import Article, Check, Picture
 from boucle.foundation.core import clock
 from boucle.foundation.guard import forms as guard_forms
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -58,7 +58,7 @@ def propose(place: Territory, status: int = 200, **changes: Any) -> str:
     return answer.content.decode()
 
 
-def read(sheet: Sheet, part: str = "", status: int = 200) -> str:
+def read(sheet: Article, part: str = "", status: int = 200) -> str:
     answer = Client().get(f"/b/{sheet.contribution.reference}/{part}")
     assert answer.status_code == status
     return answer.content.decode().replace("\xa0", " ")
@@ -66,7 +66,7 @@ def read(sheet: Sheet, part: str = "", status: int = 200) -> str:
 
 def test_anybody_proposes_a_sheet_without_an_account(place: Territory) -> None:
     html = propose(place, email="lea@bron.example")
-    sheet = Sheet.objects.get()
+    sheet = Article.objects.get()
     row = sheet.contribution
     assert (row.title, row.state, sheet.variety, sheet.phase, sheet.hazard) == (
         "Une fontaine par quartier",
@@ -84,19 +84,19 @@ def test_a_sheet_without_agreement_is_not_sent_and_nothing_is_lost(place: Territ
     html = propose(place, status=422, consent="")
     assert "sans votre accord, rien n’est envoyé" in html.lower().replace("\xa0", " ") or "Cochez" in html
     assert 'value="Une fontaine par quartier"' in html
-    assert Sheet.objects.count() == 0
+    assert Article.objects.count() == 0
 
 
 def test_the_same_form_sent_twice_makes_one_sheet(place: Territory) -> None:
     sent = typed(key="0190c1d2-0000-7000-8000-000000000001")
     for _time in range(2):
         assert Client().post(f"/t/{place.slug}/library/propose/", sent).status_code == 200
-    assert Sheet.objects.count() == 1
+    assert Article.objects.count() == 1
 
 
 def test_a_link_without_scheme_gets_one(place: Territory) -> None:
     propose(place, link="exemple.fr/guide")
-    assert Sheet.objects.get().link == "https://exemple.fr/guide"
+    assert Article.objects.get().link == "https://exemple.fr/guide"
 
 
 def test_what_is_proposed_is_read_by_its_referents_only(place: Territory) -> None:
@@ -172,7 +172,7 @@ def test_nobody_does_again_a_sheet_that_is_not_public(place: Territory) -> None:
 def test_a_correction_waits_then_shows_its_difference(place: Territory) -> None:
     html = propose(place, email="")
     key = secret(html)
-    sheet = Sheet.objects.get()
+    sheet = Article.objects.get()
     by = rules.Principal(user=accounts.coordinator(place))
     lifecycle_actions.publish(contribution=sheet.contribution, by=by)
     page = Client().get(f"/sheet/{key}/revise/").content.decode()
@@ -193,7 +193,7 @@ def test_a_correction_waits_then_shows_its_difference(place: Territory) -> None:
 
 def test_a_stale_correction_is_told_and_keeps_what_was_typed(place: Territory) -> None:
     key = secret(propose(place))
-    sheet = Sheet.objects.get()
+    sheet = Article.objects.get()
     lifecycle_actions.publish(contribution=sheet.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     answer = Client().post(f"/sheet/{key}/revise/", typed(redo="Trop tard.", seen="1"))
     assert answer.status_code == 409
@@ -204,7 +204,7 @@ def test_its_author_takes_a_sheet_back_and_erases_it(place: Territory) -> None:
     key = secret(propose(place))
     assert Client().post(f"/sheet/{key}/withdraw/").status_code == 302
     assert Client().post(f"/sheet/{key}/erase/").status_code == 200
-    assert Sheet.objects.count() == 0
+    assert Article.objects.count() == 0
     assert Client().get(f"/sheet/{key}/").status_code == 410
 
 
@@ -265,14 +265,14 @@ def test_a_dead_link_is_said_beside_it(place: Territory) -> None:
 def test_the_database_refuses_what_a_sheet_cannot_be(place: Territory, fields: dict[str, Any]) -> None:
     sheet = library.sheet(territory=place)
     with pytest.raises(IntegrityError), transaction.atomic():
-        Sheet.objects.filter(pk=sheet.pk).update(**fields)
+        Article.objects.filter(pk=sheet.pk).update(**fields)
 
 
 @pytest.mark.parametrize("field", ["session", "reuse_of"])
 def test_a_sheet_is_neither_its_own_part_nor_its_own_reuse(place: Territory, field: str) -> None:
     sheet = library.sheet(territory=place)
     with pytest.raises(IntegrityError), transaction.atomic():
-        Sheet.objects.filter(pk=sheet.pk).update(**{field: sheet.pk})
+        Article.objects.filter(pk=sheet.pk).update(**{field: sheet.pk})
 
 
 def test_a_check_has_a_known_state() -> None:

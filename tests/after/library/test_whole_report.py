@@ -15,7 +15,7 @@ from django.test import Client
 
 from boucle.after.library import jobs
 from boucle.after.library.engine import formats, items, links
-from boucle.after.library.models import Draft, Sheet
+from boucle.after.library.models import Article, Draft
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.enums import LinkType
 from boucle.foundation.lifecycle.models import Contribution, Link
@@ -77,14 +77,14 @@ def test_a_whole_report_ends_as_linked_sheets_and_comes_once(brought: Brought) -
     check_joined(brought)
     check_pages(brought)
     check_references(brought)
-    written = Sheet.objects.count()
+    written = Article.objects.count()
     again = bring(brought.client, brought.place, brought.words)
-    assert (again.written, again.known, Sheet.objects.count()) == (written, written, written)
+    assert (again.written, again.known, Article.objects.count()) == (written, written, written)
 
 
 def check_sessions(brought: Brought) -> None:
     """Each heading of the text is one session, in its order, with a day."""
-    top = Sheet.objects.get(variety="session", session=None)
+    top = Article.objects.get(variety="session", session=None)
     sessions = top.parts.order_by("position")
     headings = re.findall(r"(?m)^SESSION \d+ – (.+?)\s*$", brought.words)
     assert [each.contribution.title for each in sessions] == headings
@@ -96,7 +96,7 @@ def check_speakers(brought: Brought) -> None:
     then in no other sheet either but for the works that they signed."""
     parts = re.findall(r"(?ms)^Intervenant\.e\.s :$(.*?)^PISTES", brought.words)
     shown = [
-        each.speakers for each in Sheet.objects.filter(variety="session").exclude(session=None).order_by("position")
+        each.speakers for each in Article.objects.filter(variety="session").exclude(session=None).order_by("position")
     ]
     assert [len(each) for each in shown] == [len(re.findall(r"(?m)^- ", part)) for part in parts]
     read = [speaker for session in brought.draft.found["sessions"] for speaker in session["speakers"]]
@@ -114,13 +114,13 @@ def check_links(brought: Brought) -> None:
     said = " ".join(Contribution.objects.order_by("pk").values_list("text", flat=True))
     expected = sorted(each.url for each in links.find_links(brought.words))
     assert sorted(each.url for each in links.find_links(said)) == expected
-    for sheet in Sheet.objects.exclude(link="").select_related("contribution"):
+    for sheet in Article.objects.exclude(link="").select_related("contribution"):
         assert sheet.link in {each.url for each in links.find_links(sheet.contribution.text)}
 
 
 def check_joined(brought: Brought) -> None:
     """Each piece hangs on its session twice: as a part of it, and by a link of the platform."""
-    pieces = Sheet.objects.exclude(variety="session")
+    pieces = Article.objects.exclude(variety="session")
     assert pieces.filter(session=None).count() == 0
     joined = Link.objects.filter(type__in=[LinkType.LEARNT_FROM, LinkType.SUPPORTS])
     assert sorted(joined.values_list("source", "target")) == sorted(pieces.values_list("pk", "session"))
@@ -129,7 +129,7 @@ def check_joined(brought: Brought) -> None:
 
 def check_pages(brought: Brought) -> None:
     """The page of each session shows all that hangs on it, to anybody."""
-    for sheet in Sheet.objects.filter(variety="session").select_related("contribution"):
+    for sheet in Article.objects.filter(variety="session").select_related("contribution"):
         page = Client().get(f"/b/{sheet.contribution.reference}/").content.decode()
         assert page.count('href="/b/') >= sheet.parts.count()
         assert text.tokenize(sheet.contribution.title)[0] in text.fold(page)

@@ -2,10 +2,10 @@
 
 import pytest
 
-from boucle.before.dominos.actions import demo
 from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Challenge, Inventory, Part
 from boucle.before.dominos.runs import simulation
+from boucle.demo import dominos
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.engine.places import Place
 from tests import scenes
@@ -27,10 +27,10 @@ def told() -> Inventory:
             Place(code, name, "commune", lat=lat, lon=lon, radius=5000) for code, (name, lat, lon) in PLACES.items()
         ]
     )
-    basin = demo.seed_basin()
+    basin = dominos.seed_basin()
     user = accounts.coordinator(basin)
-    made = demo.seed_dominos(territory=basin, user=user)
-    assert demo.seed_dominos(territory=basin, user=user) == made
+    made = dominos.seed_dominos(territory=basin, user=user)
+    assert dominos.seed_dominos(territory=basin, user=user) == made
     return made
 
 

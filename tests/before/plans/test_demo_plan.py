@@ -11,13 +11,13 @@ from django.urls import reverse
 from boucle.before.dominos.models import Attachment, Computed
 from boucle.before.dominos.models.computed import Stage
 from boucle.before.dominos.sections import panel as sections_panel
-from boucle.before.plans import demo
 from boucle.before.plans.activation.actions import scenarios
 from boucle.before.plans.enums import Content, Mark, NoteFate
 from boucle.before.plans.law import coverage, deadlines
 from boucle.before.plans.law.engine import Verdict
 from boucle.before.plans.models import PUBLIC_MODELS, Activation, Note, Plan, Section, StaffText
 from boucle.before.plans.sections import tree
+from boucle.demo import plans, preparedness
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import LinkType, Purpose, State
@@ -25,7 +25,6 @@ from boucle.foundation.lifecycle.models import Contact, Contribution, Link
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
-from boucle.site.actions import demo_plan
 from tests.factories import demo as demo_factories
 from tests.factories import plan_pages as plan_pages_factories
 
@@ -38,17 +37,17 @@ def plan(demo: None, db: None) -> Plan:
 
 
 def coordinator() -> User:
-    return User.objects.get(email=demo_plan.MEMBERS[0].email)
+    return User.objects.get(email=preparedness.MEMBERS[0].email)
 
 
 def section(plan: Plan, title: str) -> Section:
-    return demo_plan.get_section(plan, title)
+    return preparedness.get_section(plan, title)
 
 
 def test_it_is_told_once(plan: Plan) -> None:
     before = (Contribution.objects.count(), Task.objects.count(), User.objects.count())
-    assert demo_plan.seed_plan() == plan
-    assert demo.seed_demo(territory=plan.territory, basin=plan.territory, users=(coordinator(), coordinator())) == plan
+    assert preparedness.seed_plan() == plan
+    assert plans.seed_demo(territory=plan.territory, basin=plan.territory, users=(coordinator(), coordinator())) == plan
     assert (Contribution.objects.count(), Task.objects.count(), User.objects.count()) == before
 
 
@@ -69,7 +68,7 @@ def test_the_law_and_the_ways_are_at_a_real_state_of_progress(plan: Plan) -> Non
     assert due is not None
     assert clock.today() < due <= clock.today() + timedelta(days=14)
     assert plan.model == "strategic"
-    assert set(Counter(plan.placements.values_list("model", flat=True)).values()) == {demo.approaches.PEOPLE}
+    assert set(Counter(plan.placements.values_list("model", flat=True)).values()) == {plans.approaches.PEOPLE}
 
 
 def test_notes_show_every_fate(plan: Plan) -> None:
@@ -83,12 +82,12 @@ def test_notes_show_every_fate(plan: Plan) -> None:
             (State.PUBLISHED, NoteFate.DECLINED),
         ]
     )
-    assert Note.objects.get(fate=NoteFate.TAKEN).taken_into == section(plan, demo_plan.WATER_SECTION)
+    assert Note.objects.get(fate=NoteFate.TAKEN).taken_into == section(plan, preparedness.WATER_SECTION)
 
 
 def test_a_run_with_computed_measures_and_a_consultation_are_joined_to_sections(plan: Plan) -> None:
-    assert Computed.objects.get(is_whole=False, stage=Stage.DONE).schedule.slug == demo_plan.SCHEDULE_SLUG
-    panel = sections_panel.build_panel(section(plan, demo_plan.WATER_SECTION))
+    assert Computed.objects.get(is_whole=False, stage=Stage.DONE).schedule.slug == preparedness.SCHEDULE_SLUG
+    panel = sections_panel.build_panel(section(plan, preparedness.WATER_SECTION))
     assert panel is not None
     (run,) = panel.context["runs"]
     assert run.risks
@@ -98,11 +97,11 @@ def test_a_run_with_computed_measures_and_a_consultation_are_joined_to_sections(
 
 
 def check_consultation(plan: Plan) -> None:
-    row = Contribution.objects.get(title=demo_plan.QUESTION)
+    row = Contribution.objects.get(title=preparedness.QUESTION)
     link = Link.objects.get(source=row)
     assert (row.state, link.target, link.type) == (
         State.PUBLISHED,
-        section(plan, demo_plan.SHELTERS_SECTION).contribution,
+        section(plan, preparedness.SHELTERS_SECTION).contribution,
         LinkType.CHANGES,
     )
 
@@ -119,7 +118,7 @@ def test_one_exercise_has_its_debrief_and_one_is_open(plan: Plan) -> None:
         "Changer le texte des trois panneaux lumineux"
     ]
     changed = [str(one.section) for one in scenarios.list_changed_sections(plan, past, today)]
-    assert sorted(changed) == [demo_plan.WATER_SECTION, demo_plan.SHELTERS_SECTION, "Moyens propres"]
+    assert sorted(changed) == [preparedness.WATER_SECTION, preparedness.SHELTERS_SECTION, "Moyens propres"]
 
 
 def test_the_next_exercise_is_foreseen_with_its_scenario(plan: Plan) -> None:
@@ -179,7 +178,7 @@ def test_its_coordinator_reads_every_page(plan: Plan) -> None:
 
 
 def test_the_keeper_ticks_a_task_of_the_open_board(plan: Plan) -> None:
-    keeper = User.objects.get(email=demo_plan.MEMBERS[1].email)
+    keeper = User.objects.get(email=preparedness.MEMBERS[1].email)
     activation = Activation.objects.get(ended_at=None, plays_alone=False)
     html = plan_pages_factories.page(plan_pages_factories.signed(keeper), reverse("plans:board", args=[activation.pk]))
     rows = Task.objects.filter(situation=activation.situation)

@@ -16,7 +16,7 @@ from boucle.before.plans.law import deadlines, reminders
 from boucle.before.plans.models import Exercise, Plan, Reminder
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from config.translations import insert_no_break_spaces
 from tests import scenes
 from tests.factories import accounts, plan_active
@@ -170,7 +170,7 @@ def test_coordinators_are_reminded_two_months_and_two_weeks_before_and_told_once
     with clock.freeze(datetime(2027, 3, 19, 11, tzinfo=UTC)):
         assert reminders.send_reminders() == 0
     assert list(Reminder.objects.order_by("id").values_list("stage", flat=True)) == ["ahead", "close"]
-    [line] = Letter.objects.order_by("id")[0].context["fiches"]
+    [line] = OutgoingEmail.objects.order_by("id")[0].context["fiches"]
     assert (line["title"], line["path"]) == (
         insert_no_break_spaces("Exercice : Un soir de froid"),
         reverse("plans:scenarios", args=[plan.slug]),

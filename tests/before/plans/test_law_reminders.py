@@ -17,7 +17,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import jobs
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from config.translations import insert_no_break_spaces
 from tests.factories import accounts, contributions
 from tests.factories import plan_law as plan_law_factories
@@ -155,7 +155,7 @@ def test_a_section_that_nobody_keeps_is_told_to_the_coordinators(moment: datetim
     past(plans_factories.section(section.plan, keeper=gone))
     accounts_actions.erase_account(user=gone)
     assert reminders.send_reminders() == 1
-    letter = Letter.objects.get()
+    letter = OutgoingEmail.objects.get()
     assert letter.user == plans_factories.keeper(section.plan) and len(letter.context["fiches"]) == 2
 
 
@@ -197,7 +197,7 @@ def test_what_merely_stays_posted_and_what_is_not_known_remind_nobody(moment: da
 def test_letters_go_with_the_plan_and_with_the_person(moment: datetime) -> None:
     plan = plan_due()
     reminders.send_reminders()
-    letter = Letter.objects.get()
+    letter = OutgoingEmail.objects.get()
     assert plans_factories.keeper(plan).email not in str(letter.context) and plans_factories.keeper(
         plan
     ).name not in str(letter.context)
@@ -214,7 +214,7 @@ def test_a_turn_has_an_end_and_the_next_one_goes_on(moment: datetime, monkeypatc
         past(plans_factories.section(plan))
     monkeypatch.setattr(reminders, "BATCH_SIZE", 2)
     assert [reminders.send_reminders(), reminders.send_reminders(), reminders.send_reminders()] == [1, 1, 0]
-    assert [len(letter.context["fiches"]) for letter in Letter.objects.order_by("id")] == [2, 1]
+    assert [len(letter.context["fiches"]) for letter in OutgoingEmail.objects.order_by("id")] == [2, 1]
 
 
 @pytest.mark.django_db(transaction=True)
@@ -239,7 +239,7 @@ def test_two_workers_at_once_write_one_letter() -> None:
     for worker in workers:
         worker.join()
     assert len(written) == 2
-    lines = [line["title"] for letter in Letter.objects.all() for line in letter.context["fiches"]]
+    lines = [line["title"] for letter in OutgoingEmail.objects.all() for line in letter.context["fiches"]]
     assert len(lines) == len(set(lines)) == 2 == Reminder.objects.count()
 
 

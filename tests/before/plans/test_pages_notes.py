@@ -22,7 +22,7 @@ from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.models import Contact, Contribution, Link
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages import jobs
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, plan_pages, plans, search
@@ -194,7 +194,7 @@ def test_what_is_deleted_leaves_nothing_and_its_link_opens_nothing(section: Sect
 def test_the_receipt_and_the_answer_are_mailed_to_whoever_left_an_address(section: Section) -> None:
     send(section, email="moi@bron.example")
     note = Note.objects.get()
-    assert Letter.objects.get().template == "receipt"
+    assert OutgoingEmail.objects.get().template == "receipt"
     lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.keeper(section.plan)))
     note = notes_actions.answer_note(
         note=note, user=plans.keeper(section.plan), fate=NoteFate.DECLINED, words="Le 14 a sa propre citerne."
@@ -258,7 +258,7 @@ def test_a_change_taken_up_becomes_the_section_s_next_version_with_a_link(sectio
     assert "D’après une note : « Mesuré mardi. »" in beside
     assert client.get(path).status_code == 302
     notes_actions.accept_note(note=note, user=plans.keeper(section.plan), content={"text": "Encore."})
-    assert Letter.objects.filter(template="note_answered").count() == 1
+    assert OutgoingEmail.objects.filter(template="note_answered").count() == 1
     with pytest.raises(NotAllowedError):
         notes_actions.answer_note(note=note, user=plans.keeper(section.plan), fate=NoteFate.DECLINED, words="Non.")
 

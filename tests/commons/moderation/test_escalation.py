@@ -11,7 +11,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions
@@ -32,7 +32,7 @@ def asked(row: Contribution) -> tuple[Territory | None, str | None, int]:
 
 
 def told() -> list[User | None]:
-    return [letter.user for letter in Letter.objects.select_related("user").order_by("id")]
+    return [letter.user for letter in OutgoingEmail.objects.select_related("user").order_by("id")]
 
 
 def test_an_item_climbs_when_its_delay_has_passed_and_those_above_are_told(bron: Territory, db: None) -> None:

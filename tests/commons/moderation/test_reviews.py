@@ -14,7 +14,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from tests.factories import accounts, contributions
 
 DETAILS = lifecycle_actions.ContactDetails("Une voisine", "voisine@bron.example")
@@ -30,7 +30,7 @@ def published(*, review_in: int, contact: lifecycle_actions.ContactDetails | Non
 
 
 def age_letters(days: int) -> None:
-    Letter.objects.update(created_at=clock.now() - timedelta(days=days))
+    OutgoingEmail.objects.update(created_at=clock.now() - timedelta(days=days))
 
 
 def visitor() -> Client:
@@ -42,7 +42,7 @@ def test_a_letter_leaves_once_in_the_week_before_the_review(db: None, review_in:
     published(review_in=review_in)
     for _ in range(2):
         actions.send_review_requests()
-    assert Letter.objects.filter(template="still_true").count() == letters
+    assert OutgoingEmail.objects.filter(template="still_true").count() == letters
 
 
 def test_the_next_review_gets_a_letter_of_its_own(db: None) -> None:
@@ -52,7 +52,7 @@ def test_the_next_review_gets_a_letter_of_its_own(db: None) -> None:
     assert actions.send_review_requests() == 0
     with clock.freeze(clock.now() + timedelta(days=179)):
         actions.send_review_requests()
-    assert Letter.objects.filter(template="still_true").count() == 2
+    assert OutgoingEmail.objects.filter(template="still_true").count() == 2
 
 
 @pytest.mark.parametrize(("every", "days"), [(1, [1, 2, 3]), (3, [2, 4, 6]), (7, [4, 8, 12]), (30, [23, 46, 69])])
@@ -67,7 +67,7 @@ def test_in_a_crisis_whoever_has_just_answered_is_not_asked_again_at_once(
     for day in range(days[-1] + 1):
         with clock.freeze(start + timedelta(days=day)):
             jobs.run_reviews()
-            if Letter.objects.filter(template="still_true").count() > len(asked):
+            if OutgoingEmail.objects.filter(template="still_true").count() > len(asked):
                 asked.append(day)
                 promised.append(visitor().post(build_confirmation_path(row)).context["asked_on"])
     assert asked == days
@@ -77,7 +77,7 @@ def test_in_a_crisis_whoever_has_just_answered_is_not_asked_again_at_once(
 def test_the_letter_says_the_day_on_which_silence_archives(db: None) -> None:
     published(review_in=3)
     actions.send_review_requests()
-    day = date.fromisoformat(Letter.objects.get(template="still_true").context["leaves_on"])
+    day = date.fromisoformat(OutgoingEmail.objects.get(template="still_true").context["leaves_on"])
     for later, archived in ((-1, 0), (0, 1)):
         with clock.freeze(clock.now() + (day - clock.today()) + timedelta(days=later)):
             assert actions.archive_unconfirmed() == archived
@@ -104,7 +104,7 @@ def test_silence_for_two_weeks_after_the_review_archives_it_visibly(db: None) ->
     row = published(review_in=3)
     actions.send_review_requests()
     Contribution.objects.update(review_on=clock.today() - timedelta(days=14))
-    Letter.objects.update(dedupe=f"still-true:{row.uid}:{clock.today() - timedelta(days=14)}")
+    OutgoingEmail.objects.update(dedupe=f"still-true:{row.uid}:{clock.today() - timedelta(days=14)}")
     age_letters(21)
     assert actions.archive_unconfirmed() == 1
     assert actions.archive_unconfirmed() == 0
@@ -120,7 +120,7 @@ def test_nobody_is_archived_who_was_not_asked_two_weeks_before(db: None) -> None
     assert actions.archive_unconfirmed() == 0
     row.refresh_from_db()
     assert row.state == State.PUBLISHED
-    assert Letter.objects.filter(template="still_true").count() == 1
+    assert OutgoingEmail.objects.filter(template="still_true").count() == 1
     age_letters(14)
     assert actions.archive_unconfirmed() == 1
 
@@ -182,7 +182,7 @@ def test_a_frozen_situation_is_neither_asked_nor_archived(db: None) -> None:
     situation.save()
     Contribution.objects.update(review_on=clock.today() - timedelta(days=40))
     jobs.run_reviews()
-    assert not Letter.objects.exists()
+    assert not OutgoingEmail.objects.exists()
     assert Contribution.objects.get().state == State.PUBLISHED
 
 

@@ -13,7 +13,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
 from boucle.foundation.lifecycle.enums import Origin, State
 from boucle.foundation.lifecycle.models import Contact, Contribution
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions
 
@@ -77,7 +77,7 @@ def test_a_program_proposes_with_its_key(bron: Territory, client: Client, key: s
     assert (row.state, row.origin, row.reference) == (State.PROPOSED, Origin.API, answer.json()["reference"])
     assert answer.json()["follow_url"].endswith(f"/follow/{answer.json()['secret']}/")
     assert Contact.objects.get().email == "awa@bron.example"
-    assert Letter.objects.get().template == "receipt"
+    assert OutgoingEmail.objects.get().template == "receipt"
     assert answer["Cache-Control"] == "no-store"
 
 

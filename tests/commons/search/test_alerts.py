@@ -20,7 +20,7 @@ from boucle.foundation.lifecycle.models import Contact, Transition
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.enums import Frequency
-from boucle.foundation.messages.models import Letter, Subscription
+from boucle.foundation.messages.models import OutgoingEmail, Subscription
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
@@ -50,7 +50,7 @@ def tell() -> list[list[str]]:
     search.work()
     Subscription.objects.filter(confirmed_at__isnull=False).update(next_at=clock.now())
     jobs.send_digests()
-    letters = Letter.objects.filter(template="digest").order_by("pk")
+    letters = OutgoingEmail.objects.filter(template="digest").order_by("pk")
     return [[fiche["title"] for fiche in letter.context["fiches"]] for letter in letters]
 
 

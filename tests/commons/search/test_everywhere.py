@@ -287,7 +287,7 @@ def test_an_export_goes_on_where_a_long_walk_ended(place: Territory, monkeypatch
     search.work()
     monkeypatch.setattr(sorting, "MAX_SCANNED_ROWS", 2)
     monkeypatch.setattr(sorting, "FIRST_SCAN_SIZE", 2)
-    for size in ("FIRST", "CHUNK"):
+    for size in ("FIRST_CHUNK_SIZE", "CHUNK_SIZE"):
         monkeypatch.setattr(records, size, 1)
     table = b"".join(Client().get(f"/t/{place.slug}/search/?moment=after&format=csv"))
     assert [row["title"] for row in csv.DictReader(io.StringIO(table.decode()))] == ["La plus ancienne"]

@@ -8,7 +8,7 @@ from django.db import connection
 
 from boucle.commons.search.counts import queries as counts_queries
 from boucle.commons.search.indexing.actions import rebuild, update
-from boucle.commons.search.models import Document, Neighbour, Shelf, Term
+from boucle.commons.search.models import Document, IndexRow, Neighbour, Term
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.situations.enums import Nature
@@ -23,7 +23,7 @@ def everything() -> list[Any]:
     """Every table of the search, without the numbers of rows."""
     columns = ("lane", "territory_id", "theme_id", "rank", "tile", "contribution_id")
     return [
-        sorted(Shelf.objects.values_list(*columns)),
+        sorted(IndexRow.objects.values_list(*columns)),
         sorted(Document.objects.values_list()),
         sorted(Term.objects.filter(documents__gt=0).values_list("word", "documents")),
         set(Neighbour.objects.values_list("key", "word")),
@@ -70,7 +70,7 @@ def test_everything_at_once_is_the_same_as_one_by_one(some: list[Any]) -> None:
 
 def test_the_command_repairs_an_index_that_was_lost(some: list[Any], capsys: pytest.CaptureFixture[str]) -> None:
     before = everything()
-    for model in (Shelf, Document, Term, Neighbour):
+    for model in (IndexRow, Document, Term, Neighbour):
         model.objects.all().delete()
     assert search.titles(contributions.metropole()) == []
     call_command("reindex")
@@ -84,13 +84,13 @@ def test_what_leaves_the_public_leaves_every_table(some: list[Any]) -> None:
     for row in some:
         lifecycle_actions.archive(contribution=row, by=rules.SYSTEM)
     search.work()
-    assert [Shelf.objects.count(), Document.objects.count()] == [0, 0]
+    assert [IndexRow.objects.count(), Document.objects.count()] == [0, 0]
     assert Term.objects.filter(documents__gt=0).count() == 0
     assert [found(word) for word in ("soup", "gratin")] == [[], []]
 
 
 def test_an_exercise_stands_on_no_public_shelf(some: list[Any]) -> None:
-    lanes = set(Shelf.objects.filter(contribution=some[2]).values_list("lane", flat=True))
+    lanes = set(IndexRow.objects.filter(contribution=some[2]).values_list("lane", flat=True))
     assert lanes == {some[2].situation_id * 100 + 1}
 
 

@@ -205,7 +205,7 @@ def test_counts_stop_at_a_thousand(time: search.Clock, monkeypatch: pytest.Monke
     from boucle.commons.search.lists import pagination, sorting
 
     for module in (pagination, sorting):
-        monkeypatch.setattr(module, "COUNTED", 4)
+        monkeypatch.setattr(module, "COUNT_LIMIT", 4)
     many(time, 6)
     page = pagination.get_page(search.ask(contributions.commune()))
     assert (page.total, page.is_more) == (4, True)
@@ -239,7 +239,7 @@ def test_a_walk_that_meets_few_rows_ends_its_page_and_the_next_goes_on(
 ) -> None:
     from boucle.commons.search.lists import sorting
 
-    for name in ("MOST_WALKED", "FIRST_STEP", "LONGEST_STEP", "FEW"):
+    for name in ("MAX_SCANNED_ROWS", "FIRST_SCAN_SIZE", "MAX_SCAN_SIZE", "MAX_SORTED_ROWS"):
         monkeypatch.setattr(sorting, name, 3)
     asked = search.ask(place, cote="give", **typed)
     pages = search.walk(pagination.get_page(asked))

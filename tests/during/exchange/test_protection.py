@@ -16,7 +16,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import jobs as messages_jobs
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -236,5 +236,5 @@ def test_a_requester_is_emailed_once_when_the_deadline_passes_without_a_voluntee
     with clock.freeze(need.due_at + timedelta(minutes=1)):
         jobs.process_matches()
         jobs.process_matches()
-    [email] = Letter.objects.filter(context__event="overdue")
+    [email] = OutgoingEmail.objects.filter(context__event="overdue")
     assert "échéance est passée" in email.once["words"]

@@ -10,11 +10,11 @@ from django.core.cache import cache
 from django.test import Client, RequestFactory
 
 from boucle.during.initiatives import actions as initiatives_actions
-from boucle.during.initiatives.models import Waiting
+from boucle.during.initiatives.models import PendingProposal
 from boucle.foundation.core import clock
 from boucle.foundation.guard import rules
 from boucle.foundation.lifecycle.models import Contact, Contribution
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.running.queries import diagnostics
 from boucle.foundation.territories.models import Territory
 from tests.factories import initiatives as initiatives_factories
@@ -133,8 +133,8 @@ def test_a_false_proof_is_no_proof(client: Client, proof: str) -> None:
 def test_without_script_the_fiche_waits_for_the_link_of_a_mail(client: Client) -> None:
     warm()
     send(client)
-    waiting = Waiting.objects.get()
-    letter = Letter.objects.get()
+    waiting = PendingProposal.objects.get()
+    letter = OutgoingEmail.objects.get()
     assert (letter.template, letter.contact) == ("confirm_proposal", waiting.contact)
     path = letter.once["private_path"]
     asked = client.get(path, headers={"accept-language": "fr"})
@@ -144,7 +144,7 @@ def test_without_script_the_fiche_waits_for_the_link_of_a_mail(client: Client) -
     assert "Merci, votre fiche est bien arrivée" in html
     assert Contribution.objects.get().title == "Soupe chaude, salle des fêtes"
     assert Contact.objects.get().email == "moi@soupe.example"
-    assert not Waiting.objects.exists()
+    assert not PendingProposal.objects.exists()
     assert client.post(path).status_code == 410
 
 
@@ -153,7 +153,7 @@ def test_a_waiting_form_sent_twice_waits_once(client: Client) -> None:
     typed = initiatives_factories.typed()
     for _ in range(2):
         assert client.post(PROPOSE, typed).status_code == 200
-    assert (Waiting.objects.count(), Contact.objects.count(), Letter.objects.count()) == (1, 1, 1)
+    assert (PendingProposal.objects.count(), Contact.objects.count(), OutgoingEmail.objects.count()) == (1, 1, 1)
 
 
 def test_without_script_nor_e_mail_the_form_asks_for_one(client: Client) -> None:
@@ -166,9 +166,9 @@ def test_what_nobody_confirms_is_deleted_with_its_address(client: Client) -> Non
     warm()
     send(client)
     assert initiatives_actions.purge_expired() == 0
-    Waiting.objects.update(created_at=clock.now() - timedelta(days=3))
+    PendingProposal.objects.update(created_at=clock.now() - timedelta(days=3))
     assert initiatives_actions.purge_expired() == 1
-    assert (Waiting.objects.count(), Contact.objects.count(), Letter.objects.count()) == (0, 0, 0)
+    assert (PendingProposal.objects.count(), Contact.objects.count(), OutgoingEmail.objects.count()) == (0, 0, 0)
 
 
 def test_a_hot_network_waits_an_hour(client: Client) -> None:

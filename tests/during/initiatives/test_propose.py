@@ -11,7 +11,7 @@ from boucle.during.initiatives.models import Photo
 from boucle.foundation.core import images
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact, Contribution
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
@@ -64,7 +64,7 @@ def test_the_private_contact_is_kept_apart_and_the_receipt_is_mailed(lyon: Terri
     send(client, phone="06 00 00 00 00")
     contact = Contact.objects.get()
     assert (contact.email, contact.phone) == ("moi@soupe.example", "06 00 00 00 00")
-    letter = Letter.objects.get()
+    letter = OutgoingEmail.objects.get()
     assert (letter.template, letter.contact) == ("receipt", contact)
     assert "moi@soupe.example" not in str(lifecycle_queries.get_content(Contribution.objects.get()))
 

@@ -20,7 +20,7 @@ from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact, ContactReading, Contribution
 from boucle.foundation.messages import jobs
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
@@ -72,7 +72,7 @@ def test_a_problem_is_reported_once_even_when_sent_twice(lyon: Territory, client
 
 def test_a_message_reaches_the_author_and_shows_no_address(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon)
-    Letter.objects.all().delete()
+    OutgoingEmail.objects.all().delete()
     html = send(client, row, "message", text="Puis-je venir à vélo ?", email="visiteur@velo.example")
     assert "auteur@tilleuls.example" not in html
     while jobs.send_due():
@@ -80,7 +80,7 @@ def test_a_message_reaches_the_author_and_shows_no_address(lyon: Territory, clie
     sent = next(each for each in mail.outbox if "Puis-je venir à vélo ?" in each.body)
     assert sent.to == ["auteur@tilleuls.example"]
     assert sent.reply_to == ["visiteur@velo.example"]
-    assert "Puis-je venir" not in str(list(Letter.objects.values_list("context", "once")))
+    assert "Puis-je venir" not in str(list(OutgoingEmail.objects.values_list("context", "once")))
 
 
 def test_a_message_sent_twice_is_passed_on_once(lyon: Territory, client: Client) -> None:
@@ -88,7 +88,7 @@ def test_a_message_sent_twice_is_passed_on_once(lyon: Territory, client: Client)
     key = str(uuid.uuid4())
     for _ in range(2):
         send(client, row, "message", key=key, text="Bonjour", email="visiteur@velo.example")
-    assert Letter.objects.filter(template="relay").count() == 1
+    assert OutgoingEmail.objects.filter(template="relay").count() == 1
     assert Contact.objects.filter(purpose=Purpose.SENDER).count() == 1
 
 
@@ -128,7 +128,7 @@ def test_an_approved_claim_gives_a_new_link_and_ends_the_old_one(lyon: Territory
     assert queries.find_by_secret(made.secret) is None
     author = Contact.objects.get(contribution=row, purpose=Purpose.AUTHOR)
     assert author.email == "bureau@tilleuls.example"
-    letter = Letter.objects.get(template="claim_approved")
+    letter = OutgoingEmail.objects.get(template="claim_approved")
     assert (letter.contact, secret in letter.once["private_path"]) == (author, True)
     with pytest.raises(rules.NotAllowedError):
         actions.approve_claim(claim=claim, user=accounts.coordinator(lyon))
@@ -230,6 +230,6 @@ def test_a_fiche_that_calls_for_help_passes_the_guards_and_is_urgent(lyon: Terri
 def test_the_sender_of_a_message_sees_that_it_was_not_sent(lyon: Territory, client: Client) -> None:
     row, key = initiatives_factories.published(lyon), uuid.uuid4()
     assert "mark proposed" in send(client, row, "message", text="Bonjour", key=key)
-    Letter.objects.update(trouble="post")
+    OutgoingEmail.objects.update(trouble="post")
     assert "mark rejected" in client.get(f"/f/{row.reference}/message/?delivery={key}").text
     assert "ne parvient pas à envoyer" in send(client, row, "message", text="Bonjour")

@@ -9,7 +9,7 @@ from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.enums import Content
-from boucle.during.watch.models import OutsideAlert, PublicAlert, Source
+from boucle.during.watch.models import ExternalAlert, PublicAlert, Source
 from boucle.foundation.core import clock
 from tests import scenes
 from tests.during.watch.test_alerts import LOUD, send
@@ -146,7 +146,7 @@ def test_an_alert_of_others_stands_beside_ours_with_its_source(crew: Crew, clien
         territory=place, variety="alerts", name="M", address="https://m.example/", next_at=now
     )
     said = {"language": "fr-FR", "event": "Orages", "headline": "Orages violents", "sender": "Météo inventée"}
-    OutsideAlert.objects.create(
+    ExternalAlert.objects.create(
         source=source,
         identifier="1",
         sender="m@m.example",

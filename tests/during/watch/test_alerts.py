@@ -17,7 +17,7 @@ from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.open_items.actions import escalation
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from tests import scenes
 from tests.factories import contributions, watch
 from tests.factories.watch import Crew
@@ -156,7 +156,7 @@ def test_staff_are_emailed_about_an_expiry_until_a_person_decides(crew: Crew, de
     with clock.freeze(alert.expires_at + delay):
         reminders.process_expiring_alerts()
         assert escalation.escalate_emergencies() == 1
-    assert "alerte" in Letter.objects.latest("pk").context["items"][0]["status"]
+    assert "alerte" in OutgoingEmail.objects.latest("pk").context["items"][0]["status"]
     with clock.freeze(alert.expires_at + timedelta(days=4)):
         reminders.process_expiring_alerts()
         assert escalation.escalate_items() == 1

@@ -21,7 +21,7 @@ from boucle.during.watch.signals.actions.ingest import MessageDraft
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs as messages_jobs
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
 from tests.factories import accounts, contributions, exchange, situations, watch
@@ -49,10 +49,10 @@ def get(user, path):
 
 def escalate_after(minutes):
     """The members who are emailed that much later."""
-    last = Letter.objects.order_by("-pk").values_list("pk", flat=True).first() or 0
+    last = OutgoingEmail.objects.order_by("-pk").values_list("pk", flat=True).first() or 0
     with clock.freeze(clock.now() + timedelta(minutes=minutes)):
         escalation.escalate_items()
-    return {email.user for email in Letter.objects.filter(pk__gt=last)}
+    return {email.user for email in OutgoingEmail.objects.filter(pk__gt=last)}
 
 
 def test_wall_handover_and_staff_home_list_the_same_items(crew):
@@ -94,7 +94,7 @@ def test_an_emergency_is_emailed_at_once_without_its_words(crew):
     messages_jobs.send_all_due()
     [email] = [each for each in mail.outbox if each.to == [crew.mayor.email]]
     assert email.subject.startswith("URGENT") and f"/signals/{signal.pk}/" in email.body
-    assert "Brindavoine" not in email.body + str(list(Letter.objects.values()))
+    assert "Brindavoine" not in email.body + str(list(OutgoingEmail.objects.values()))
     assert "Courriel envoyé à 4 membres" in get(crew.mayor, "/open-items/")
 
 

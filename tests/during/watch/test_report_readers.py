@@ -18,7 +18,7 @@ from boucle.during.watch.reports.exports import edxl, pdf
 from boucle.foundation.lifecycle.models import Contact, ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import jobs
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
@@ -67,7 +67,7 @@ def test_a_letter_says_the_sentences_and_opens_the_report_without_an_account(cre
     assert SituationReport.objects.get(pk=report.pk).sent_to == 1
     (sent,) = post()
     assert "La Vesdre monte.\n- au pont\n- à l’école" in str(sent.body) and "=10 pompes <script>" in str(sent.body)
-    assert Letter.objects.get().once == {}  # the words stay in the report alone
+    assert OutgoingEmail.objects.get().once == {}  # the words stay in the report alone
     page, paper_file, _leave = find_links(sent)
     shown = Client().get(page).content.decode()
     assert "<strong>Vesdre</strong>" in shown and "<script>" not in shown.partition("<main")[2].partition("</main")[0]

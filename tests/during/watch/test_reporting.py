@@ -21,7 +21,7 @@ from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
@@ -203,4 +203,4 @@ def test_a_denial_that_has_not_left_is_replaced_by_the_confirmation(crew: Crew) 
     verification_actions.deny_signal(signal=signal, user=crew.checker, evidence=evidence)
     verification_actions.retract_decision(signal=signal, user=crew.checker, reason="Erreur")
     verification_actions.confirm_signal(signal=signal, user=crew.checker, evidence=evidence)
-    assert [email.context["rung"] for email in Letter.objects.filter(template="signal_checked")] == ["confirmed"]
+    assert [email.context["rung"] for email in OutgoingEmail.objects.filter(template="signal_checked")] == ["confirmed"]

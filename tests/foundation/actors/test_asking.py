@@ -19,7 +19,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.models import Link
 from boucle.foundation.messages import jobs as messages_jobs
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from tests import scenes
 from tests.factories import actors
 
@@ -47,7 +47,7 @@ def delivered() -> list[tuple[str, str]]:
 
 def kept() -> str:
     """Everything that stays in the tables of questions and letters."""
-    return json.dumps([*Meeting.objects.values(), *Letter.objects.values("context", "once")], default=str)
+    return json.dumps([*Meeting.objects.values(), *OutgoingEmail.objects.values("context", "once")], default=str)
 
 
 def test_a_message_arrives_without_the_address_of_its_sender(lea: Made, regie: Made) -> None:
@@ -99,14 +99,14 @@ def test_a_question_is_answered_once(lea: Made, regie: Made) -> None:
     for again in (actions.accept_meeting, actions.decline_meeting):
         with pytest.raises(rules.NotAllowedError):
             again(meeting=meeting)
-    assert Letter.objects.filter(template="meeting_made").count() == 2
+    assert OutgoingEmail.objects.filter(template="meeting_made").count() == 2
 
 
 def test_the_same_form_twice_asks_once(lea: Made, regie: Made) -> None:
     key = uuid.uuid4()
     first = actors.asked_meeting(lea, regie[0], form_key=key)
     assert actors.asked_meeting(lea, regie[0], form_key=key) == first
-    assert Letter.objects.filter(template="meeting_asked").count() == 1
+    assert OutgoingEmail.objects.filter(template="meeting_asked").count() == 1
 
 
 def test_nobody_is_written_to_twice_by_the_same(lea: Made, regie: Made) -> None:

@@ -49,8 +49,8 @@ TAKEN_IN = """
 import logging, sys
 import django
 django.setup()
-from boucle.foundation.core import pictures
-pictures.reencode(sys.stdin.buffer.read())
+from boucle.foundation.core import images
+images.reencode(sys.stdin.buffer.read())
 logging.getLogger("boucle.work").debug("looked at")
 """
 

@@ -13,7 +13,7 @@ from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions, jobs
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from config import translations
 from tests.factories import accounts, contributions
 
@@ -32,7 +32,7 @@ def decider(row: Contribution) -> rules.Principal:
 def told() -> list[str]:
     while lifecycle_jobs.process_outbox(limit=100):
         pass
-    return list(Letter.objects.order_by("id").values_list("template", flat=True))
+    return list(OutgoingEmail.objects.order_by("id").values_list("template", flat=True))
 
 
 def test_each_decision_is_told_to_the_author_once(fiche: lifecycle_actions.ProposalResult) -> None:
@@ -95,7 +95,7 @@ def test_the_receipt_carries_the_private_link_and_the_table_forgets_it(fiche: li
         actions.send_receipt(contribution=fiche.contribution, path=path)
     assert jobs.send_due() == 1
     assert path in str(mail.outbox[0].body)
-    assert fiche.secret not in str(Letter.objects.values())
+    assert fiche.secret not in str(OutgoingEmail.objects.values())
 
 
 def test_those_whom_a_fiche_awaits_are_told(db: None) -> None:
@@ -104,7 +104,7 @@ def test_those_whom_a_fiche_awaits_are_told(db: None) -> None:
     row = contributions.proposed(place).contribution
     assert [letter.user for letter in actions.notify_assignees(contribution=row)] == [referent]
     actions.notify_assignees(contribution=row)
-    assert Letter.objects.count() == 1
+    assert OutgoingEmail.objects.count() == 1
 
 
 def private_path() -> str:

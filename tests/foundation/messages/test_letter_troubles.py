@@ -18,7 +18,7 @@ from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions, backends, engine, jobs, queries
 from boucle.foundation.messages.enums import ErrorType
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from tests.factories import accounts
 from tests.foundation.messages.conftest import Post
 from tests.foundation.messages.test_letters import write
@@ -26,7 +26,7 @@ from tests.foundation.messages.test_letters import write
 ONCE = {"private_path": "/follow/abc/"}
 
 
-def found(letter: Letter) -> tuple[str, bool, bool]:
+def found(letter: OutgoingEmail) -> tuple[str, bool, bool]:
     """Its trouble, whether it is tried again, whether it still has its private link."""
     letter.refresh_from_db()
     return letter.trouble, letter.next_at is not None, letter.once == ONCE
@@ -90,7 +90,7 @@ def test_a_letter_that_cannot_be_written_stops_itself_alone(somebody: Contact, p
     )
     first, poisoned, last = write(somebody, dedupe="a"), write(broken, dedupe="b"), write(somebody, dedupe="c")
     unknown = write(somebody, "rejected", dedupe="d")
-    Letter.objects.filter(pk=unknown.pk).update(context={"reason": "a reason that was never there"})
+    OutgoingEmail.objects.filter(pk=unknown.pk).update(context={"reason": "a reason that was never there"})
     assert jobs.send_due() == 2
     assert [found(letter)[0] for letter in (first, last)] == ["", ""]
     assert [found(letter) for letter in (poisoned, unknown)] == [(ErrorType.MESSAGE, True, True)] * 2
@@ -105,7 +105,7 @@ def test_a_server_that_is_down_costs_no_letter_a_try_however_long(
     letters = [write(somebody, dedupe=str(number)) for number in range(3)]
     for _ in range(2 * engine.MAX_ATTEMPTS):
         assert jobs.send_due() == 0
-        Letter.objects.update(next_at=clock.now())
+        OutgoingEmail.objects.update(next_at=clock.now())
     assert [found(letter) for letter in letters] == [(ErrorType.CONNECTION, True, True)] * 3
     assert max(letter.attempts for letter in letters) == 0
 
@@ -149,28 +149,28 @@ def test_others_write_while_a_server_thinks_about_a_letter(post: Post) -> None:
 
     sender = threading.Thread(target=send)
     sender.start()
-    while not Letter.objects.exclude(taken_by="").exists():
+    while not OutgoingEmail.objects.exclude(taken_by="").exists():
         time.sleep(0.01)
     began = time.monotonic()
     write(somebody, dedupe="meanwhile")
     assert time.monotonic() - began < 2
-    assert Letter.objects.get(dedupe="slow").sent_at is None
+    assert OutgoingEmail.objects.get(dedupe="slow").sent_at is None
     sender.join()
-    assert [letter.sent_at is not None for letter in Letter.objects.order_by("pk")] == [True, True]
+    assert [letter.sent_at is not None for letter in OutgoingEmail.objects.order_by("pk")] == [True, True]
 
 
 def test_what_a_killed_worker_had_in_hand_is_due_at_the_next_start(somebody: Contact, post: Post) -> None:
     write(somebody)
     actions.claim_next_email()
-    Letter.objects.update(taken_by=f"{letter_machine()} {2**22 + 1}")  # no process has so high a number
+    OutgoingEmail.objects.update(taken_by=f"{letter_machine()} {2**22 + 1}")  # no process has so high a number
     other = write(somebody, dedupe="of another machine")
-    Letter.objects.filter(pk=other.pk).update(taken_by="elsewhere 1", next_at=clock.now() + timedelta(minutes=5))
+    OutgoingEmail.objects.filter(pk=other.pk).update(taken_by="elsewhere 1", next_at=clock.now() + timedelta(minutes=5))
     assert actions.release_dead_claims() == 1
     assert jobs.send_due() == 1
 
 
 def letter_machine() -> str:
-    return Letter.objects.exclude(taken_by="").values_list("taken_by", flat=True)[0].rsplit(" ", 1)[0]
+    return OutgoingEmail.objects.exclude(taken_by="").values_list("taken_by", flat=True)[0].rsplit(" ", 1)[0]
 
 
 def test_a_letter_put_off_for_years_by_a_wrong_clock_leaves_once_it_is_right(somebody: Contact, post: Post) -> None:
@@ -203,7 +203,7 @@ def test_whoever_runs_the_site_sees_what_is_stuck_and_decides(somebody: Contact,
 def test_a_trouble_that_nobody_knows_is_refused_by_the_database(somebody: Contact) -> None:
     write(somebody)
     with pytest.raises(Exception, match="letter_trouble_known"), transaction.atomic():
-        Letter.objects.update(trouble="gremlin")
+        OutgoingEmail.objects.update(trouble="gremlin")
 
 
 def test_a_page_does_not_wait_for_the_mail_server_and_says_when_it_takes_nothing(

@@ -11,13 +11,13 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions, engine, jobs
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter, MailboxMail
+from boucle.foundation.messages.models import MailboxMail, OutgoingEmail
 from tests.foundation.messages.conftest import Post
 
 FACTS = {"title": "Soupe <chaude>", "reference": "7Q4K2ZB", "territory": "Bron", "path": "/f/7Q4K2ZB/"}
 
 
-def write(contact: Contact, template: str = "receipt", **more: Any) -> Letter:
+def write(contact: Contact, template: str = "receipt", **more: Any) -> OutgoingEmail:
     given: dict[str, Any] = {"dedupe": f"{template}:1", "once": {"private_path": "/follow/abc/"}, "language": "en"}
     return actions.enqueue_email(template=template, contact=contact, context=FACTS, **{**given, **more})
 
@@ -67,7 +67,7 @@ def test_a_letter_is_tried_again_after_a_growing_wait(somebody: Contact, post: P
     assert timedelta(seconds=59) < letter.next_at - before < timedelta(seconds=90)
     assert letter.error == "SMTPRecipientsRefused 451"
     post.answer = "250 OK"
-    Letter.objects.update(next_at=clock.now())
+    OutgoingEmail.objects.update(next_at=clock.now())
     assert jobs.send_due() == 1
 
 
@@ -107,7 +107,7 @@ def test_a_letter_claimed_by_a_worker_that_died_leaves_later_with_the_same_ident
     claimed = actions.claim_next_email()
     assert claimed == letter
     assert jobs.send_due() == 0, "nobody takes a claimed letter"
-    Letter.objects.update(next_at=clock.now())
+    OutgoingEmail.objects.update(next_at=clock.now())
     assert jobs.send_due() == 1
     assert post.mails[0]["Message-ID"] == f"<{letter.uid}@testserver>"
 

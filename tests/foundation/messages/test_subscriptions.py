@@ -14,7 +14,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions, jobs, queries
 from boucle.foundation.messages.enums import Frequency
-from boucle.foundation.messages.models import Letter, Subscription
+from boucle.foundation.messages.models import OutgoingEmail, Subscription
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import actions as territories_actions
@@ -44,11 +44,11 @@ def subscription(bron: Territory) -> Subscription:
     return actions.confirm_subscription(subscription=made)
 
 
-def tell() -> list[Letter]:
+def tell() -> list[OutgoingEmail]:
     """One round of digests, as if their time had come."""
     Subscription.objects.filter(confirmed_at__isnull=False).update(next_at=clock.now())
     jobs.send_digests()
-    return list(Letter.objects.filter(template="digest"))
+    return list(OutgoingEmail.objects.filter(template="digest"))
 
 
 def link(text: str) -> str:

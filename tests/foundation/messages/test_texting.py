@@ -12,7 +12,7 @@ from django.conf import settings
 from boucle.during.exchange.matching.actions import workflow
 from boucle.foundation.messages import engine, jobs
 from boucle.foundation.messages.enums import ErrorType
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from tests.factories import exchange
 
 pytestmark = pytest.mark.django_db
@@ -48,7 +48,7 @@ def ask_somebody_without_mail(phone: str = "06 39 98 08 99") -> None:
     place = exchange.place()
     need, _ = exchange.need(place)
     need.contribution.contacts.update(email="", phone=phone)
-    Letter.objects.all().delete()  # the receipt was for an address
+    OutgoingEmail.objects.all().delete()  # the receipt was for an address
     workflow.propose_match(need=need, offer=exchange.offer(place)[0], user=None)
     jobs.send_due()
 
@@ -58,7 +58,7 @@ def test_a_neighbour_without_an_address_gets_a_text_message(gateway: type[Gatewa
     [(key, message)] = gateway.taken
     assert (key, message["to"]) == ("Bearer a key", "+33639980899")
     assert message["text"].startswith("Un voisin pourrait vous aider http") and "/neighbours/need/" in message["text"]
-    assert not Letter.objects.filter(next_at__isnull=False).exists()
+    assert not OutgoingEmail.objects.filter(next_at__isnull=False).exists()
 
 
 @pytest.mark.parametrize(("status", "trouble", "is_tried_again"), [(429, "server", True), (422, "mailbox", False)])
@@ -67,7 +67,7 @@ def test_a_gateway_that_refuses_is_asked_again_or_not(
 ) -> None:
     gateway.status = status
     ask_somebody_without_mail()
-    letter = Letter.objects.exclude(trouble="").get()
+    letter = OutgoingEmail.objects.exclude(trouble="").get()
     assert (letter.trouble, letter.next_at is not None) == (ErrorType(trouble), is_tried_again)
 
 
@@ -78,7 +78,7 @@ def test_a_landline_gets_no_text_message(gateway: type[Gateway]) -> None:
 
 def test_without_a_gateway_nothing_is_written_to_them() -> None:
     ask_somebody_without_mail()
-    assert not Letter.objects.filter(contact__email="").exists()
+    assert not OutgoingEmail.objects.filter(contact__email="").exists()
 
 
 @pytest.mark.parametrize(

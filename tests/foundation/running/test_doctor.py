@@ -14,7 +14,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import ErrorType
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.running.backups import staging
 from boucle.foundation.running.models import Heartbeat
 from boucle.foundation.running.queries import diagnostics
@@ -67,7 +67,7 @@ def test_letters_that_cannot_leave_are_said_with_what_to_do() -> None:
         purpose="sender", email="a@b.example", keep_until=clock.today(), consent_at=clock.now()
     )
     messages_actions.enqueue_email(template="receipt", contact=contact, dedupe="one")
-    Letter.objects.update(trouble=ErrorType.SERVER, error="SMTPDataError 554")
+    OutgoingEmail.objects.update(trouble=ErrorType.SERVER, error="SMTPDataError 554")
     found = diagnostics.diagnose_email_queue()
     assert (found.level, "boucle undelivered" in found.mend) == ("problem", True)
     assert "SMTPDataError 554" in found.what

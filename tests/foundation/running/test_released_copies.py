@@ -18,7 +18,7 @@ from pytest_django import Settings
 from boucle.during.exchange.models import Match, Need
 from boucle.during.watch.models import LogEntry, Message, PublicAlert, SituationReport, Strike
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.running.backups import archive, restore, staging, upgrade
 from boucle.foundation.running.models import Heartbeat
 from boucle.foundation.running.queries import diagnostics
@@ -121,7 +121,7 @@ def test_an_upgrade_brings_what_was_waiting_to_the_attention_of_staff(tmp_path: 
     with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
         upgrade.upgrade_database()
         assert {match.offer.suspended_at is not None for match in Match.objects.all()} == {True}
-        assert {len(once) for once in Letter.objects.values_list("once", flat=True)} == {0}
+        assert {len(once) for once in OutgoingEmail.objects.values_list("once", flat=True)} == {0}
         assert {need.attention_at is not None for need in Need.objects.filter(ended_at=None)} == {True}
         untouched = Message.objects.filter(signal__is_sorted=False, signal__rung="reported", signal__ended_at=None)
         assert set(untouched.filter(room__situation__closed_at=None).values_list("is_unread", flat=True)) == {True}

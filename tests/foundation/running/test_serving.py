@@ -17,11 +17,11 @@ from boucle.foundation.running.actions import supervisor
 WEB = """
 import resource, sys, threading, time
 resource.setrlimit(resource.RLIMIT_NOFILE, (1024, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))  # the usual default
-from boucle.foundation.running.actions import serving
-told = threading.Event()
-worker = serving.KeptWorker(told, lambda: time.sleep(600))
+from boucle.foundation.running.actions import supervisor
+stop = threading.Event()
+worker = supervisor.SupervisedWorker(stop, lambda: time.sleep(600))
 try:
-    serving.serve("127.0.0.1", int(sys.argv[1]), 1, 1, told, "wsgiref.simple_server:demo_app")
+    supervisor.serve("127.0.0.1", int(sys.argv[1]), 1, 1, stop, "wsgiref.simple_server:demo_app")
 finally:
     worker.stop()
 """

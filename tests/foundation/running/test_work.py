@@ -55,12 +55,12 @@ import sys, django
 django.setup()
 from django.core.management import call_command
 from django.urls import reverse
-from boucle.foundation.running.actions import work
+from boucle.foundation.running.actions import scheduler
 def turn():
     before = len(sys.modules)
     reverse("moderation:dashboard", args=["tulle"])
     print(len(sys.modules) - before)
-work.turn = turn
+scheduler.run_cycle = turn
 call_command("work", once=True)
 """
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)

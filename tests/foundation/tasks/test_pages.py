@@ -12,7 +12,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks import actions
 from boucle.foundation.tasks.enums import TaskStatus
@@ -165,7 +165,7 @@ def test_an_owner_gets_one_letter_a_day_about_all_that_is_late(place: Territory)
     morning = datetime.combine(clock.today(), datetime.min.time(), PARIS) + timedelta(days=1, hours=8)
     with clock.freeze(morning):
         assert (jobs.remind_overdue_tasks(), jobs.remind_overdue_tasks()) == (1, 0)
-    letter = Letter.objects.get(template=Template.LATE_TASKS)
+    letter = OutgoingEmail.objects.get(template=Template.LATE_TASKS)
     assert (letter.user, letter.context["more"]) == (user, 0)
     assert {(task["title"], task["is_trial"]) for task in letter.once["tasks"]} == {
         ("Remplir la citerne", False),
@@ -180,7 +180,7 @@ def test_nobody_is_written_to_in_the_night() -> None:
     night = datetime.combine(clock.today(), datetime.min.time(), PARIS) + timedelta(days=1, hours=3)
     with clock.freeze(night):
         assert jobs.remind_overdue_tasks() == 0
-    assert not Letter.objects.filter(template=Template.LATE_TASKS).exists()
+    assert not OutgoingEmail.objects.filter(template=Template.LATE_TASKS).exists()
 
 
 def test_whoever_is_given_a_task_is_told_at_once(mailoutbox: list[Any]) -> None:
@@ -207,4 +207,4 @@ def test_the_letter_reads_well(mailoutbox: list[Any]) -> None:
     assert mail.subject == "Une de vos actions est en retard"
     assert "Remplir la citerne" in mail.body
     assert "/tasks/" in mail.body
-    assert not Letter.objects.exclude(once={}).exists()
+    assert not OutgoingEmail.objects.exclude(once={}).exists()

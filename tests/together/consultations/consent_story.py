@@ -4,7 +4,7 @@ from typing import Any
 
 from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.enums import Access, ConsentStep, Method, ObjectionOutcome
-from boucle.together.consultations.models import Consultation, Objection, Voice
+from boucle.together.consultations.models import Consultation, Objection, Participant
 from tests.factories import consultations as consultations_factories
 
 TEXT = "La commune ouvre la salle des fêtes chaque soir de coupure."
@@ -30,14 +30,14 @@ def at(step: ConsentStep, row: Consultation | None = None) -> Consultation:
     return row
 
 
-def objected(row: Consultation, reason: str = "Personne ne surveille les appareils.") -> tuple[Objection, Voice]:
+def objected(row: Consultation, reason: str = "Personne ne surveille les appareils.") -> tuple[Objection, Participant]:
     voice, _code = consultations_factories.voice(row)
     return consent_actions.raise_objection(
         participant=voice, reason=reason, amendment="Un agent de soin est présent."
     ), voice
 
 
-def standing_at_integration() -> tuple[Consultation, Objection, Voice]:
+def standing_at_integration() -> tuple[Consultation, Objection, Participant]:
     row = at(ConsentStep.OBJECT)
     objection, voice = objected(row)
     return (

@@ -3,7 +3,7 @@
 from typing import Any
 
 from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.models import Consultation, Group, Item, Voice
+from boucle.together.consultations.models import Consultation, Group, Item, Participant
 from boucle.together.consultations.opinions import actions as opinions_actions
 from tests.factories import consultations
 
@@ -22,7 +22,7 @@ def opened(statements: int = STATEMENTS, **settings: Any) -> tuple[Consultation,
     return row, items
 
 
-def person(row: Consultation, items: list[Item], says: list[int | None], group: Group | None = None) -> Voice:
+def person(row: Consultation, items: list[Item], says: list[int | None], group: Group | None = None) -> Participant:
     """Somebody who votes on each statement; None: not seen."""
     voice, _code = consultations.voice(row, group=group)
     for item, value in zip(items, says, strict=True):
@@ -41,5 +41,5 @@ def camp(number: int, side: int, statements: int = STATEMENTS) -> list[list[int 
     ]
 
 
-def two_camps(row: Consultation, items: list[Item], each: int = 8) -> list[Voice]:
+def two_camps(row: Consultation, items: list[Item], each: int = 8) -> list[Participant]:
     return [person(row, items, says) for side in (1, -1) for says in camp(each, side, len(items))]

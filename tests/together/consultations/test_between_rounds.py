@@ -3,7 +3,7 @@
 import pytest
 
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.budget import presentation, results
 from boucle.together.consultations.coding import actions as coding_actions
@@ -89,7 +89,7 @@ def test_a_second_coder_reads_the_answers_and_holds_nothing_else() -> None:
     client.post(address(row, "coding"), {"do": "coder", "email": "Relecture@exemple.fr"})
     coder = Coder.objects.get()
     assert (coder.user.email, coder.user.scopes.count()) == ("relecture@exemple.fr", 0)
-    assert Letter.objects.get(user=coder.user).context["path"] == address(row, "coding")
+    assert OutgoingEmail.objects.get(user=coder.user).context["path"] == address(row, "coding")
     theirs = signed(coder.user)
     assert [theirs.get(address(row, route)).status_code for route in ("coding", "reasons", "panel")] == [200, 200, 403]
     code = coding_actions.add_code(consultation=row, user=coder.user, label="lampes")

@@ -15,7 +15,7 @@ from pytest_django.fixtures import DjangoAssertNumQueries
 from boucle.together.consultations.ballots.actions import answers, paper
 from boucle.together.consultations.budget import results
 from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.models import Consultation, Group, Item, Voice
+from boucle.together.consultations.models import Consultation, Group, Item, Participant
 from boucle.together.consultations.queries import small_cells
 from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations
@@ -37,7 +37,9 @@ def opened(rule: dict[str, Any], costs: list[int | None], **fields: Any) -> tupl
     return row, items
 
 
-def ballot(row: Consultation, dots: dict[Item, int], *, group: Group | None = None, is_paper: bool = False) -> Voice:
+def ballot(
+    row: Consultation, dots: dict[Item, int], *, group: Group | None = None, is_paper: bool = False
+) -> Participant:
     if is_paper:
         round_ = row.rounds.get()
         return paper.record_paper_ballot(round=round_, user=consultations.facilitator(row), answers=dots, group=group)

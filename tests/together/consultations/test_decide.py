@@ -12,7 +12,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.decisions.actions import ItemOutcome
 from boucle.together.consultations.decisions.views import add_months
@@ -69,7 +69,7 @@ def test_everybody_who_took_part_is_told_once() -> None:
     panel_actions.opt_out(panellist=invited[2].panellist)
     row = consultations_factories.close(row)
     decided(row, {item: ItemOutcome(True, "Oui.")})
-    letters = Letter.objects.filter(template=Template.PANEL_DECISION)
+    letters = OutgoingEmail.objects.filter(template=Template.PANEL_DECISION)
     assert sorted(letter.contact.email for letter in letters if letter.contact) == sorted(
         ["autrice@exemple.fr", *addresses]
     )
@@ -115,7 +115,7 @@ def test_each_item_has_its_outcome_and_its_reason(choice: ItemOutcome | None, se
     outcomes = {items[0]: ItemOutcome(True, "Oui.")} | ({items[1]: choice} if choice else {})
     with pytest.raises(NotAllowedError, match=sentence):
         decided(row, outcomes)
-    assert not Decision.objects.exists() and not Letter.objects.exists()
+    assert not Decision.objects.exists() and not OutgoingEmail.objects.exists()
 
 
 def test_one_decides_after_the_close_once_and_not_as_a_stranger(in_english: None) -> None:

@@ -9,7 +9,7 @@ from boucle.together.consultations.ballots.actions import answers as ballots_ans
 from boucle.together.consultations.delphi import charts, feedback
 from boucle.together.consultations.delphi.item_stats import Feedback
 from boucle.together.consultations.enums import ItemType, Side
-from boucle.together.consultations.models import Consultation, Item, Quote, Round, Voice
+from boucle.together.consultations.models import Consultation, Item, Participant, Quote, Round
 from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations
 
@@ -18,7 +18,7 @@ CARERS = (9, 8, 8, 7, 7)
 NETWORKS = (5, 4, 5, 3)
 
 
-def second_round(item: Item, marks: list[Any], groups: list[Any] | None = None) -> tuple[Round, list[Voice]]:
+def second_round(item: Item, marks: list[Any], groups: list[Any] | None = None) -> tuple[Round, list[Participant]]:
     """Everybody answers the first round with these marks; the second one, on the same item, is open."""
     row = item.consultation
     first = consultations.open_round(row, [item])

@@ -7,12 +7,11 @@ from django.test import Client
 from django.urls import reverse
 from django.utils.text import capfirst
 
+from boucle.demo import consultations, seed
+from boucle.demo.consultations import consent, context, short_rounds
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory
-from boucle.site.actions import demo
-from boucle.together.consultations.actions import demo as consultations_demo
-from boucle.together.consultations.actions.demo import consent, context, short_rounds
 from boucle.together.consultations.enums import ItemType, Method, ObjectionOutcome, Stage
 from boucle.together.consultations.models import (
     Answer,
@@ -21,9 +20,9 @@ from boucle.together.consultations.models import (
     Item,
     Objection,
     Outcome,
-    Shown,
+    Participant,
+    ShownFeedback,
     Statement,
-    Voice,
     Vote,
 )
 from boucle.together.consultations.opinions import maps
@@ -40,7 +39,7 @@ def check_delphi() -> None:
     assert Coding.objects.filter(code__consultation=row).values("coder").distinct().count() == 2
     born = row.items.exclude(origins=None).distinct()
     assert {item.asked.get().round.number for item in born} == {2}
-    assert Shown.objects.filter(sheet__round__consultation=row).exists()
+    assert ShownFeedback.objects.filter(sheet__round__consultation=row).exists()
     kept = dict(Outcome.objects.filter(decision__consultation=row).values_list("item", "is_kept"))
     verdicts = dict(row.items.exclude(type=ItemType.OPEN).values_list("pk", "verdict"))
     assert set(kept.values()) == {True, False}
@@ -90,7 +89,7 @@ def check_consent() -> None:
 def check_pages(basin: Territory) -> None:
     client = Client(headers={"accept-language": "fr"})
     html = client.get(reverse("consultations:list", args=[basin.slug])).content.decode()
-    for play in consultations_demo.list_demo_links(basin):
+    for play in consultations.list_demo_links(basin):
         assert core_text.apply_french_spacing(play.title) in html
         for name in ("consultation", "results"):
             page = client.get(reverse(f"consultations:{name}", args=[play.reference]), follow=True)
@@ -121,24 +120,24 @@ def check_visitors() -> None:
     )
     assert objected.status_code == 302
     for method in (Method.OPINIONS, Method.BUDGET):
-        rows = Consultation.objects.select_related("contribution").filter(contribution__territory__name=demo.BASIN_NAME)
+        rows = Consultation.objects.select_related("contribution").filter(contribution__territory__name=seed.BASIN_NAME)
         row = rows.get(method=method, stage=Stage.OPEN)
-        before = Voice.objects.filter(consultation=row).count()
+        before = Participant.objects.filter(consultation=row).count()
         door = reverse("consultations:join", args=[row.contribution.reference])
         assert client.get(door).status_code in {200, 405}
-        assert Voice.objects.filter(consultation=row).count() == before
+        assert Participant.objects.filter(consultation=row).count() == before
 
 
 @pytest.mark.usefixtures("demo", "db")
 def test_the_consultations_are_told_once_and_each_opens_for_a_visitor() -> None:
-    there = Consultation.objects.filter(contribution__territory__name=demo.BASIN_NAME)
+    there = Consultation.objects.filter(contribution__territory__name=seed.BASIN_NAME)
     count = there.count()
-    demo.seed_together()
+    seed.seed_together()
     maps.refresh_maps(maps.list_outdated_maps())
-    assert (there.count(), len(demo.list_demo_links())) == (count, count)
+    assert (there.count(), len(seed.list_demo_links())) == (count, count)
     for check in (check_delphi, check_opinions, check_dots, check_consent, check_reports):
         check()
-    check_pages(Territory.objects.get(name=demo.BASIN_NAME))
+    check_pages(Territory.objects.get(name=seed.BASIN_NAME))
     check_visitors()
 
 

@@ -12,7 +12,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ballots.actions import answers, attendance, participants
 from boucle.together.consultations.enums import Access, ItemType
 from boucle.together.consultations.models import Attendance, Consultation, Group, Panellist, Round, Turnout
@@ -71,7 +71,7 @@ def test_after_the_close_the_leaver_is_like_the_others_but_for_having_stopped() 
     days = Panellist.objects.values_list("invited_on", "came_on", "reminded_on", "has_said").distinct().order_by()
     assert list(days) == [(clock.today(), clock.today(), None, True)]
     assert [one.left_on for one in Panellist.objects.exclude(left_on=None)] == [clock.today()]
-    assert Letter.objects.filter(template=Template.PANEL_REMINDER).count() == 0
+    assert OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER).count() == 0
 
 
 def test_a_sheet_that_crosses_the_close_leaves_no_row_behind() -> None:

@@ -7,11 +7,11 @@ import pytest
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.ballots.actions import answers, participants
 from boucle.together.consultations.enums import Access, ItemType, Method
-from boucle.together.consultations.models import Panellist, PanelPass, Round, Voice, VoicePass
+from boucle.together.consultations.models import Panellist, PanelPass, Participant, ParticipantPass, Round
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import emails
 from boucle.together.consultations.queries import lookups
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.django_db
 LOST = "/take-part/lost/"
 
 
-def answer(round_: Round, code: str, value: int = 7) -> Voice:
+def answer(round_: Round, code: str, value: int = 7) -> Participant:
     voice = answers.get_or_create_participant(code=code)
     answers.save_answer(participant=voice, item=round_.asked.get().item, value=value)
     answers.submit_ballot(participant=voice, code=code)
@@ -31,20 +31,20 @@ def answer(round_: Round, code: str, value: int = 7) -> Voice:
 
 
 def latest(somebody: Panellist) -> str:
-    return code_in(Letter.objects.filter(contact=somebody.contact).order_by("-pk")[0])
+    return code_in(OutgoingEmail.objects.filter(contact=somebody.contact).order_by("-pk")[0])
 
 
 def test_a_lost_link_is_replaced_by_the_address_alone_and_the_page_tells_nobody_who_is_invited() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     somebody = consultations_factories.invited(row, 3)[0].panellist
     consultations_factories.open_round(row)
-    before, client = Letter.objects.count(), signed()
+    before, client = OutgoingEmail.objects.count(), signed()
     assert somebody.contact is not None
     known = client.post(LOST, {"email": somebody.contact.email.upper()})
     again = client.post(LOST, {"email": somebody.contact.email})
     unknown = client.post(LOST, {"email": "personne@exemple.fr"})
     assert known.content == unknown.content == again.content
-    assert Letter.objects.count() == before + 1  # not one for each press
+    assert OutgoingEmail.objects.count() == before + 1  # not one for each press
     assert lookups.find_panellist_by_code(latest(somebody)) == somebody
     assert client.post(LOST, {"email": "pas une adresse"}).status_code == 422
 
@@ -64,13 +64,13 @@ def test_no_print_of_the_panel_is_a_print_of_a_voice_and_passes_tell_nobody_apar
     panel = set(PanelPass.objects.values_list("code_hash", flat=True)) | set(
         row.panel.values_list("code_hash", flat=True)
     )
-    voices = set(VoicePass.objects.values_list("code_hash", flat=True)) | set(
+    voices = set(ParticipantPass.objects.values_list("code_hash", flat=True)) | set(
         row.voices.values_list("code_hash", flat=True)
     )
     assert not panel & voices
     assert len({one.passes.count() for one in row.panel.all()}) == 1  # who lost a letter is like the others
     consultations_factories.close_round(second)
-    assert not Letter.objects.filter(template=Template.PANEL_REMINDER).exists()
+    assert not OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER).exists()
 
 
 def test_one_person_sends_one_sheet_in_a_round_by_whichever_code() -> None:
@@ -109,7 +109,7 @@ def test_a_new_letter_finds_the_answers_of_its_device_or_of_a_code_that_is_typed
     assert elsewhere.get(f"/take-part/{third}/", follow=True).status_code == 200
     assert elsewhere.post(f"/take-part/{third}/former/", {"code": one.code.lower()}).status_code == 302
     assert answers.get_or_create_participant(code=third) == answers.get_or_create_participant(code=one.code)
-    assert Voice.objects.count() == 1
+    assert Participant.objects.count() == 1
 
 
 def test_whoever_began_to_vote_on_a_map_gets_no_second_voice() -> None:
@@ -121,7 +121,7 @@ def test_whoever_began_to_vote_on_a_map_gets_no_second_voice() -> None:
         answers.get_or_create_participant(code=latest(somebody.panellist))
     with clock.freeze(clock.now() + timedelta(days=1)):
         panel_actions.remind_nonrespondents(round=round_, user=consultations_factories.facilitator(row))
-    reminders = {one.contact_id: one.once for one in Letter.objects.filter(template=Template.PANEL_REMINDER)}
+    reminders = {one.contact_id: one.once for one in OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER)}
     assert reminders[somebody.panellist.contact_id] == {}  # a link that would open nothing is not written
     assert sum(1 for once in reminders.values() if once) == 1
 
@@ -133,9 +133,9 @@ def test_an_open_vote_takes_one_answer_from_a_device_and_says_what_was_checked()
     client.post(join)
     for _again in range(2):
         assert "This device already takes part" in client.post(join).content.decode()
-    assert Voice.objects.count() == 1
+    assert Participant.objects.count() == 1
     signed().post(join)
-    assert Voice.objects.count() == 2
+    assert Participant.objects.count() == 2
     consultations_factories.close(row)
     for page, said in (("", "one answer for each device"), ("report/", "One answer for each device")):
         assert said in client.get(f"/c/{row.contribution.reference}/results/{page}").content.decode()
@@ -152,9 +152,9 @@ def test_where_a_code_comes_by_mail_an_address_answers_once() -> None:
     for email in ("une@exemple.fr", "Une@exemple.fr", "deux@exemple.fr"):
         assert signed().post(join, {"drawn": "", "email": email}).status_code == 200
     assert signed().post(join, {"drawn": "", "email": ""}).status_code == 422
-    assert (row.panel.count(), Voice.objects.count()) == (2, 0)
+    assert (row.panel.count(), Participant.objects.count()) == (2, 0)
     somebody = row.panel.order_by("pk")[0]
-    answer(round_, code_in(Letter.objects.filter(contact=somebody.contact).order_by("pk")[0]), 1)
+    answer(round_, code_in(OutgoingEmail.objects.filter(contact=somebody.contact).order_by("pk")[0]), 1)
     with pytest.raises(participants.AlreadyAnsweredError):
         answers.get_or_create_participant(code=latest(somebody))
     with pytest.raises(NotAllowedError):

@@ -17,7 +17,7 @@ from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.consent import process
 from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access, ConsentStep, ItemType, Method
-from boucle.together.consultations.models import Answer, Consultation, Item, Panellist, Sheet
+from boucle.together.consultations.models import Answer, Ballot, Consultation, Item, Panellist
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.queries import public
 from boucle.together.consultations.rounds import next_step
@@ -67,7 +67,7 @@ class Group:
 
     def sent(self) -> int:
         self.row.refresh_from_db()
-        return Sheet.objects.filter(round__consultation=self.row, round__closed_at=None, is_sent=True).count()
+        return Ballot.objects.filter(round__consultation=self.row, round__closed_at=None, is_sent=True).count()
 
     def decide(self) -> None:
         """The end: everybody with an address is led to what was decided."""

@@ -12,7 +12,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType
@@ -40,17 +40,17 @@ def test_one_person_is_invited_once_and_the_mail_leaves_with_the_round() -> None
         page = client.post(address(row, "panel"), sent, follow=True)
         assert sentence in page.content.decode()
     consultations_factories.invited(row, 1)
-    assert not Letter.objects.exists()  # its link would lead to nothing to do
+    assert not OutgoingEmail.objects.exists()  # its link would lead to nothing to do
     consultations_factories.open_round(row)
     page = client.post(address(row, "panel"), {"email": "deux@exemple.fr"}, follow=True)
     assert "the email is queued" in page.content.decode()
-    letters = Letter.objects.filter(template=Template.PANEL_INVITATION)
+    letters = OutgoingEmail.objects.filter(template=Template.PANEL_INVITATION)
     assert [codes.normalize_code(code_in(letter)) != "" for letter in letters] == [True, True, True]
     letters.update(trouble="post")
     assert client.get(address(row, "panel")).text.count("message not sent") == 3
 
 
-def code_in(letter: Letter) -> str:
+def code_in(letter: OutgoingEmail) -> str:
     return str(letter.once["private_path"].strip("/").split("/")[-1])
 
 
@@ -150,7 +150,7 @@ def test_only_the_late_are_reminded_and_once_a_day() -> None:
     client = signed(consultations_factories.facilitator(row))
     assert "1 reminder is queued." in client.post(address(row, "panel_remind"), follow=True).content.decode()
     assert "reminded today already" in client.post(address(row, "panel_remind"), follow=True).content.decode()
-    letters = Letter.objects.filter(template=Template.PANEL_REMINDER)
+    letters = OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER)
     assert [letter.contact_id for letter in letters] == [second.panellist.contact_id]
     with clock.freeze(clock.now() + timedelta(days=1)):
         assert panel_actions.remind_nonrespondents(round=round_, user=consultations_factories.facilitator(row)) == 1
@@ -170,7 +170,7 @@ def test_a_renewed_code_opens_beside_the_lost_one() -> None:
     client = signed(consultations_factories.facilitator(row))
     page = client.post(address(row, "panel_renew", lost.panellist.pk), follow=True)
     assert "Earlier links still work." in page.content.decode()
-    fresh = code_in(Letter.objects.order_by("-pk")[0])
+    fresh = code_in(OutgoingEmail.objects.order_by("-pk")[0])
     assert lookups.find_panellist_by_code(fresh) == lookups.find_panellist_by_code(lost.code) == lost.panellist
 
 

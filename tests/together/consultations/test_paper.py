@@ -8,7 +8,7 @@ from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.together.consultations.ballots.actions import answers, paper
 from boucle.together.consultations.ballots.views import paper as ballots_paper
 from boucle.together.consultations.enums import Access, ItemType, Method
-from boucle.together.consultations.models import Answer, Attendance, Consultation, Item, Round, Sheet, Voice
+from boucle.together.consultations.models import Answer, Attendance, Ballot, Consultation, Item, Participant, Round
 from boucle.together.consultations.panel import turnout
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
@@ -36,8 +36,8 @@ def test_a_sheet_without_a_name_counts_with_the_others_and_says_who_typed_it() -
     page = type_sheet(row, **{f"item_{item.number}": "8"})
     assert "1 sheet on paper so far" in page.content.decode()
     assert {answer.value for answer in Answer.objects.all()} == {3, 8}
-    voice = Voice.objects.get(is_paper=True)
-    assert (voice.entered_by, Sheet.objects.get(voice=voice).is_sent) == (
+    voice = Participant.objects.get(is_paper=True)
+    assert (voice.entered_by, Ballot.objects.get(voice=voice).is_sent) == (
         consultations_factories.facilitator(row),
         True,
     )
@@ -72,7 +72,7 @@ def test_a_second_sheet_for_a_code_is_refused_unless_it_replaces() -> None:
     assert list(Answer.objects.values_list("value", flat=True)) == [2, 2]
     type_sheet(row, replaces="on", **typed)
     assert [(a.item, a.value) for a in Answer.objects.all()] == [(item, 9)]
-    assert (Sheet.objects.count(), Attendance.objects.filter(round=round_).count()) == (1, 1)
+    assert (Ballot.objects.count(), Attendance.objects.filter(round=round_).count()) == (1, 1)
 
 
 def test_votes_of_a_map_on_paper_are_votes() -> None:
@@ -87,7 +87,7 @@ def test_dots_on_paper_are_checked_like_the_others() -> None:
     page = type_sheet(row, **{f"item_{item.number}": "3"})
     assert page.status_code == 422
     assert "You placed 3 and have 2" in page.content.decode()
-    assert not Voice.objects.exists()
+    assert not Participant.objects.exists()
     assert type_sheet(row, **{f"item_{item.number}": "2"}).status_code == 200
 
 
@@ -109,7 +109,7 @@ def test_a_wrong_sheet_is_refused_and_stays(access: Access, typed: dict[str, str
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert all(f'value="{value}"' in answer.content.decode() for value in typed.values())
-    assert not Sheet.objects.exists()
+    assert not Ballot.objects.exists()
 
 
 def test_a_code_of_another_consultation_is_refused(in_english: None) -> None:

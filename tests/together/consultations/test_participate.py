@@ -16,7 +16,15 @@ from boucle.together.consultations import rules
 from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
-from boucle.together.consultations.models import Answer, Attendance, Consultation, Item, Sheet, Shown, Voice
+from boucle.together.consultations.models import (
+    Answer,
+    Attendance,
+    Ballot,
+    Consultation,
+    Item,
+    Participant,
+    ShownFeedback,
+)
 from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations as consultations_factories
@@ -60,10 +68,10 @@ def test_whoever_joins_gets_a_code_once_then_their_sheet(client: Client) -> None
     assert drawn
     link = post(client, address, {"drawn": drawn[1]})
     assert link == post(client, address, {"drawn": drawn[1]})
-    assert Voice.objects.count() == 1
+    assert Participant.objects.count() == 1
     shown = re.search(r'<dd class="code">([^<]+)</dd>', get(client, link))
     assert shown
-    assert codes.hash_for_participant(shown[1]) == Voice.objects.get().code_hash
+    assert codes.hash_for_participant(shown[1]) == Participant.objects.get().code_hash
     assert "Answer what you can" in get(client, f"/take-part/{shown[1]}/")
 
 
@@ -82,7 +90,7 @@ def test_where_there_are_families_one_is_chosen(client: Client) -> None:
     assert "Secours" in post(client, address, {}, 200)
     assert "Choose the family" in post(client, address, {"drawn": ""}, 422)
     post(client, address, {"drawn": "", "group_id": str(group.pk)})
-    assert Voice.objects.get().group == group
+    assert Participant.objects.get().group == group
 
 
 def test_a_panel_is_not_joined(client: Client) -> None:
@@ -92,7 +100,7 @@ def test_a_panel_is_not_joined(client: Client) -> None:
     address = f"/c/{row.contribution.reference}/join/"
     assert "for the people who were invited" in get(client, address)
     assert "for the people who were invited" in post(client, address, {}, 409)
-    assert Voice.objects.count() == 0
+    assert Participant.objects.count() == 0
 
 
 def test_a_consultation_in_preparation_is_not_there_for_a_stranger(client: Client) -> None:
@@ -103,12 +111,12 @@ def test_a_consultation_in_preparation_is_not_there_for_a_stranger(client: Clien
 def test_a_network_that_joins_without_end_waits(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     row = consultations_factories.consultation()
     consultations_factories.open_round(row)
-    monkeypatch.setattr(rules.network, "MAX_JOINS", 2)
+    monkeypatch.setattr(rules.rate_limits, "MAX_JOINS", 2)
     address = f"/c/{row.contribution.reference}/join/"
     for _ in range(2):
         post(Client(), address)
     assert "in an hour" in post(client, address, {}, 429)
-    assert Voice.objects.count() == 2
+    assert Participant.objects.count() == 2
 
 
 @pytest.mark.parametrize(
@@ -156,7 +164,7 @@ def test_somebody_invited_who_comes_after_the_close_is_led_to_the_results(client
     html = get(client, f"/take-part/{invitation.code}/")
     assert "This consultation is closed." in html
     assert f'href="/c/{row.contribution.reference}/"' in html
-    assert Voice.objects.count() == 0
+    assert Participant.objects.count() == 0
 
 
 # Answering
@@ -292,7 +300,7 @@ def test_from_round_two_one_sees_the_group_and_ones_own_former_answer(client: Cl
     assert "Qui paie ?" in html
     assert "<svg" in html
     assert "What you saw here is noted with your answer." in html
-    shown = Shown.objects.get()
+    shown = ShownFeedback.objects.get()
     assert shown.item == item
     assert shown.feedback["median"] == 7
     assert shown.feedback["own"] == 5
@@ -303,7 +311,7 @@ def test_in_round_one_nobody_sees_what_others_say(client: Client) -> None:
     consultations_factories.answered(row.rounds.get(), 3, reason="Secret de la première heure.")
     html = get(client, f"{page}{items[0].number}/")
     assert "Secret de la première heure." not in html
-    assert Shown.objects.count() == 0
+    assert ShownFeedback.objects.count() == 0
 
 
 # Sending
@@ -314,7 +322,7 @@ def test_sending_counts_gives_a_receipt_and_says_how_to_check_it(client: Client)
     post(client, f"{page}{items[0].number}/", {"value": "7"})
     assert "One question is still without an answer" in get(client, page)
     post(client, f"{page}send/")
-    sheet = Sheet.objects.get()
+    sheet = Ballot.objects.get()
     html = get(client, page)
     assert sheet.is_sent
     assert sheet.receipt[:8] in html
@@ -340,7 +348,7 @@ def test_a_sheet_is_sent_twice_and_counts_once(client: Client) -> None:
     post(client, f"{page}{item.number}/", {"value": "7"})
     for _ in range(2):
         post(client, f"{page}send/")
-    assert (Sheet.objects.filter(is_sent=True).count(), Attendance.objects.count()) == (1, 1)
+    assert (Ballot.objects.filter(is_sent=True).count(), Attendance.objects.count()) == (1, 1)
 
 
 def test_there_is_no_receipt_of_what_was_not_sent(client: Client) -> None:
@@ -380,7 +388,7 @@ def test_a_vote_on_one_thing_is_one_page_and_one_press(client: Client) -> None:
     assert answer["Location"] == f"{page}{item.number}/"
     assert "Send my vote" in get(client, answer["Location"])
     post(client, answer["Location"], {"value": "1"})
-    assert Sheet.objects.get().is_sent
+    assert Ballot.objects.get().is_sent
     assert "Your sheet counts" in get(client, page)
 
 
@@ -388,7 +396,7 @@ def test_the_page_of_a_long_sheet_asks_the_database_as_often_as_a_short_one(clie
     counted = []
     for number in (1, 12):
         row, items, page = delphi(*[ItemType.SCALE] * number)
-        voice = Voice.objects.get(consultation=row)
+        voice = Participant.objects.get(consultation=row)
         for item in items:
             answers.save_answer(participant=voice, item=item, value=7)
         get(client, page)

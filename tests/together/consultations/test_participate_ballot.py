@@ -9,7 +9,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.models import Answer, Item, Sheet
+from boucle.together.consultations.models import Answer, Ballot, Item
 from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations as consultations_factories
 
@@ -67,7 +67,7 @@ def test_a_draft_is_kept_and_shown_again_with_what_is_left(
     items, address = ballot(rule)
     post(client, address, given(items, values) | {"keep": "1"})
     assert kept() == expected
-    assert not Sheet.objects.get().is_sent
+    assert not Ballot.objects.get().is_sent
     assert left in get(client, address)
 
 
@@ -96,10 +96,10 @@ def test_too_many_dots_are_refused_and_everything_chosen_is_still_there(
 def test_sending_a_ballot_counts_it_and_changing_it_counts_the_change(client: Client) -> None:
     items, address = ballot(DOTS)
     post(client, address, given(items, ("2", "", "")) | {"send": "1"})
-    before = Sheet.objects.get()
+    before = Ballot.objects.get()
     assert before.is_sent
     post(client, address, given(items, ("", "2", "")) | {"keep": "1"})
-    after = Sheet.objects.get()
+    after = Ballot.objects.get()
     assert kept() == {2: 2}
     assert after.is_sent
     assert after.receipt != before.receipt
@@ -109,7 +109,7 @@ def test_a_ballot_sent_twice_is_one(client: Client) -> None:
     items, address = ballot(DOTS)
     for _ in range(2):
         post(client, address, given(items, ("1", "1", "")) | {"send": "1"})
-    assert (kept(), Sheet.objects.filter(is_sent=True).count()) == ({1: 1, 2: 1}, 1)
+    assert (kept(), Ballot.objects.filter(is_sent=True).count()) == ({1: 1, 2: 1}, 1)
 
 
 def test_an_empty_ballot_is_not_sent(client: Client) -> None:

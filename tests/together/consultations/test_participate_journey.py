@@ -8,7 +8,7 @@ from playwright.sync_api import Page, ViewportSize, expect
 
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.models import Answer, Consultation, Item, Sheet, Vote
+from boucle.together.consultations.models import Answer, Ballot, Consultation, Item, Vote
 from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.setup.actions import consultation
 from config import translations
@@ -55,7 +55,7 @@ def walk(page: Page) -> None:
     expect(page.get_by_text("Vous avez répondu à tout.")).to_be_visible()
     page.get_by_role("button", name="Envoyer ma feuille").click()
     expect(page.get_by_text("Votre feuille compte")).to_be_visible()
-    receipt = Sheet.objects.get().receipt
+    receipt = Ballot.objects.get().receipt
     expect(page.get_by_text(receipt[:8])).to_be_visible()
     page.goto(home)
     page.get_by_role("link", name=re.compile(re.escape(items[0].text))).click()
@@ -64,7 +64,7 @@ def walk(page: Page) -> None:
     page.get_by_role("button", name="Enregistrer et continuer").click()
     expect(page.get_by_text("Votre feuille compte")).to_be_visible()
     assert Answer.objects.get(item=items[0]).value is None
-    assert Sheet.objects.get().receipt != receipt
+    assert Ballot.objects.get().receipt != receipt
 
 
 def test_somebody_joins_answers_sends_and_changes_with_scripts(page: Page) -> None:

@@ -11,12 +11,21 @@ from django.test import Client
 from boucle.foundation.lifecycle.models import Contact
 from boucle.together.consultations.ballots import codes, receipts
 from boucle.together.consultations.enums import Access, ItemType, Method
-from boucle.together.consultations.models import Answer, Attendance, Consultation, Panellist, Sheet, Shown, Voice, Vote
+from boucle.together.consultations.models import (
+    Answer,
+    Attendance,
+    Ballot,
+    Consultation,
+    Panellist,
+    Participant,
+    ShownFeedback,
+    Vote,
+)
 from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
 PANEL: tuple[type[models.Model], ...] = (Panellist, Attendance, Contact)
-SAID: tuple[type[models.Model], ...] = (Voice, Sheet, Answer, Shown, Vote)
+SAID: tuple[type[models.Model], ...] = (Participant, Ballot, Answer, ShownFeedback, Vote)
 SHARED = {"consultation_id", "group_id", "round_id"}  # thousands have the same: they tell nobody apart
 
 
@@ -59,7 +68,11 @@ def taken_part(client: Client, **settings: Any) -> tuple[Consultation, list[str]
 
 def test_where_anonymity_is_set_no_value_is_on_both_sides(client: Client) -> None:
     taken_part(client, is_anonymous=True)
-    assert (Voice.objects.count(), Sheet.objects.filter(is_sent=True).count(), Attendance.objects.count()) == (3, 2, 2)
+    assert (Participant.objects.count(), Ballot.objects.filter(is_sent=True).count(), Attendance.objects.count()) == (
+        3,
+        2,
+        2,
+    )
     assert telling(PANEL) & telling(SAID) == set()
     assert set(Panellist.objects.values_list("key", flat=True)) == {None}
 
@@ -67,7 +80,7 @@ def test_where_anonymity_is_set_no_value_is_on_both_sides(client: Client) -> Non
 def test_the_same_search_finds_the_key_where_one_is_kept(client: Client) -> None:
     taken_part(client, is_anonymous=False)
     shared = telling(PANEL) & telling(SAID)
-    assert {voice.pk.hex for voice in Voice.objects.all()} <= shared
+    assert {voice.pk.hex for voice in Participant.objects.all()} <= shared
 
 
 def test_no_code_is_kept_on_either_side(client: Client) -> None:
@@ -86,7 +99,7 @@ def test_no_column_of_what_is_said_holds_a_moment() -> None:
 def test_no_order_of_what_is_said_tells_who_came_first(client: Client) -> None:
     """Keys of voices, sheets and answers are drawn, not counted."""
     taken_part(client)
-    assert {row.pk.version for kind in (Voice, Sheet, Answer) for row in kind._default_manager.all()} == {4}
+    assert {row.pk.version for kind in (Participant, Ballot, Answer) for row in kind._default_manager.all()} == {4}
 
 
 def test_an_opinion_map_keeps_votes_without_a_name(client: Client) -> None:
@@ -104,7 +117,7 @@ def test_an_opinion_map_keeps_votes_without_a_name(client: Client) -> None:
 
 def test_each_receipt_is_opened_by_its_owner_and_by_nobody_else(client: Client) -> None:
     taken_part(client)
-    sent = list(Sheet.objects.filter(is_sent=True))
+    sent = list(Ballot.objects.filter(is_sent=True))
     said = [{answer.item.number: answer.value for answer in sheet.answers.select_related("item")} for sheet in sent]
     opened = [
         [receipts.compute_receipt(sheet.salt, answers) == other.receipt for other in sent]

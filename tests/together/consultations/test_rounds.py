@@ -11,7 +11,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError, Principal
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method, Stage
 from boucle.together.consultations.models import Consultation, Round
@@ -76,13 +76,13 @@ def test_each_round_writes_to_those_who_stay_and_invites_again_whoever_never_cam
     row = consultations_factories.consultation(access=Access.PANEL)
     stays, other, leaves = consultations_factories.invited(row, 3)
     first = opened(row, planned(row))
-    assert Letter.objects.filter(template=Template.PANEL_INVITATION).count() == 3
+    assert OutgoingEmail.objects.filter(template=Template.PANEL_INVITATION).count() == 3
     answers.get_or_create_participant(code=stays.code)
     panel_actions.opt_out(panellist=leaves.panellist)
     consultations_factories.close_round(first)
-    before = list(Letter.objects.values_list("pk", flat=True))
+    before = list(OutgoingEmail.objects.values_list("pk", flat=True))
     opened(row, planned(row))
-    letters = Letter.objects.exclude(pk__in=before).values_list("template", "contact")
+    letters = OutgoingEmail.objects.exclude(pk__in=before).values_list("template", "contact")
     assert set(letters) == {
         (Template.PANEL_ROUND, stays.panellist.contact_id),
         (Template.PANEL_INVITATION, other.panellist.contact_id),

@@ -13,7 +13,7 @@ from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.ballots import receipts
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
-from boucle.together.consultations.models import Answer, Consultation, Item, Round, Shown, Voice
+from boucle.together.consultations.models import Answer, Consultation, Item, Participant, Round, ShownFeedback
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.setup.actions import consultation
 from tests import scenes
@@ -139,7 +139,7 @@ def test_what_was_shown_first_stays() -> None:
     voice, _code = consultations_factories.voice(row)
     for median in (7, 3):
         answers.record_shown_feedback(participant=voice, round=round_, item=item, feedback={"median": median})
-    assert [shown.feedback for shown in Shown.objects.all()] == [{"median": 7}]
+    assert [shown.feedback for shown in ShownFeedback.objects.all()] == [{"median": 7}]
 
 
 @pytest.mark.parametrize(
@@ -255,7 +255,7 @@ def test_the_same_form_of_joining_sent_twice_makes_one_voice() -> None:
     first, code = answers.join_consultation(consultation=row)
     again, _same = answers.join_consultation(consultation=row, code=code)
     assert first == again
-    assert Voice.objects.count() == 1
+    assert Participant.objects.count() == 1
 
 
 def test_nobody_joins_by_themselves_where_people_are_invited(row: Consultation) -> None:
@@ -271,7 +271,7 @@ def test_an_invitation_replayed_is_the_same_voice(row: Consultation) -> None:
     assert answers.get_or_create_participant(code=invitation.code) == answers.get_or_create_participant(
         code=invitation.code.lower().replace("-", " ")
     )
-    assert Voice.objects.count() == 1
+    assert Participant.objects.count() == 1
 
 
 def test_whoever_stopped_comes_in_no_more_and_what_they_sent_stays(row: Consultation) -> None:

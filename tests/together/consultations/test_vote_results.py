@@ -9,7 +9,7 @@ from pytest_django.fixtures import DjangoAssertNumQueries
 
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.models import Consultation, Item, Sheet
+from boucle.together.consultations.models import Ballot, Consultation, Item
 from boucle.together.consultations.setup.actions import consultation
 from boucle.together.consultations.vote import results
 from tests.factories import accounts, consultations
@@ -135,7 +135,7 @@ def test_nothing_leaves_before_the_close_not_even_to_somebody_who_is_signed_in()
     reference = row.contribution.reference
     assert client.get(reverse("consultations:ballots_csv", args=[reference])).status_code == 403
     assert client.get(reverse("consultations:receipts_json", args=[reference])).status_code == 404
-    receipts = [sheet.receipt for sheet in Sheet.objects.all()]
+    receipts = [sheet.receipt for sheet in Ballot.objects.all()]
     page = client.get(reverse("consultations:receipts", args=[reference])).content.decode()
     assert len(receipts) == 3 and all(receipt not in page for receipt in receipts)
     assert "Adopté" not in content(row)
@@ -143,7 +143,7 @@ def test_nothing_leaves_before_the_close_not_even_to_somebody_who_is_signed_in()
 
 def test_every_receipt_is_listed_at_the_close_by_its_signs_and_can_be_looked_for() -> None:
     row = closed([1, -1, 0, 1])
-    receipts = sorted(sheet.receipt for sheet in Sheet.objects.all())
+    receipts = sorted(sheet.receipt for sheet in Ballot.objects.all())
     page = content(row, "receipts")
     assert sorted(receipts, key=page.index) == receipts
     address = reverse("consultations:receipts_json", args=[row.contribution.reference])

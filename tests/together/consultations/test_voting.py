@@ -17,7 +17,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
 from boucle.together.consultations.enums import Access, ItemType, Method
-from boucle.together.consultations.models import Attendance, Consultation, Item, Statement, Voice, Vote
+from boucle.together.consultations.models import Attendance, Consultation, Item, Participant, Statement, Vote
 from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.queries import lookups
@@ -32,7 +32,7 @@ def nothing_counted(db: None) -> None:
     opinions_queries.tally_cache.clear()
 
 
-def opinions(number: int = 3, **fields: Any) -> tuple[Consultation, list[Item], Voice, str]:
+def opinions(number: int = 3, **fields: Any) -> tuple[Consultation, list[Item], Participant, str]:
     row = consultations_factories.consultation(Method.OPINIONS, **fields)
     items = [consultations_factories.item(row, ItemType.STATEMENT) for _ in range(number)]
     consultations_factories.open_round(row, items)
@@ -274,7 +274,7 @@ def test_an_option_for_a_ballot_is_brought_the_same_way(client: Client) -> None:
 
 def test_a_network_that_brings_statements_without_end_waits(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     _row, _items, _voice, page = opinions(1, is_open_to_statements=True)
-    monkeypatch.setattr(rules.network, "MAX_STATEMENTS", 1)
+    monkeypatch.setattr(rules.rate_limits, "MAX_STATEMENTS", 1)
     brought(client, page)
     html = post(client, f"{page}statement/", {"text": "Une autre idée."}, 429)
     assert "in an hour" in html

@@ -9,7 +9,7 @@ from django.core import mail
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import jobs
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.budget import presentation, results
 from boucle.together.consultations.consent import actions as consent_actions
@@ -35,7 +35,7 @@ def read(path: str, status: int = 200) -> str:
 
 def newest(row: Consultation) -> str:
     """The code in the last letter to the first person of a panel."""
-    letter = Letter.objects.filter(contact=row.panel.earliest("pk").contact).latest("pk")
+    letter = OutgoingEmail.objects.filter(contact=row.panel.earliest("pk").contact).latest("pk")
     return str(letter.once["private_path"].split("/")[2])
 
 

@@ -3,12 +3,12 @@
 import pytest
 from django.test import Client
 
+from boucle.demo import workshops
 from boucle.foundation.accounts.models import User
 from boucle.foundation.tasks.models import Task
 from boucle.together.workshops.models import Workshop
 from boucle.together.workshops.steps.board import load_board
 from boucle.together.workshops.steps.context import build_display_card
-from boucle.together.workshops.telling import demo
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo")]
 
@@ -33,5 +33,7 @@ def test_four_models_stand_on_two_axes() -> None:
 def test_they_are_told_once() -> None:
     workshop = Workshop.objects.select_related("contribution__territory").latest("pk")
     count = Workshop.objects.count()
-    demo.seed_workshops(territory=workshop.contribution.territory, situation=None, user=User.objects.earliest("pk"))
+    workshops.seed_workshops(
+        territory=workshop.contribution.territory, situation=None, user=User.objects.earliest("pk")
+    )
     assert Workshop.objects.count() == count

@@ -21,7 +21,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 
 MAX_DAYS_IN_STAGE = {Stage.OBSERVED: 30, Stage.ANALYSED: 60, Stage.DECIDED: 30, Stage.UNDER_WAY: 120, Stage.DONE: 90}
 
@@ -75,7 +75,7 @@ def send_reminders() -> int:
             by_person[person].append(stalled)
     year, week, _day = clock.today().isocalendar()
     keys = {person: f"lessons_waiting:{person.pk}:{year}-{week}" for person in by_person}
-    sent = set(Letter.objects.filter(dedupe__in=keys.values()).values_list("dedupe", flat=True))
+    sent = set(OutgoingEmail.objects.filter(dedupe__in=keys.values()).values_list("dedupe", flat=True))
     pending = {person: stalled_lessons for person, stalled_lessons in by_person.items() if keys[person] not in sent}
     with translation.override(settings.LANGUAGE_CODE):
         for person, stalled_lessons in pending.items():

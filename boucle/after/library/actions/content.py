@@ -4,7 +4,7 @@ import re
 from datetime import date
 from typing import Any
 
-from boucle.after.library.models import Sheet, Subject
+from boucle.after.library.models import Article, Subject
 from boucle.after.library.queries import fields
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.models import Contribution
@@ -30,7 +30,7 @@ ARTICLE_RELATIONS = ("session", "reuse_of")
 
 def apply_article(contribution: Contribution, content: dict[str, Any]) -> None:
     """Save the fields present in `content`, creating the row if needed."""
-    article = fields.get_article(contribution) or Sheet(contribution=contribution)
+    article = fields.get_article(contribution) or Article(contribution=contribution)
     for name in (*SINGLE_LINE_FIELDS, *TEXT_FIELDS):
         if name in content:
             setattr(
@@ -59,12 +59,12 @@ def _parse_byline(byline: str) -> list[dict[str, str]]:
     return [{"literal": name.strip()} for name in re.split(r"[,;]|\bet\b", byline) if name.strip()]
 
 
-def _find_by_reference(reference: str) -> Sheet | None:
+def _find_by_reference(reference: str) -> Article | None:
     """Return None if the reference is empty or the article is gone."""
-    return Sheet.objects.filter(contribution__reference=reference).first() if reference else None
+    return Article.objects.filter(contribution__reference=reference).first() if reference else None
 
 
-def _sync_subjects(article: Sheet) -> None:
+def _sync_subjects(article: Article) -> None:
     """Sync the Subject rows used to filter by theme; unknown slugs are ignored."""
     wanted = (
         set(Theme.objects.filter(slug__in=article.themes).values_list("pk", flat=True)) if article.themes else set()
@@ -75,7 +75,7 @@ def _sync_subjects(article: Sheet) -> None:
     Subject.objects.bulk_create(Subject(sheet=article, theme_id=pk) for pk in sorted(wanted - themes))
 
 
-def _sync_licence(contribution: Contribution, article: Sheet) -> None:
+def _sync_licence(contribution: Contribution, article: Article) -> None:
     """Copy the licence to the contribution, where lists and exports read it."""
     if contribution.licence != article.licence:
         contribution.licence = article.licence

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.after.library.enums import ArticleType
-from boucle.after.library.models import Notebook, Picture, Sheet
+from boucle.after.library.models import Article, Notebook, Picture
 from boucle.after.library.notebooks import actions as notebooks_actions
 from boucle.foundation.core import images
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -31,7 +31,7 @@ def propose_article(
     contact: lifecycle_actions.ContactDetails | None = None,
     situation: Situation | None = None,
     form_key: UUID | None = None,
-    reuse_of: Sheet | None = None,
+    reuse_of: Article | None = None,
     notebook: Notebook | None = None,
     upload: ImageUpload | None = None,
 ) -> lifecycle_actions.ProposalResult:
@@ -65,7 +65,7 @@ def propose_article(
 @transaction.atomic
 def revise_article(
     *,
-    article: Sheet,
+    article: Article,
     content: dict[str, Any],
     by: lifecycle_rules.Principal,
     note: str = "",

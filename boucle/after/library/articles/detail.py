@@ -15,7 +15,7 @@ from boucle.after.library.articles import images as articles_images
 from boucle.after.library.engine import booklet, citations
 from boucle.after.library.engine.items import Item
 from boucle.after.library.enums import ArticleType, LinkState
-from boucle.after.library.models import Check, Sheet
+from boucle.after.library.models import Article, Check
 from boucle.after.library.queries import fields, lookups
 from boucle.after.library.references.items import build_item
 from boucle.commons.search.fulltext import related
@@ -51,7 +51,7 @@ class SubTheme:
     """A session's sub-theme with its articles."""
 
     name: str
-    articles: list[Sheet] = field(default_factory=list)
+    articles: list[Article] = field(default_factory=list)
 
 
 @dataclass(frozen=True)
@@ -74,7 +74,7 @@ class ArticleDetail:
     coins: str
     tags: list[tuple[str, str]]
     address: str
-    reuses: list[Sheet]
+    reuses: list[Article]
     groups: list[ArticleGroup]
     links: list[LinkedContribution]
     themes: list[tuple[str, str]]  # (slug, name), main theme first
@@ -86,7 +86,7 @@ class ArticleDetail:
         return self.check is not None and self.check.state == LinkState.GONE
 
 
-def build_article_detail(article: Sheet) -> ArticleDetail:
+def build_article_detail(article: Article) -> ArticleDetail:
     """Load everything on an article's page, in a constant number of queries."""
     stored = articles_images.list_named_images(article.contribution, article.pictures)
     images = articles_images.map_markdown_images(stored)
@@ -110,7 +110,7 @@ def build_article_detail(article: Sheet) -> ArticleDetail:
     )
 
 
-def _list_related(article: Sheet) -> list[projection.ListRow]:
+def _list_related(article: Article) -> list[projection.ListRow]:
     """Return similar articles from the parent territory, except those of the same session, which are already shown."""
     contribution = article.contribution
     wide = contribution.territory.parent or contribution.territory
@@ -122,7 +122,7 @@ def _list_related(article: Sheet) -> list[projection.ListRow]:
     ]
 
 
-def _list_article_themes(article: Sheet) -> list[tuple[str, str]]:
+def _list_article_themes(article: Article) -> list[tuple[str, str]]:
     first = article.contribution.theme
     return [*([(first.slug, first.name)] if first else []), *fields.list_themes(article.themes)]
 
@@ -136,15 +136,15 @@ def _render_text(text: str, images: dict[str, documents_engine.Image], key: str)
     return mark_safe(documents_engine.render_markdown(text, images, key) if text else "")
 
 
-def get_article_url(article: Sheet) -> str:
+def get_article_url(article: Article) -> str:
     return settings.ORIGIN + reverse("library:sheet", args=[article.contribution.reference])
 
 
-def _select_public(articles: QuerySet[Sheet]) -> QuerySet[Sheet]:
+def _select_public(articles: QuerySet[Article]) -> QuerySet[Article]:
     return articles.filter(contribution__state=State.PUBLISHED).select_related("contribution__territory")
 
 
-def _group_session_articles(session: Sheet) -> list[ArticleGroup]:
+def _group_session_articles(session: Article) -> list[ArticleGroup]:
     """Group a session's articles by type and sub-theme, in report order."""
     by_type: dict[str, dict[str, SubTheme]] = {}
     for article in _select_public(session.parts.all()).order_by("position", "pk"):
@@ -179,10 +179,10 @@ def _build_linked_contribution(contribution: Contribution) -> LinkedContribution
     return LinkedContribution(kind.label, contribution.title, reverse(kind.url_name, args=[contribution.reference]))
 
 
-def list_items(articles: Sequence[Sheet]) -> list[Item]:
+def list_items(articles: Sequence[Article]) -> list[Item]:
     return [build_item(article) for article in articles]
 
 
-def list_session_references(session: Sheet) -> list[Sheet]:
+def list_session_references(session: Article) -> list[Article]:
     articles = lookups.select_public_articles().filter(session=session, variety=ArticleType.REFERENCE)
     return list(articles.order_by("position", "pk"))

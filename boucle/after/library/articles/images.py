@@ -7,7 +7,7 @@ from typing import Any
 from django.urls import reverse
 
 from boucle.after.library.engine.booklet import Figure
-from boucle.after.library.models import Picture, Sheet
+from boucle.after.library.models import Article, Picture
 from boucle.after.library.queries import fields
 from boucle.foundation.documents.engine import Image
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -40,7 +40,7 @@ def map_markdown_images(shown: Sequence[NamedImage]) -> dict[str, Image]:
     return {picture.name: Image(picture.address, picture.picture.width, picture.picture.height) for picture in shown}
 
 
-def list_unreferenced_images(article: Sheet, shown: Sequence[NamedImage]) -> list[NamedImage]:
+def list_unreferenced_images(article: Article, shown: Sequence[NamedImage]) -> list[NamedImage]:
     text = " ".join((article.contribution.text, article.redo, article.sources))
     return [picture for picture in shown if f"({picture.name})" not in text]
 
@@ -54,7 +54,7 @@ def build_image_panel(contribution: Contribution) -> Panel | None:
     return Panel("library/deciding.html", {"pictures": shown}) if shown else None
 
 
-def get_figures_by_article(articles: Iterable[Sheet]) -> dict[int, list[Figure]]:
+def get_figures_by_article(articles: Iterable[Article]) -> dict[int, list[Figure]]:
     """Map article ids to their public images, in order, in at most one query and without their bytes."""
     shown = {article.pk: article for article in articles if article.pictures}
     rows = Picture.objects.filter(contribution__in=shown).defer("image") if shown else ()
@@ -69,7 +69,7 @@ def get_figures_by_article(articles: Iterable[Sheet]) -> dict[int, list[Figure]]
     }
 
 
-def _build_figure(article: Sheet, number: int, picture: Picture) -> Figure:
+def _build_figure(article: Article, number: int, picture: Picture) -> Figure:
     contribution = article.contribution
     return Figure(
         image_id=picture.pk,

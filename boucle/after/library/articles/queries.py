@@ -8,7 +8,7 @@ from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.after.library.enums import PLURALS, ArticleType
-from boucle.after.library.models import Sheet, Subject
+from boucle.after.library.models import Article, Subject
 from boucle.commons.search.lists import filters, pagination, projection
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import queries as situations_queries
@@ -93,7 +93,7 @@ def build_article_rows(rows: list[projection.ListRow]) -> list[ArticleRow]:
 
 def _count_reuses(ids: list[int]) -> dict[int, int]:
     """Count the published reuses of each article."""
-    reuses = Sheet.objects.filter(reuse_of__in=ids, contribution__state=State.PUBLISHED).order_by()
+    reuses = Article.objects.filter(reuse_of__in=ids, contribution__state=State.PUBLISHED).order_by()
     return {int(pk): count for pk, count in reuses.values_list("reuse_of").annotate(Count("pk"))} if ids else {}
 
 
@@ -105,7 +105,7 @@ def _get_summary(row: projection.ListRow) -> str:
 
 def count_by_type(place: Territory, search_filter: filters.Filter) -> list[TypeCount]:
     """Count a territory's public articles per type, in one query, omitting empty types."""
-    articles = Sheet.objects.filter(
+    articles = Article.objects.filter(
         territories_queries.match_within([place.pk], "contribution__territory"),
         contribution__kind="sheet",  # lets the query use the index
         contribution__state=State.PUBLISHED,

@@ -14,7 +14,7 @@ from boucle.foundation.situations.models import Theme
 DEFAULT_REVIEW_MONTHS, MAX_REVIEW_MONTHS = 12, 60
 
 
-class Sheet(models.Model):
+class Article(models.Model):
     """Title and text live in its contribution."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="sheet")
@@ -40,6 +40,7 @@ class Sheet(models.Model):
     reuse_of = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="reuses")
 
     class Meta:
+        db_table = "library_sheet"
         ordering = ["-contribution"]
         constraints = [
             models.CheckConstraint(
@@ -98,7 +99,7 @@ def _format_display_name(name: dict[str, str]) -> str:
 class Subject(models.Model):
     """A secondary theme of an article: `Article.themes` as rows, for filtering."""
 
-    sheet = models.ForeignKey(Sheet, models.CASCADE, related_name="subjects")
+    sheet = models.ForeignKey(Article, models.CASCADE, related_name="subjects")
     theme = models.ForeignKey(Theme, models.PROTECT, related_name="+")
 
     class Meta:

@@ -14,7 +14,7 @@ from boucle.after.library.articles import images
 from boucle.after.library.engine import booklet
 from boucle.after.library.engine.booklet import Booklet, Chapter
 from boucle.after.library.enums import ArticleType, Licence
-from boucle.after.library.models import Entry, Notebook, Sheet
+from boucle.after.library.models import Article, Entry, Notebook
 from boucle.after.library.publications import booklets
 from boucle.after.library.queries import lookups
 from boucle.foundation.lifecycle import registry
@@ -139,9 +139,11 @@ def _in_chapters_q(gathered: list[NotebookChapter]) -> Q:
     return Q(pk__in=[entry.entry.contribution_id for part in gathered for entry in part.entries])
 
 
-def _group_pieces_by_session(articles: Iterable[Sheet]) -> dict[int, list[Sheet]]:
+def _group_pieces_by_session(articles: Iterable[Article]) -> dict[int, list[Article]]:
     """Map each session among these articles to its pieces, in report order, in one query."""
-    pieces: dict[int, list[Sheet]] = {article.pk: [] for article in articles if article.variety == ArticleType.SESSION}
+    pieces: dict[int, list[Article]] = {
+        article.pk: [] for article in articles if article.variety == ArticleType.SESSION
+    }
     for piece in (
         lookups.select_public_articles().filter(session__in=pieces).order_by("position", "pk") if pieces else ()
     ):
@@ -151,8 +153,8 @@ def _group_pieces_by_session(articles: Iterable[Sheet]) -> dict[int, list[Sheet]
 
 def _render_chapter(
     part: NotebookChapter,
-    articles: dict[int, Sheet],
-    pieces: dict[int, list[Sheet]],
+    articles: dict[int, Article],
+    pieces: dict[int, list[Article]],
     pictures: booklets.Figures,
     *,
     is_mixed: bool,

@@ -10,15 +10,15 @@ from boucle.after.library.articles import detail, images
 from boucle.after.library.engine import booklet
 from boucle.after.library.engine.booklet import Booklet, Chapter, Figure
 from boucle.after.library.enums import ArticleType, Licence
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
 from boucle.after.library.queries import lookups
 
 Figures = dict[int, list[Figure]]  # by article id
-Groups = dict[str, dict[str, list[Sheet]]]
+Groups = dict[str, dict[str, list[Article]]]
 TYPE_ORDER = (ArticleType.LEAD, ArticleType.FIELDWORK, ArticleType.REFERENCE)
 
 
-def build_session_booklet(article: Sheet) -> Booklet:
+def build_session_booklet(article: Article) -> Booklet:
     """Build a chapter per piece type for a session, or per session for a report, in at most four queries."""
     children = list(lookups.select_public_articles().filter(session=article).order_by("position", "pk"))
     sessions = [each for each in children if each.variety == ArticleType.SESSION]
@@ -30,7 +30,7 @@ def build_session_booklet(article: Sheet) -> Booklet:
             figures,
         )
     pieces = list(lookups.select_public_articles().filter(session__in=sessions).order_by("position", "pk"))
-    by_session: dict[int, list[Sheet]] = {session.pk: [] for session in sessions}
+    by_session: dict[int, list[Article]] = {session.pk: [] for session in sessions}
     for piece in pieces:
         by_session[piece.session_id or 0].append(piece)
     figures = images.get_figures_by_article([article, *sessions, *pieces])
@@ -41,7 +41,7 @@ def build_session_booklet(article: Sheet) -> Booklet:
     return _build_booklet(article, [_build_introduction(article, figures), *session_chapters], figures)
 
 
-def _build_booklet(article: Sheet, chapters: Iterable[Chapter], figures: Figures) -> Booklet:
+def _build_booklet(article: Article, chapters: Iterable[Chapter], figures: Figures) -> Booklet:
     contribution = article.contribution
     return Booklet(
         title=contribution.title,
@@ -54,22 +54,22 @@ def _build_booklet(article: Sheet, chapters: Iterable[Chapter], figures: Figures
     )
 
 
-def _format_session_date(article: Sheet) -> str:
+def _format_session_date(article: Article) -> str:
     return date_format(article.held_on, "j F Y") if article.held_on else ""
 
 
-def _format_session_title(article: Sheet) -> str:
+def _format_session_title(article: Article) -> str:
     return ", ".join(filter(None, (article.contribution.title, _format_session_date(article))))
 
 
-def _build_introduction(article: Sheet, figures: Figures) -> Chapter:
+def _build_introduction(article: Article, figures: Figures) -> Chapter:
     return Chapter(
         _("What it was about"),
         booklet.join_blocks([_render_article_text(article, figures), *_render_speakers(article)]),
     )
 
 
-def _render_article_text(article: Sheet, figures: Figures) -> str:
+def _render_article_text(article: Article, figures: Figures) -> str:
     """Render an article's text, followed by the images that no text refers to."""
     own = figures.get(article.pk, [])
     text = article.contribution.text
@@ -81,14 +81,14 @@ def _render_article_text(article: Sheet, figures: Figures) -> str:
     )
 
 
-def _namespace_text(article: Sheet, markdown: str, name: str, own: Sequence[Figure]) -> str:
+def _namespace_text(article: Article, markdown: str, name: str, own: Sequence[Figure]) -> str:
     """Rename the text's images and footnotes so that they do not collide with other texts."""
     return booklet.namespace_footnotes(
         booklet.rewrite_image_refs(markdown, own), f"{article.contribution.reference}{name}"
     )
 
 
-def render_full_article(article: Sheet, figures: Figures) -> list[str]:
+def render_full_article(article: Article, figures: Figures) -> list[str]:
     """Render a standalone article: byline, text, how to reproduce it, and sources."""
     own = figures.get(article.pk, [])
     blocks = [booklet.escape(article.byline), _render_article_text(article, figures)]
@@ -97,7 +97,7 @@ def render_full_article(article: Sheet, figures: Figures) -> list[str]:
     return blocks
 
 
-def render_session(session: Sheet, pieces: list[Sheet], figures: Figures, level: int = 3) -> str:
+def render_session(session: Article, pieces: list[Article], figures: Figures, level: int = 3) -> str:
     """Render a whole session; `level` is that of its top headings."""
     blocks = [_render_article_text(session, figures), *_render_speakers(session, level)]
     for chapter in _build_chapters(_group_pieces(pieces), figures, level + 1):
@@ -105,7 +105,7 @@ def render_session(session: Sheet, pieces: list[Sheet], figures: Figures, level:
     return booklet.join_blocks(blocks)
 
 
-def _render_speakers(article: Sheet, level: int = 3) -> list[str]:
+def _render_speakers(article: Article, level: int = 3) -> list[str]:
     if not article.speakers:
         return []
     lines = [
@@ -119,7 +119,7 @@ def _format_speaker_name(speaker: dict[str, str]) -> str:
     return f"**{booklet.escape(speaker['name'])}**" if speaker["name"] else ""
 
 
-def _group_pieces(pieces: Iterable[Sheet]) -> Groups:
+def _group_pieces(pieces: Iterable[Article]) -> Groups:
     articles: Groups = {}
     for piece in pieces:
         articles.setdefault(piece.variety, {}).setdefault(piece.part, []).append(piece)
@@ -135,7 +135,7 @@ def _build_chapters(groups: Groups, figures: Figures, level: int = 3) -> list[Ch
     ]
 
 
-def _render_sub_themes(parts: dict[str, list[Sheet]], figures: Figures, level: int) -> str:
+def _render_sub_themes(parts: dict[str, list[Article]], figures: Figures, level: int) -> str:
     blocks: list[str] = []
     for name, articles in parts.items():
         blocks += [booklet.format_heading(name, level)] if name else []
@@ -143,7 +143,7 @@ def _render_sub_themes(parts: dict[str, list[Sheet]], figures: Figures, level: i
     return booklet.join_blocks(blocks)
 
 
-def _render_piece(article: Sheet, figures: Figures) -> str:
+def _render_piece(article: Article, figures: Figures) -> str:
     redo = _namespace_text(article, article.redo, "b", figures.get(article.pk, []))
     return booklet.join_blocks(
         [_render_article_text(article, figures), *([f"**{_('How to do it again')}**", redo] if redo else [])]

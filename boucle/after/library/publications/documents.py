@@ -12,7 +12,7 @@ from django.views.decorators.http import require_safe
 from boucle.after.library.articles import images
 from boucle.after.library.engine.booklet import Booklet, Figure
 from boucle.after.library.enums import ArticleType
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
 from boucle.after.library.publications import booklets, epub, odt
 from boucle.after.library.views import base
 from boucle.foundation.core import downloads
@@ -41,7 +41,7 @@ class RenderedDocument:
     content_type: str
 
 
-def _render_session_document(article: Sheet, name: str) -> RenderedDocument | None:
+def _render_session_document(article: Article, name: str) -> RenderedDocument | None:
     """Return None if `name` is not in FORMATS."""
     return render_document(booklets.build_session_booklet(article), name) if name in RENDERERS else None
 

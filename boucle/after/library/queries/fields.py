@@ -5,7 +5,7 @@ from typing import Any
 
 from django.utils.translation import ngettext
 
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Theme
 
@@ -30,11 +30,11 @@ PLAIN_FIELDS = (
 )
 
 
-def get_article(contribution: Contribution) -> Sheet | None:
+def get_article(contribution: Contribution) -> Article | None:
     """Return the contribution's cached article, or None if its author had it erased."""
     try:
         return contribution.sheet
-    except Sheet.DoesNotExist:
+    except Article.DoesNotExist:
         return None
 
 
@@ -75,7 +75,7 @@ def _list_theme_names(slugs: Sequence[str]) -> list[str]:
 
 
 def get_review_months(contribution: Contribution) -> int:
-    return Sheet.objects.values_list("review_months", flat=True).get(pk=contribution.pk)
+    return Article.objects.values_list("review_months", flat=True).get(pk=contribution.pk)
 
 
 def format_field(name: str, value: Any) -> Any:
@@ -83,7 +83,7 @@ def format_field(name: str, value: Any) -> Any:
     if name == "speakers" and isinstance(value, list):
         return ", ".join(" ".join(filter(None, (each.get("name"), f"({each.get('role')})"))) for each in value)
     if name == "authors" and isinstance(value, list):
-        return Sheet(authors=value).byline
+        return Article(authors=value).byline
     if name == "themes" and isinstance(value, list):
         return ", ".join(_list_theme_names(value))
     if name == "pictures" and isinstance(value, list):

@@ -2,7 +2,7 @@
 
 from django.db.models import QuerySet
 
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -10,8 +10,8 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 
-def _select_articles() -> QuerySet[Sheet]:
-    return Sheet.objects.select_related(
+def _select_articles() -> QuerySet[Article]:
+    return Article.objects.select_related(
         "contribution__territory",
         "contribution__theme",
         "contribution__situation",
@@ -21,16 +21,16 @@ def _select_articles() -> QuerySet[Sheet]:
     )
 
 
-def select_public_articles() -> QuerySet[Sheet]:
+def select_public_articles() -> QuerySet[Article]:
     return _select_articles().filter(contribution__state=State.PUBLISHED)
 
 
-def find_article(reference: str) -> Sheet | None:
+def find_article(reference: str) -> Article | None:
     """Find by reference, tolerating lower case and look-alike characters."""
     return find_contribution_article(lifecycle_queries.find_by_reference(reference))
 
 
-def find_contribution_article(contribution: Contribution | None) -> Sheet | None:
+def find_contribution_article(contribution: Contribution | None) -> Article | None:
     """Return the contribution's article, or None if it is of another kind or was erased."""
     if contribution is None or contribution.kind != "sheet":
         return None

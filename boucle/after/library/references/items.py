@@ -9,7 +9,7 @@ from boucle.after.library.engine import items
 from boucle.after.library.engine.formats import FORMATS
 from boucle.after.library.engine.items import Item
 from boucle.after.library.enums import ArticleType
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
 
 CSL_TYPES = {
     ArticleType.ARTICLE: "article",
@@ -18,7 +18,7 @@ CSL_TYPES = {
 }
 
 
-def build_item(article: Sheet) -> Item:
+def build_item(article: Article) -> Item:
     """Build CSL-JSON. An imported reference retains its data, with the article's title and link."""
     contribution = article.contribution
     item = dict(article.item)
@@ -50,6 +50,6 @@ def _choose_title(short_title: str, full_title: str) -> str:
     return full_title if is_cut else short_title
 
 
-def serialize_references(articles: Iterable[Sheet], name: str) -> str:
+def serialize_references(articles: Iterable[Article], name: str) -> str:
     """Serialise articles, in order, in the format `name` of FORMATS."""
     return FORMATS[name].serialize([build_item(article) for article in articles])

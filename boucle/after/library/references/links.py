@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 
 from boucle.after.library.engine import link_probe
 from boucle.after.library.enums import LinkState
-from boucle.after.library.models import Check, Sheet
+from boucle.after.library.models import Article, Check
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 
@@ -27,7 +27,7 @@ def _list_due_links(limit: int) -> list[str]:
     """Return due URLs, never-checked ones first, at most one per host."""
     now = clock.now()
     checks = {each.address: each for each in Check.objects.all()}
-    linked = Sheet.objects.filter(contribution__state=State.PUBLISHED).exclude(link="")
+    linked = Article.objects.filter(contribution__state=State.PUBLISHED).exclude(link="")
     by_host: dict[str, str] = {}
     rows = sorted(set(linked.values_list("link", flat=True)), key=lambda each: (each in checks, each))
     for url in rows:

@@ -13,7 +13,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from boucle.after.library.articles import detail
 from boucle.after.library.engine import formats, items
 from boucle.after.library.forms.files import TextFileForm
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
 from boucle.after.library.queries import lookups
 from boucle.after.library.references import actions
 from boucle.after.library.references import items as references_items
@@ -74,7 +74,7 @@ def download_citations(request: HttpRequest, slug: str, name: str) -> HttpRespon
     )
 
 
-def _build_references_response(articles: list[Sheet], name: str, basename: str) -> HttpResponse:
+def _build_references_response(articles: list[Article], name: str, basename: str) -> HttpResponse:
     form = formats.FORMATS.get(name)
     if form is None:
         raise Http404

@@ -2,7 +2,7 @@
 
 from django.http import Http404, HttpRequest
 
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
 from boucle.after.library.queries import lookups
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -10,7 +10,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.views import layout
 
 
-def get_readable_article(request: HttpRequest, reference: str) -> Sheet:
+def get_readable_article(request: HttpRequest, reference: str) -> Article:
     """Return the article, or raise Http404 if the user may not read it."""
     article = lookups.find_article(reference)
     if article is None or not _can_read(request, article):
@@ -19,7 +19,7 @@ def get_readable_article(request: HttpRequest, reference: str) -> Sheet:
     return article
 
 
-def _can_read(request: HttpRequest, article: Sheet) -> bool:
+def _can_read(request: HttpRequest, article: Article) -> bool:
     """Once published, an article stays readable even if archived; otherwise only its author and referents see it."""
     contribution = article.contribution
     if contribution.is_public or (contribution.state == State.ARCHIVED and contribution.published_at is not None):

@@ -16,7 +16,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine
 from boucle.foundation.tasks import queries as tasks_queries
@@ -28,7 +28,7 @@ from boucle.foundation.tasks.models import Task
 class BoardRow:
     task: Task
     may_tick: bool
-    unsent_email: Letter | None  # to its owner, while the task is not started
+    unsent_email: OutgoingEmail | None  # to its owner, while the task is not started
 
 
 @dataclass(frozen=True)
@@ -72,7 +72,7 @@ def build_board(activation: Activation, user: User, *, is_staff: bool, role: str
     )
 
 
-def _build_rows(rows: Iterable[Task], user: User, is_staff: bool, unsent: dict[int, Letter]) -> list[BoardRow]:
+def _build_rows(rows: Iterable[Task], user: User, is_staff: bool, unsent: dict[int, OutgoingEmail]) -> list[BoardRow]:
     ordered = sorted(rows, key=lambda task: not task.is_open)
     return [
         BoardRow(task, task.owner_id == user.pk or (is_staff and task.role != ""), unsent.get(task.pk))
@@ -80,9 +80,11 @@ def _build_rows(rows: Iterable[Task], user: User, is_staff: bool, unsent: dict[i
     ]
 
 
-def _find_unsent_emails(rows: Iterable[Task]) -> dict[int, Letter]:
+def _find_unsent_emails(rows: Iterable[Task]) -> dict[int, OutgoingEmail]:
     waiting = {(str(task.uid), task.owner_id): task.pk for task in rows if task.standing == TaskStatus.TO_DO}
-    emails = Letter.objects.filter(template=Template.TASK_GIVEN, sent_at=None, user__in={key[1] for key in waiting})
+    emails = OutgoingEmail.objects.filter(
+        template=Template.TASK_GIVEN, sent_at=None, user__in={key[1] for key in waiting}
+    )
     return {waiting[key]: email for email in emails if (key := (email.dedupe.split(":")[1], email.user_id)) in waiting}
 
 

@@ -10,7 +10,7 @@ from boucle.before.plans.models.plan import Plan
 from boucle.before.plans.models.section import Measure
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.enums import DeliveryState
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation, Template
 
 USER = settings.AUTH_USER_MODEL
@@ -88,7 +88,7 @@ class Recipient(models.Model):
     function = models.CharField(max_length=160, blank=True)
     service_phone = models.CharField(max_length=30, blank=True)
     roles = models.JSONField(default=list)  # of the tasks they are responsible for
-    email = models.ForeignKey(Letter, models.SET_NULL, null=True, blank=True, related_name="+")
+    email = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
     reached_at = models.DateTimeField(null=True, blank=True)
     reached_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
 

@@ -15,7 +15,7 @@ from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.enums import Reason, State, Verb
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 
 MAX_NOTICE_DAYS = 7
 GRACE_PERIOD = timedelta(days=14)
@@ -57,7 +57,7 @@ def compute_request_date(contribution: Contribution) -> date:
     return contribution.review_on - timedelta(days=max(0, min(MAX_NOTICE_DAYS, interval_days // 2)))
 
 
-def _send_review_request(contribution: Contribution) -> Letter | None:
+def _send_review_request(contribution: Contribution) -> OutgoingEmail | None:
     assert contribution.review_on is not None, "a public fiche has its next review"
     leaves_on = max(contribution.review_on, clock.today()) + GRACE_PERIOD
     return messages_actions.send_review_request(

@@ -97,21 +97,23 @@ def _fetch_matches(
     search_filter: FilterProtocol, groups: Sequence[engine.StemGroup], limit: int, below: int = 0
 ) -> MatchBatch:
     """As `list_newest_matches`, with the id from which to resume."""
-    words = get_backend()
-    where = conditions.Conditions().add(words.CONDITION, words.expression(groups, *list_scope_tokens(search_filter)))
+    backend = get_backend()
+    where = conditions.Conditions().add(
+        backend.CONDITION, backend.build_query(groups, *list_scope_tokens(search_filter))
+    )
     where = where.join(conditions.match_age_and_area(search_filter))
     is_alone = len(where.pieces) == 1 and search_filter.sort == Sort.RELEVANCE and not search_filter.extras
-    if is_alone and words.NEWEST_DOCUMENTS and search_filter.narrowest.level == Level.COUNTRY:
+    if is_alone and backend.NEWEST_DOCUMENTS and search_filter.narrowest.level == Level.COUNTRY:
         newest = _scan_newest_documents(groups, where, limit, below)
         if len(newest) > limit:
             return MatchBatch(newest[:limit], newest[limit - 1].id)
     if below:
-        where.add(words.OLDER, below)
-    columns, tables = ("0, 0", words.ALONE) if is_alone else (COLUMNS, words.FROM)
+        where.add(backend.OLDER, below)
+    columns, tables = ("0, 0", backend.FROM_INDEX_ONLY) if is_alone else (COLUMNS, backend.FROM)
     max_rows = MAX_FILTERED_ROWS if search_filter.extras else limit
-    sql = f"SELECT {words.ID}, {columns} FROM {tables} WHERE {where.sql} ORDER BY {words.NEWEST_FIRST} LIMIT {max_rows + 1}"
+    sql = f"SELECT {backend.ID}, {columns} FROM {tables} WHERE {where.sql} ORDER BY {backend.NEWEST_FIRST} LIMIT {max_rows + 1}"
     if search_filter.extras:
-        inner = sql.replace(words.ID, "s.contribution_id", 1)
+        inner = sql.replace(backend.ID, "s.contribution_id", 1)
         sql, where.parameters = conditions.add_extras_column(
             search_filter, inner, where.parameters, f"s.contribution_id, {COLUMNS}"
         )
@@ -137,8 +139,8 @@ def _scan_newest_documents(
     number = round(2 * limit / share)
     if number > MAX_SCANNED_DOCUMENTS:
         return []
-    words = get_backend()
-    sql = f"SELECT s.contribution_id, 0, 0 FROM {words.NEWEST_DOCUMENTS} WHERE {where.sql} ORDER BY 1 DESC LIMIT %s"
+    backend = get_backend()
+    sql = f"SELECT s.contribution_id, 0, 0 FROM {backend.NEWEST_DOCUMENTS} WHERE {where.sql} ORDER BY 1 DESC LIMIT %s"
     return [Match(*row) for row in fetch_rows(sql, [below or conditions.MAX_KEY, number, *where.parameters, limit + 1])]
 
 

@@ -10,7 +10,7 @@ from boucle.commons.search.models import Term
 
 # Tokens hold only letters, digits and underscores, and are quoted: no operator can be injected.
 FROM = "search_document s"
-ALONE = "search_document s"  # for queries with no other condition
+FROM_INDEX_ONLY = "search_document s"  # for queries with no other condition
 # The newest N documents below an id.
 NEWEST_DOCUMENTS = "(SELECT * FROM search_document WHERE contribution_id < %s ORDER BY contribution_id DESC LIMIT %s) s"
 ID = "s.contribution_id"
@@ -20,15 +20,17 @@ OLDER = "s.contribution_id + 0 < %s"
 CONDITION = "s.terms @@ %s::tsquery"
 
 
-def _expression(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
+def build_query(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
     """Build a tsquery requiring a token of each scope and a suffixed stem of each group."""
     alternatives = [[word.stem + suffix for suffix in suffixes for word in group] for group in groups]
     return " & ".join(_build_any_of(words) for words in [*scopes, *alternatives])
 
 
-def two_of(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
+def build_two_of_query(
+    groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]
+) -> str:
     """Build a tsquery requiring a token of each scope and at least two of the groups."""
-    pairs = (_expression(pair, (), suffixes) for pair in itertools.combinations(groups, 2))
+    pairs = (build_query(pair, (), suffixes) for pair in itertools.combinations(groups, 2))
     alternatives = " | ".join(f"({pair})" for pair in pairs)
     return " & ".join([*(_build_any_of(words) for words in scopes), f"({alternatives})"])
 
@@ -38,6 +40,6 @@ def _build_any_of(words: Sequence[str]) -> str:
     return quoted[0] if len(quoted) == 1 else f"({' | '.join(quoted)})"
 
 
-def beginning(terms: QuerySet[Term], prefix: str) -> QuerySet[Term]:
+def filter_by_prefix(terms: QuerySet[Term], prefix: str) -> QuerySet[Term]:
     """Filter terms by prefix, using Django's pattern index, which works with any collation."""
     return terms.filter(word__startswith=prefix)

@@ -177,7 +177,7 @@ def _load_candidates(search_filter: GlobalFilter, groups: tuple[engine.StemGroup
     if len(groups) < 2:
         return []
     backend = get_backend()
-    match_query = backend.two_of(groups[:MAX_KEY_STEMS], *matching.list_scope_tokens(search_filter))
+    match_query = backend.build_two_of_query(groups[:MAX_KEY_STEMS], *matching.list_scope_tokens(search_filter))
     sql = (
         f"SELECT {backend.ID}, s.title, s.body FROM {backend.FROM} WHERE {backend.CONDITION}"
         f" ORDER BY {backend.NEWEST_FIRST} LIMIT {MAX_CANDIDATES}"

@@ -11,7 +11,7 @@ from boucle.commons.search.models import Term
 # Postings have no positions or columns: relevance is computed from the documents, see engine.compute_bm25. Tokens hold
 # only letters, digits and underscores, and are quoted: no operator can be injected.
 FROM = "search_words f CROSS JOIN search_document s ON s.contribution_id = -f.rowid"
-ALONE = "search_words f"  # for queries with no other condition
+FROM_INDEX_ONLY = "search_words f"  # for queries with no other condition
 CONDITION = "f.search_words MATCH %s"
 MAX_CODE_POINT = "\U0010ffff"
 NEWEST_DOCUMENTS = ""  # not needed: FTS5 returns the newest matches first
@@ -20,15 +20,17 @@ NEWEST_FIRST = "f.rowid"  # rowids are negated ids: see migration 0003
 OLDER = "f.rowid > -%s"
 
 
-def _expression(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
+def build_query(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
     """Build an FTS5 query requiring a token of each scope and a suffixed stem of each group."""
     alternatives = [[word.stem + suffix for suffix in suffixes for word in group] for group in groups]
     return " AND ".join(_build_any_of(words) for words in [*scopes, *alternatives])
 
 
-def two_of(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
+def build_two_of_query(
+    groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]
+) -> str:
     """Build an FTS5 query requiring a token of each scope and at least two of the groups."""
-    pairs = (_expression(pair, (), suffixes) for pair in itertools.combinations(groups, 2))
+    pairs = (build_query(pair, (), suffixes) for pair in itertools.combinations(groups, 2))
     alternatives = " OR ".join(f"({pair})" for pair in pairs)
     return " AND ".join([*(_build_any_of(words) for words in scopes), f"({alternatives})"])
 
@@ -38,6 +40,6 @@ def _build_any_of(words: Sequence[str]) -> str:
     return quoted[0] if len(quoted) == 1 else f"({' OR '.join(quoted)})"
 
 
-def beginning(terms: QuerySet[Term], prefix: str) -> QuerySet[Term]:
+def filter_by_prefix(terms: QuerySet[Term], prefix: str) -> QuerySet[Term]:
     """Filter terms by prefix with a range, because LIKE would not use the index."""
     return terms.filter(word__gte=prefix, word__lt=prefix + MAX_CODE_POINT)

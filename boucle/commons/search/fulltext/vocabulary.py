@@ -94,7 +94,7 @@ def _guess_stems(stems: Sequence[str]) -> list[tuple[str, int, int]]:
 def _find_prefix_matches(stem: str) -> list[tuple[str, int]]:
     if len(stem) < MIN_PREFIX_LENGTH:
         return []
-    rows = get_backend().beginning(Term.objects.filter(documents__gt=0), stem)
+    rows = get_backend().filter_by_prefix(Term.objects.filter(documents__gt=0), stem)
     return list(rows.order_by("-documents", "word").values_list("word", "documents")[:MAX_VARIANTS])
 
 

@@ -24,7 +24,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages.enums import DeliveryState
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
@@ -303,7 +303,7 @@ class Notification(models.Model):
     is_for_helper = models.BooleanField()
     event = models.CharField(max_length=10, choices=Event.choices)
     text = models.TextField(blank=True)
-    letter = models.ForeignKey(Letter, models.SET_NULL, null=True, blank=True, related_name="+")
+    letter = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
     created_at = models.DateTimeField()
     is_obsolete = models.BooleanField(default=False)  # answered or superseded
     unanswered = models.PositiveSmallIntegerField(default=0)  # for a requester: consecutive, on any subject

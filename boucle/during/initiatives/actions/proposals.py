@@ -8,7 +8,7 @@ from django.db import IntegrityError, transaction
 from django.db.models import Q
 from django.urls import reverse
 
-from boucle.during.initiatives.models import Photo, Report, Waiting
+from boucle.during.initiatives.models import PendingProposal, Photo, Report
 from boucle.during.initiatives.queries import fields
 from boucle.foundation.core import clock, ids, images
 from boucle.foundation.danger import detector
@@ -95,16 +95,16 @@ def create_pending_proposal(
     form_key: UUID,
     photo: images.EncodedImage | None = None,
     description: str = "",
-) -> Waiting:
+) -> PendingProposal:
     """Store a proposal and email its confirmation link. Idempotent on `form_key`."""
-    existing = Waiting.objects.filter(form_key=form_key).first()
+    existing = PendingProposal.objects.filter(form_key=form_key).first()
     if existing is not None:
         return existing
     secret = ids.generate_secret()
     saved_contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.AUTHOR, details=contact)
     assert saved_contact is not None, "the form asks for an e-mail here"
     Contact.objects.filter(pk=saved_contact.pk).update(keep_until=clock.today() + CONFIRMATION_TIMEOUT)
-    pending = Waiting(
+    pending = PendingProposal(
         secret_hash=ids.hash_secret(secret),
         territory=territory,
         situation=situation,
@@ -119,12 +119,12 @@ def create_pending_proposal(
             pending.save()
     except IntegrityError:  # the same form, sent twice at once
         saved_contact.delete()
-        return Waiting.objects.get(form_key=form_key)
+        return PendingProposal.objects.get(form_key=form_key)
     _send_confirmation_email(pending, secret)
     return pending
 
 
-def _send_confirmation_email(pending: Waiting, secret: str) -> None:
+def _send_confirmation_email(pending: PendingProposal, secret: str) -> None:
     messages_actions.enqueue_email(
         template="confirm_proposal",
         dedupe=f"confirm-proposal:{pending.form_key}",
@@ -136,7 +136,7 @@ def _send_confirmation_email(pending: Waiting, secret: str) -> None:
 
 
 @transaction.atomic
-def confirm_proposal(*, pending: Waiting) -> lifecycle_actions.ProposalResult:
+def confirm_proposal(*, pending: PendingProposal) -> lifecycle_actions.ProposalResult:
     """Submit and delete a pending proposal. Raise NotAllowedError if its situation has closed."""
     content = dict(pending.content)
     description = content.pop("description", "")
@@ -159,7 +159,7 @@ def confirm_proposal(*, pending: Waiting) -> lifecycle_actions.ProposalResult:
 def purge_expired() -> int:
     """Delete unconfirmed proposals, expired sender contacts and old urgent reports; return the number of contacts."""
     Report.objects.filter(is_urgent=True, handled_at__lt=clock.now() - URGENT_REPORT_RETENTION).delete()
-    unconfirmed = Waiting.objects.filter(created_at__lt=clock.now() - CONFIRMATION_TIMEOUT).values("contact")
+    unconfirmed = PendingProposal.objects.filter(created_at__lt=clock.now() - CONFIRMATION_TIMEOUT).values("contact")
     senders = Q(purpose=Purpose.SENDER, keep_until__lt=clock.today())
     contacts = Contact.objects.filter(Q(pk__in=unconfirmed) | senders)
     count = contacts.count()

@@ -12,7 +12,7 @@ from boucle.commons.search.fulltext import similarity
 from boucle.during.initiatives import actions
 from boucle.during.initiatives.actions import proposals
 from boucle.during.initiatives.forms import initiative, propose
-from boucle.during.initiatives.models import Initiative, Waiting
+from boucle.during.initiatives.models import Initiative, PendingProposal
 from boucle.during.initiatives.queries import fiche
 from boucle.during.initiatives.views import lookups
 from boucle.foundation.accounts.views import current_user
@@ -169,7 +169,7 @@ def _submit_proposal(
 @require_http_methods(["GET", "HEAD", "POST"])
 def confirm_fiche(request: HttpRequest, secret: str) -> HttpResponseBase:
     """Confirm a proposal from its emailed link. It takes a POST, because mail scanners open links too."""
-    waiting_proposals = Waiting.objects.select_related("territory", "situation", "contact")
+    waiting_proposals = PendingProposal.objects.select_related("territory", "situation", "contact")
     pending = waiting_proposals.filter(secret_hash=ids.hash_secret(secret)).first()
     if pending is None:
         return PAGES.render_invalid_link(request)

@@ -20,7 +20,7 @@ from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.views import layout
 
 Sender = Callable[[Contribution, Any], dict[str, Any]]  # returns the context of the confirmation page
@@ -135,5 +135,5 @@ def claim_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _describe_delivery(contribution: Contribution, key: str) -> dict[str, Any]:
-    email = Letter.objects.filter(dedupe=f"relay:{text.clean_line(key)}").first()
+    email = OutgoingEmail.objects.filter(dedupe=f"relay:{text.clean_line(key)}").first()
     return {"relay_key": key, "email": email, "phone": contribution.initiative.public_phone}

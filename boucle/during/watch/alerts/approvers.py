@@ -17,7 +17,7 @@ from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import text as core_text
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 
 MAX_REASON_LENGTH = 300
 
@@ -25,7 +25,7 @@ MAX_REASON_LENGTH = 300
 @dataclass(frozen=True)
 class Approver:
     user: User
-    email: Letter | None  # None: they got their rights after the request
+    email: OutgoingEmail | None  # None: they got their rights after the request
 
 
 def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
@@ -33,7 +33,7 @@ def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
     users = list(_select_users(room, writer_id))
     emails = {
         email.user_id: email
-        for email in Letter.objects.filter(dedupe__in=[_build_dedupe_key(uid, user) for user in users])
+        for email in OutgoingEmail.objects.filter(dedupe__in=[_build_dedupe_key(uid, user) for user in users])
     }
     return [Approver(user, emails.get(user.pk)) for user in users]
 

@@ -4,7 +4,7 @@ from django.db.models import Exists
 
 from boucle.during.watch.alerts import display, queries
 from boucle.during.watch.enums import CapMessageType, CapSeverity
-from boucle.during.watch.models import OutsideAlert, PublicAlert
+from boucle.during.watch.models import ExternalAlert, PublicAlert
 from boucle.during.watch.sources import queries as sources_queries
 from boucle.foundation.core import clock
 from boucle.foundation.territories import queries as territories_queries
@@ -41,7 +41,7 @@ def _has_alerts_or_warnings(place: Territory) -> bool:
 
 
 @territories_queries.cache_by_revision
-def _get_warnings(place: Territory) -> tuple[OutsideAlert, ...]:
+def _get_warnings(place: Territory) -> tuple[ExternalAlert, ...]:
     return tuple(each for each in sources_queries.list_warnings(place) if each.severity != CapSeverity.MINOR)
 
 

@@ -2,33 +2,25 @@
 
 from boucle.during.watch.models.escalation import Escalation
 from boucle.during.watch.models.log import LogEntry, LogFile, Strike, Tick
-from boucle.during.watch.models.publications import OutsideAlert, PublicAlert, Reader, SituationReport
+from boucle.during.watch.models.publications import ExternalAlert, PublicAlert, Reader, SituationReport
 from boucle.during.watch.models.room import Room, Seat
-from boucle.during.watch.models.signals import (
-    Check,
-    LikenessKey,
-    Message,
-    Notice,
-    Observation,
-    Signal,
-    Source,
-)
+from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey, Source
 
 __all__ = [
     "Check",
     "Escalation",
-    "LikenessKey",
+    "ExternalAlert",
     "LogEntry",
     "LogFile",
     "Message",
     "Notice",
     "Observation",
-    "OutsideAlert",
     "PublicAlert",
     "Reader",
     "Room",
     "Seat",
     "Signal",
+    "SimilarityKey",
     "SituationReport",
     "Source",
     "Strike",

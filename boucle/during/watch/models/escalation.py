@@ -6,7 +6,7 @@ from django.db import models
 
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.messages.enums import DeliveryState
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 
 
@@ -17,7 +17,7 @@ class Escalation(models.Model):
     is_urgent = models.BooleanField()
     rounds = models.PositiveIntegerField()  # notifications since `unattended_since`
     notified_at = models.DateTimeField()
-    emails = models.ManyToManyField(Letter, related_name="+")  # of the latest round; none: nobody to notify
+    emails = models.ManyToManyField(OutgoingEmail, related_name="+")  # of the latest round; none: nobody to notify
 
     class Meta:
         ordering = ["id"]

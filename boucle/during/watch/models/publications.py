@@ -131,7 +131,7 @@ class PublicAlert(models.Model):
         return self.event
 
 
-class OutsideAlert(models.Model):
+class ExternalAlert(models.Model):
     """An alert issued by another authority, as received."""
 
     source = models.ForeignKey(Source, models.CASCADE, related_name="alerts")
@@ -150,6 +150,7 @@ class OutsideAlert(models.Model):
     is_over = models.BooleanField(default=False)  # cancelled, replaced or expired
 
     class Meta:
+        db_table = "watch_outsidealert"
         ordering = ["-sent_at", "-id"]
         constraints = [models.UniqueConstraint(fields=["source", "identifier"], name="outside_alert_once")]
 

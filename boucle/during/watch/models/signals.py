@@ -161,7 +161,7 @@ class Message(models.Model):
         return self.text[:60]
 
 
-class LikenessKey(models.Model):
+class SimilarityKey(models.Model):
     """Inverted index from a hashed token to the signals whose messages contain it."""
 
     room = models.ForeignKey(Room, models.CASCADE, related_name="+")
@@ -169,6 +169,7 @@ class LikenessKey(models.Model):
     signal = models.ForeignKey(Signal, models.CASCADE, related_name="+")
 
     class Meta:
+        db_table = "watch_likenesskey"
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["room", "value", "signal"], name="likeness_key_once")]
 

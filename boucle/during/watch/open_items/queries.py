@@ -18,7 +18,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
@@ -149,5 +149,5 @@ def _select_rows(source: ItemSource, situation: Situation | None, territory_ids:
 
 def _load_escalations(items: list[OpenItem]) -> dict[str, Escalation]:
     keys = [item.key for item in items if item.is_urgent or item.unattended_since]
-    emails = Prefetch("emails", Letter.objects.select_related("user").defer("context", "once"))
+    emails = Prefetch("emails", OutgoingEmail.objects.select_related("user").defer("context", "once"))
     return {found.key: found for found in Escalation.objects.filter(key__in=keys).prefetch_related(emails)}

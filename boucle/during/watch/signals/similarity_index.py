@@ -9,7 +9,7 @@ from django.db.models import Count, F, Window
 from django.db.models.functions import RowNumber
 
 from boucle.during.watch.enums import MessageCategory, Origin, VerificationLevel
-from boucle.during.watch.models import LikenessKey, Message, Room, Signal
+from boucle.during.watch.models import Message, Room, Signal, SimilarityKey
 from boucle.during.watch.signals.engine import grouping, tokenizer
 from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 from boucle.foundation.core import text as core_text
@@ -21,7 +21,7 @@ TRANSCRIBED_ORIGINS = (Origin.PHONE, Origin.FIELD, Origin.LOG)
 def load_candidates(room: Room, all_features: Iterable[TextFeatures]) -> grouping.SignalIndex:
     """Load the signals that these messages may belong to, in five queries."""
     by_key = {tokenizer.hash_token(word): word for features in all_features for word in features.tokens}
-    keys = LikenessKey.objects.filter(room=room).order_by()
+    keys = SimilarityKey.objects.filter(room=room).order_by()
     counted = keys.filter(value__in=list(by_key)).values_list("value").annotate(Count("id"))
     frequencies = {by_key[value]: count for value, count in counted}
     rare = [value for value, word in by_key.items() if 0 < frequencies.get(word, 0) <= grouping.MAX_TOKEN_FREQUENCY]
@@ -75,7 +75,7 @@ def build_title(text: str) -> str:
 def index_signals(room: Room, all_features: Iterable[tuple[Signal, TextFeatures]]) -> None:
     """Add the signals' token keys; existing ones are left as they are."""
     pairs = {(tokenizer.hash_token(word), signal.pk) for signal, features in all_features for word in features.tokens}
-    LikenessKey.objects.bulk_create(
-        [LikenessKey(room=room, value=value, signal_id=signal) for value, signal in sorted(pairs)],
+    SimilarityKey.objects.bulk_create(
+        [SimilarityKey(room=room, value=value, signal_id=signal) for value, signal in sorted(pairs)],
         ignore_conflicts=True,
     )

@@ -9,7 +9,7 @@ from django.db.models import Count, Q, QuerySet
 from django.utils import translation
 
 from boucle.during.watch.enums import CapSeverity, CapStatus, SourceType
-from boucle.during.watch.models import OutsideAlert, Source
+from boucle.during.watch.models import ExternalAlert, Source
 from boucle.during.watch.sources import footprints
 from boucle.during.watch.sources.engine import areas, mastodon
 from boucle.foundation.core import clock
@@ -25,7 +25,7 @@ SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(CapSeverity.val
 class LocalizedAlert:
     """An external alert in the active language, or the closest available."""
 
-    alert: OutsideAlert
+    alert: ExternalAlert
     language: str  # BCP 47 tag: "fr-FR"
     event: str
     headline: str
@@ -42,7 +42,7 @@ class LocalizedAlert:
         return "" if self.alert.severity == CapSeverity.UNKNOWN else self.alert.get_severity_display()
 
 
-def localize_alert(alert: OutsideAlert) -> LocalizedAlert:
+def localize_alert(alert: ExternalAlert) -> LocalizedAlert:
     text = _pick_translation(alert.texts)
     return LocalizedAlert(
         alert=alert,
@@ -71,7 +71,7 @@ def list_alerts_in_force(territory: Territory) -> list[LocalizedAlert]:
     return [localize_alert(each) for each in list_warnings(territory)]
 
 
-def list_warnings(territory: Territory) -> list[OutsideAlert]:
+def list_warnings(territory: Territory) -> list[ExternalAlert]:
     """Official warnings in force, the worst first, each once, from the sources of every territory in or around this.
 
     An alert that was received for a wider territory is shown where its own area touches."""
@@ -91,7 +91,7 @@ def list_warnings(territory: Territory) -> list[OutsideAlert]:
 
 def select_warnings(territory: Territory) -> QuerySet[Any]:
     inside = territories_queries.match_within([territory.pk], "source__territory")
-    return OutsideAlert.objects.annotate(is_inside=inside).filter(
+    return ExternalAlert.objects.annotate(is_inside=inside).filter(
         inside | territories_queries.match_containing(territory.pk, "source__territory"),
         source__is_on=True,
         is_here=True,

@@ -23,13 +23,13 @@ from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.messages import engine, queries
 from boucle.foundation.messages.actions import outcome, sms
 from boucle.foundation.messages.enums import ErrorType
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 
 CLAIM_DURATION = timedelta(minutes=30)  # outlasts EMAIL_TIMEOUT and backends.DATA_TIMEOUT_SECONDS
 SIZE_EXCEEDED = 552  # in reply to MAIL FROM, which declares the size
 
 
-def claim_next_email() -> Letter | None:
+def claim_next_email() -> OutgoingEmail | None:
     """Claim the next due email by postponing it, so that no other worker takes it."""
     if not queries.list_due_emails().exists():  # an idle worker never takes SQLite's only write lock
         return None
@@ -52,7 +52,7 @@ def _get_hostname() -> str:
 
 def release_dead_claims() -> int:
     """Make due the emails claimed by dead workers of this host; return how many."""
-    claimed = Letter.objects.filter(next_at__isnull=False, taken_by__startswith=f"{_get_hostname()} ")
+    claimed = OutgoingEmail.objects.filter(next_at__isnull=False, taken_by__startswith=f"{_get_hostname()} ")
     workers = claimed.values_list("taken_by", flat=True).order_by().distinct()
     dead = [worker for worker in workers if not _is_other_process_alive(int(worker.split()[-1]))]
     return claimed.filter(taken_by__in=dead).update(next_at=clock.now(), taken_by="")
@@ -68,7 +68,7 @@ def _is_other_process_alive(pid: int) -> bool:
     return pid != os.getpid()
 
 
-def deliver_email(*, email: Letter, backend: BaseEmailBackend) -> bool:
+def deliver_email(*, email: OutgoingEmail, backend: BaseEmailBackend) -> bool:
     """Send a claimed email or SMS and return whether it was sent.
 
     A failure is recorded on its row and affects no other. Raise MailServerDownError if the server accepts nothing.
@@ -92,7 +92,7 @@ def deliver_email(*, email: Letter, backend: BaseEmailBackend) -> bool:
     return False
 
 
-def _submit_email(email: Letter, address: str, backend: BaseEmailBackend) -> outcome.DeliveryFailure | None:
+def _submit_email(email: OutgoingEmail, address: str, backend: BaseEmailBackend) -> outcome.DeliveryFailure | None:
     """Send through the backend; return the failure, or None on success."""
     try:
         mail = build_email_message(email, address, backend)
@@ -131,7 +131,7 @@ def _open_connection(backend: BaseEmailBackend) -> None:
         ) from error
 
 
-def build_email_message(email: Letter, address: str, backend: BaseEmailBackend) -> EmailMultiAlternatives:
+def build_email_message(email: OutgoingEmail, address: str, backend: BaseEmailBackend) -> EmailMultiAlternatives:
     with translation.override(email.language):
         unsubscribe_path = queries.build_unsubscribe_path(email)
         text = render_to_string(f"messages/mail/{email.template}.txt", _build_template_context(email, unsubscribe_path))
@@ -146,7 +146,7 @@ def build_email_message(email: Letter, address: str, backend: BaseEmailBackend) 
     return mail
 
 
-def _build_sms_text(email: Letter) -> str:
+def _build_sms_text(email: OutgoingEmail) -> str:
     """Return the subject and the private link."""
     with translation.override(email.language):
         context = _build_template_context(email, "")
@@ -154,7 +154,7 @@ def _build_sms_text(email: Letter) -> str:
     return f"{subject} {context.get('private_url', '')}".strip()
 
 
-def _build_template_context(email: Letter, unsubscribe_path: str) -> dict[str, object]:
+def _build_template_context(email: OutgoingEmail, unsubscribe_path: str) -> dict[str, object]:
     """Merge the stored values, adding an absolute `…url` for each `…path`."""
     values = {**email.context, **email.once}
     urls = {
@@ -175,7 +175,7 @@ def _build_absolute_url(path: str) -> str:
     return settings.ORIGIN.rstrip("/") + path if path else ""
 
 
-def _build_headers(email: Letter, unsubscribe_path: str) -> dict[str, str]:
+def _build_headers(email: OutgoingEmail, unsubscribe_path: str) -> dict[str, str]:
     host = urlsplit(settings.ORIGIN).hostname or "localhost"
     fields = {"Message-ID": f"<{email.uid}@{host}>", "Auto-Submitted": "auto-generated"}
     if unsubscribe_path:  # RFC 8058 one-click unsubscribe

@@ -18,7 +18,7 @@ from boucle.foundation.lifecycle.enums import Origin, Purpose, Verb
 from boucle.foundation.lifecycle.models import Contact, Contribution, Transition
 from boucle.foundation.messages.actions import sms
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 
 PRERENDERED_RETENTION = timedelta(days=7)
 UNNOTIFIED_ORIGINS = {Origin.IMPORT, Origin.STAFF}  # importing 10,000 rows must not send 10,000 emails
@@ -35,12 +35,12 @@ def enqueue_email(
     once: Mapping[str, Any] | None = None,
     reply_to: Contact | None = None,
     language: str = "",
-) -> Letter:
+) -> OutgoingEmail:
     """Queue an email to a contact or a user; idempotent on `dedupe`.
 
     `context` holds public values. `once` holds private ones (links, user text) and is cleared after sending.
     """
-    email, _ = Letter.objects.get_or_create(
+    email, _ = OutgoingEmail.objects.get_or_create(
         dedupe=dedupe,
         defaults={
             "template": Template(template),
@@ -59,7 +59,7 @@ def enqueue_email(
 
 
 @transaction.atomic
-def enqueue_prerendered(*, recipient: str, subject: str, text: str) -> Letter:
+def enqueue_prerendered(*, recipient: str, subject: str, text: str) -> OutgoingEmail:
     """Queue a rendered email to any address; both are purged after a week."""
     contact = Contact.objects.create(
         purpose=Purpose.SENDER,
@@ -74,15 +74,15 @@ def enqueue_prerendered(*, recipient: str, subject: str, text: str) -> Letter:
 @transaction.atomic
 def delete_emails(*, template: str, contacts: QuerySet[Contact]) -> int:
     """Delete one template's emails to these contacts, sent or not, since they are personal data; return how many."""
-    return Letter.objects.filter(template=Template(template), contact__in=contacts).delete()[0]
+    return OutgoingEmail.objects.filter(template=Template(template), contact__in=contacts).delete()[0]
 
 
 def cancel_unsent(*, prefix: str) -> int:
     """Delete queued emails that events have overtaken, by the start of their `dedupe`; returns how many."""
-    return cancel_emails(Letter.objects.filter(dedupe__startswith=prefix))
+    return cancel_emails(OutgoingEmail.objects.filter(dedupe__startswith=prefix))
 
 
-def cancel_emails(emails: QuerySet[Letter]) -> int:
+def cancel_emails(emails: QuerySet[OutgoingEmail]) -> int:
     """Delete those that are still queued. One that a worker is sending at this moment is left alone."""
     return emails.filter(sent_at=None, taken_by="").delete()[0]
 
@@ -124,7 +124,7 @@ def _enqueue_to_author(
     *,
     context: Mapping[str, Any] | None = None,
     once: Mapping[str, Any] | None = None,
-) -> Letter | None:
+) -> OutgoingEmail | None:
     """Queue an email in the contribution's language, with the private link by default; None if unreachable."""
     contact, user = _get_author_recipient(contribution, template)
     if contact is None and user is None:
@@ -147,19 +147,19 @@ def notify_author(
     dedupe: str,
     context: Mapping[str, Any] | None = None,
     once: Mapping[str, Any] | None = None,
-) -> Letter | None:
+) -> OutgoingEmail | None:
     """Email the author about their contribution; None if they are unreachable."""
     return _enqueue_to_author(contribution, template, dedupe, context=context, once=once)
 
 
-def send_receipt(*, contribution: Contribution, path: str) -> Letter | None:
+def send_receipt(*, contribution: Contribution, path: str) -> OutgoingEmail | None:
     """Queue the receipt with its private `path`; None if the author is unreachable."""
     return _enqueue_to_author(
         contribution, Template.RECEIPT, f"receipt:{contribution.uid}", once={"private_path": path}
     )
 
 
-def send_review_request(*, contribution: Contribution, path: str, leaves_on: date) -> Letter | None:
+def send_review_request(*, contribution: Contribution, path: str, leaves_on: date) -> OutgoingEmail | None:
     """Ask the author to confirm a contribution, once per review date.
 
     `path` is the confirmation link; without an answer, the contribution is unlisted on `leaves_on`.
@@ -173,7 +173,7 @@ def send_review_request(*, contribution: Contribution, path: str, leaves_on: dat
     )
 
 
-def notify_decision(*, transition: Transition, template: Template) -> Letter | None:
+def notify_decision(*, transition: Transition, template: Template) -> OutgoingEmail | None:
     """Email the author a decision, once per transition."""
     contribution = transition.contribution
     if contribution.origin == Origin.IMPORT:
@@ -191,7 +191,7 @@ def notify_decision(*, transition: Transition, template: Template) -> Letter | N
 
 
 @transaction.atomic
-def notify_assignees(*, contribution: Contribution) -> list[Letter]:
+def notify_assignees(*, contribution: Contribution) -> list[OutgoingEmail]:
     """Email a contribution's assignees, once per escalation level."""
     if contribution.asked_territory_id is None:
         return []

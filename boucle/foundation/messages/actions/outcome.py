@@ -12,7 +12,7 @@ from django.db.models import QuerySet
 from boucle.foundation.core import clock
 from boucle.foundation.messages import engine, queries
 from boucle.foundation.messages.enums import ErrorType
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 
 SERVER_RETRY_DELAY = timedelta(seconds=30)  # one email probes a down server at this interval
 RECENT_SUCCESS_WINDOW = timedelta(minutes=5)
@@ -62,12 +62,12 @@ def _retry_on_database_error(write: Callable[Params, None]) -> Callable[Params, 
 
 
 @_retry_on_database_error
-def mark_sent(letter: Letter) -> None:
+def mark_sent(letter: OutgoingEmail) -> None:
     letter.sent_at, letter.next_at, letter.once, letter.error = clock.now(), None, {}, ""
     _save_outcome(letter, "")
 
 
-def handle_failure(email: Letter, failure: DeliveryFailure) -> None:
+def handle_failure(email: OutgoingEmail, failure: DeliveryFailure) -> None:
     """Schedule a retry or, if permanent or after two days, stop with the content intact.
 
     Raise MailServerDownError if the server accepts nothing. A mid-transfer timeout from a server that recently accepted
@@ -87,24 +87,24 @@ def handle_failure(email: Letter, failure: DeliveryFailure) -> None:
 
 
 @_retry_on_database_error
-def _record_failure(letter: Letter, failure: DeliveryFailure, wait: timedelta | None) -> None:
+def _record_failure(letter: OutgoingEmail, failure: DeliveryFailure, wait: timedelta | None) -> None:
     letter.next_at, letter.error = clock.now() + wait if wait else None, failure.error
     _save_outcome(letter, failure.error_type)
 
 
 @_retry_on_database_error
-def _postpone_queue(letter: Letter, error: str) -> None:
+def _postpone_queue(letter: OutgoingEmail, error: str) -> None:
     """Postpone every due email, this one last, without counting an attempt: an outage never exhausts retries."""
     retry_at = clock.now() + SERVER_RETRY_DELAY
     letter.attempts, letter.next_at, letter.error = letter.attempts - 1, retry_at + timedelta(seconds=1), error
     _save_outcome(letter, ErrorType.CONNECTION)
-    Letter.objects.filter(pk__in=queries.list_due_emails().values("pk")).update(
+    OutgoingEmail.objects.filter(pk__in=queries.list_due_emails().values("pk")).update(
         next_at=retry_at, trouble=ErrorType.CONNECTION, error=error
     )
 
 
 @_retry_on_database_error
-def release_claim(letter: Letter) -> None:
+def release_claim(letter: OutgoingEmail) -> None:
     """Make the email due again without counting an attempt."""
     letter.attempts, letter.next_at = letter.attempts - 1, clock.now()
     _save_outcome(letter, letter.trouble)
@@ -116,24 +116,24 @@ def reset_skewed_emails() -> int:
 
 
 @transaction.atomic
-def retry_emails(emails: QuerySet[Letter]) -> int:
+def retry_emails(emails: QuerySet[OutgoingEmail]) -> int:
     """Make unsent emails due now and reset their attempts."""
     return emails.filter(sent_at__isnull=True).update(next_at=clock.now(), attempts=0, trouble="", taken_by="")
 
 
 @transaction.atomic
-def discard_emails(emails: QuerySet[Letter]) -> int:
+def discard_emails(emails: QuerySet[OutgoingEmail]) -> int:
     """Give up on unsent emails and erase their private content."""
     return emails.filter(sent_at__isnull=True).update(next_at=None, once={}, trouble="", taken_by="")
 
 
 @_retry_on_database_error
-def abandon_email(letter: Letter, error: str) -> None:
+def abandon_email(letter: OutgoingEmail, error: str) -> None:
     """Stop an email whose recipient is gone, and erase its private content."""
     letter.next_at, letter.once, letter.error = None, {}, error
     _save_outcome(letter, "")
 
 
-def _save_outcome(email: Letter, error_type: str) -> None:
+def _save_outcome(email: OutgoingEmail, error_type: str) -> None:
     email.trouble, email.taken_by = error_type, ""
     email.save(update_fields=["attempts", "sent_at", "next_at", "once", "error", "trouble", "taken_by"])

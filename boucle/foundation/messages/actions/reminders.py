@@ -12,7 +12,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages.actions.enqueue import enqueue_email
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks import queries
 from boucle.foundation.tasks.models import Task
@@ -31,7 +31,7 @@ def remind_overdue_tasks() -> int:
             tasks_by_owner[task.owner].append(task)
     day = clock.today().isoformat()
     reminded = set(
-        Letter.objects.filter(dedupe__in=[_build_dedupe_key(user, day) for user in tasks_by_owner]).values_list(
+        OutgoingEmail.objects.filter(dedupe__in=[_build_dedupe_key(user, day) for user in tasks_by_owner]).values_list(
             "dedupe", flat=True
         )
     )
@@ -46,7 +46,7 @@ def _build_dedupe_key(user: User, day: str) -> str:
 
 
 @transaction.atomic
-def _enqueue_reminder(user: User, tasks: list[Task], day: str) -> Letter:
+def _enqueue_reminder(user: User, tasks: list[Task], day: str) -> OutgoingEmail:
     """Titles may be confidential, so they go in `once` and are cleared after sending."""
     listed = [_serialize_task(task) for task in tasks[:MAX_LISTED_TASKS]]
     return enqueue_email(

@@ -10,20 +10,20 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.actions.enqueue import cancel_unsent, enqueue_email
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks import engine, queries
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 
-def notify_task_owner(task: Task, by: User | None, step: int) -> Letter:
+def notify_task_owner(task: Task, by: User | None, step: int) -> OutgoingEmail:
     """Notify the owner, once per assignment `step`, so that a later reassignment notifies again."""
     path = reverse("tasks:task", args=[task.uid])
     return _enqueue_task_email(task, f"given:{task.uid}:{step}", {"private_path": path}, user=task.owner)
 
 
-def notify_task_contact(*, task: Task, contact: Contact, update: str = "") -> Letter | None:
+def notify_task_contact(*, task: Task, contact: Contact, update: str = "") -> OutgoingEmail | None:
     """Notify an assignee without an account; None if they have no email. A new `update` key sends another."""
     if not contact.email:
         return None
@@ -47,7 +47,7 @@ def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
         _enqueue_task_email(task, key, once | link, user=task.owner)
 
 
-def _enqueue_task_email(task: Task, dedupe: str, extra: dict[str, Any], **to: Any) -> Letter:
+def _enqueue_task_email(task: Task, dedupe: str, extra: dict[str, Any], **to: Any) -> OutgoingEmail:
     """The task's text may be confidential, so it goes in `once` and is cleared after sending."""
     once = {
         **build_task_context(task),

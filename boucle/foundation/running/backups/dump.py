@@ -23,7 +23,7 @@ def create_backup(*, target: Path) -> dict[str, Any]:
     with archive.temporary_folder(target.parent) as folder:
         engine = sqlite if connection.vendor == "sqlite" else postgresql
         facts = {"engine": connection.vendor, "made_at": clock.now().isoformat(), "version": metadata.version("boucle")}
-        facts |= engine.save(folder, names)
+        facts |= engine.dump_database(folder, names)
         (folder / archive.KEY_FILE).write_text(settings.SECRET_KEY, encoding="utf-8")
         for name in (archive.SETTINGS_FILE, archive.BASEMAP_FILE):
             if (Path(settings.DATA) / name).exists():

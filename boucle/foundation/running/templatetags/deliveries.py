@@ -12,7 +12,7 @@ from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.messages.enums import DeliveryState, ErrorType, Template
-from boucle.foundation.messages.models import MAX_PENDING, Letter
+from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
@@ -24,15 +24,19 @@ QUEUE_BACKEND = "boucle.foundation.messages.backends.Waiting"
 def mail_outage() -> dict[str, bool]:
     """A warning for a page that promises an email, while the mail server is down or the worker is behind."""
     stuck = Q(trouble=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
-    return {"is_down": Letter.objects.filter(stuck).exists()}
+    return {"is_down": OutgoingEmail.objects.filter(stuck).exists()}
 
 
 @register.simple_tag
-def invitation_deliveries(invitations: Iterable[Invitation], user: User) -> list[tuple[Invitation, Letter | None, str]]:
+def invitation_deliveries(
+    invitations: Iterable[Invitation], user: User
+) -> list[tuple[Invitation, OutgoingEmail | None, str]]:
     """Each invitation, its email, and after a failure the link that its sender may pass on."""
     addresses = [invitation.email for invitation in invitations]
     queued = list(
-        Letter.objects.filter(template=Template.PRERENDERED, contact__email__in=addresses).select_related("contact")
+        OutgoingEmail.objects.filter(template=Template.PRERENDERED, contact__email__in=addresses).select_related(
+            "contact"
+        )
     )
     rows = []
     for invitation in invitations:
@@ -47,11 +51,11 @@ def invitation_deliveries(invitations: Iterable[Invitation], user: User) -> list
     return rows
 
 
-def _find_invitation_email(invitation: Invitation, queued: list[Letter]) -> Letter | None:
+def _find_invitation_email(invitation: Invitation, queued: list[OutgoingEmail]) -> OutgoingEmail | None:
     if invitation.send_failed:
         return None
     if settings.WAITING_MAIL != QUEUE_BACKEND:  # sent at once, without a row
-        return Letter(sent_at=invitation.invited_at)
+        return OutgoingEmail(sent_at=invitation.invited_at)
     later = (email for email in queued if email.created_at >= invitation.invited_at)
     return next((email for email in later if email.contact and email.contact.email == invitation.email), None)
 
@@ -63,7 +67,7 @@ def task_deliveries(task: Task, reader: User) -> dict[str, Any]:
     if activation := getattr(task.situation, "activation", None):
         about |= Q(dedupe__startswith=f"activated:{activation.pk}:contact:")
     holders = Q(contact__in=task.entrusted.values("contact")) | Q(user__in=[task.owner_id])
-    emails = Letter.objects.filter(about, holders).select_related("user", "contact")
+    emails = OutgoingEmail.objects.filter(about, holders).select_related("user", "contact")
     latest = {(email.user_id, email.contact_id): email for email in emails}.values()
     lifecycle_actions.log_contact_access(contacts=[email.contact for email in latest if email.contact], reader=reader)
     return {"emails": list(latest), "is_waiting": task.owner_id is None and task.standing == TaskStatus.TO_DO}

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from boucle.together.consultations.enums import ItemType
-from boucle.together.consultations.models import Answer, Item, Round, Sheet, Voice
+from boucle.together.consultations.models import Answer, Ballot, Item, Participant, Round
 from boucle.together.consultations.queries import lookups
 
 
@@ -25,7 +25,7 @@ class BallotProgress:
     """State of a ballot: `lines` are answered one by one, `options` together on one page."""
 
     round: Round
-    sheet: Sheet | None
+    sheet: Ballot | None
     lines: tuple[BallotLine, ...]
     options: tuple[BallotLine, ...]
 
@@ -68,7 +68,7 @@ class BallotProgress:
         return next((line for line in unanswered if line.place > after), unanswered[0] if unanswered else None)
 
 
-def load_progress(participant: Voice, round_: Round) -> BallotProgress:
+def load_progress(participant: Participant, round_: Round) -> BallotProgress:
     """Load the items, the ballot and its answers in three queries."""
     items = lookups.list_round_items(round_)
     ballot = lookups.find_ballot(participant, round_)
@@ -82,18 +82,18 @@ def _number_lines(items: list[Item], answers: dict[int, Answer]) -> tuple[Ballot
     return tuple(BallotLine(item, place, answers.get(item.pk)) for place, item in enumerate(items, start=1))
 
 
-def find_previous_answer(participant: Voice, item: Item, round_: Round) -> Answer | None:
+def find_previous_answer(participant: Participant, item: Item, round_: Round) -> Answer | None:
     """Return the participant's latest submitted answer to this item in an earlier round."""
     sent = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, item=item)
     return sent.filter(sheet__round__number__lt=round_.number).order_by("-sheet__round__number").first()
 
 
-def list_own_source_answers(participant: Voice, item: Item) -> list[str]:
+def list_own_source_answers(participant: Participant, item: Item) -> list[str]:
     """Return the participant's open answers that the item derives from."""
     answers = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, codings__code__items=item)
     return [str(value) for value in answers.order_by("item__number").distinct().values_list("value", flat=True)]
 
 
-def list_submitted_ballots(participant: Voice) -> list[Sheet]:
-    ballots = Sheet.objects.filter(voice=participant, is_sent=True).select_related("round")
+def list_submitted_ballots(participant: Participant) -> list[Ballot]:
+    ballots = Ballot.objects.filter(voice=participant, is_sent=True).select_related("round")
     return list(ballots.prefetch_related("answers__item").order_by("round__number"))

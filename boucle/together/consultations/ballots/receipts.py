@@ -7,7 +7,7 @@ from typing import Any
 
 import orjson
 
-from boucle.together.consultations.models import Consultation, Sheet
+from boucle.together.consultations.models import Ballot, Consultation
 
 
 @dataclass(frozen=True)
@@ -20,14 +20,14 @@ class RoundReceipts:
 
 def list_receipts(consultation: Consultation) -> list[RoundReceipts]:
     """Return the receipts by round in one query, omitting rounds without ballots."""
-    ballots = Sheet.objects.filter(round__consultation=consultation, is_sent=True).order_by("round__number", "receipt")
+    ballots = Ballot.objects.filter(round__consultation=consultation, is_sent=True).order_by("round__number", "receipt")
     by_round: dict[int, list[str]] = {}
     for number, receipt in ballots.values_list("round__number", "receipt"):
         by_round.setdefault(number, []).append(receipt)
     return [RoundReceipts(number, receipts) for number, receipts in by_round.items()]
 
 
-def seal_ballot(ballot: Sheet) -> None:
+def seal_ballot(ballot: Ballot) -> None:
     """Mark the ballot as submitted and recompute its receipt."""
     ballot.is_sent = True
     ballot.salt = ballot.salt or secrets.token_hex(16)
@@ -47,7 +47,7 @@ def _serialize_canonical(answers: dict[int, Any]) -> bytes:
     return orjson.dumps({str(number): value for number, value in answers.items()}, option=orjson.OPT_SORT_KEYS)
 
 
-def get_canonical_answers(ballot: Sheet) -> str:
+def get_canonical_answers(ballot: Ballot) -> str:
     """Return the exact text that the ballot's receipt commits to."""
     return _serialize_canonical(
         {answer.item.number: answer.value for answer in ballot.answers.select_related("item")}

@@ -7,7 +7,7 @@ from typing import Any
 
 from boucle.together.consultations.engine import ballots
 from boucle.together.consultations.enums import BallotType, ItemType
-from boucle.together.consultations.models import Answer, Consultation, Item, Sheet
+from boucle.together.consultations.models import Answer, Ballot, Consultation, Item
 from boucle.together.consultations.queries import lookups
 
 APPROVAL_TYPES = (BallotType.APPROVAL, BallotType.KNAPSACK)
@@ -63,7 +63,7 @@ def load_ballot_box(consultation: Consultation) -> BallotBox:
     options = [asked_item.item for asked_item in asked_items.select_related("item").prefetch_related("item__parents")]
     given = _group_answers_by_ballot(round_.pk)
     option_keys = {item.pk for item in options}
-    rows = Sheet.objects.filter(round=round_, is_sent=True).values_list("pk", "voice__is_paper", "voice__group_id")
+    rows = Ballot.objects.filter(round=round_, is_sent=True).values_list("pk", "voice__is_paper", "voice__group_id")
     cast = [
         CastBallot(is_paper, group, _compute_points(consultation.rule, given[pk], option_keys))
         for pk, is_paper, group in rows

@@ -19,13 +19,13 @@ from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.enums import ConsentStep, ItemType, ObjectionOutcome, RemarkType
 from boucle.together.consultations.models import (
     Attendance,
+    Ballot,
     Consultation,
     Objection,
+    Participant,
     Remark,
     Round,
-    Sheet,
     Version,
-    Voice,
 )
 from boucle.together.consultations.panel import emails
 from boucle.together.consultations.queries import lookups
@@ -68,7 +68,7 @@ def start_consent(*, consultation: Consultation, user: User) -> Round:
 
 
 @transaction.atomic
-def ask_question(*, participant: Voice, text: str, code: str = "") -> Remark:
+def ask_question(*, participant: Participant, text: str, code: str = "") -> Remark:
     """Record a clarifying question. Idempotent per participant and text.
 
     Here and below, `code` is an invitee's code: it records attendance, so that they get no reminder for this step.
@@ -77,13 +77,13 @@ def ask_question(*, participant: Voice, text: str, code: str = "") -> Remark:
 
 
 @transaction.atomic
-def react_to_proposal(*, participant: Voice, text: str, code: str = "") -> Remark:
+def react_to_proposal(*, participant: Participant, text: str, code: str = "") -> Remark:
     """Record a reaction, which gets no reply."""
     return _save_remark(participant, text, code, RemarkType.REACTION, ConsentStep.REACT, _("Write your reaction."))
 
 
 def _save_remark(
-    participant: Voice, text: str, code: str, kind: RemarkType, step: ConsentStep, empty_message: str
+    participant: Participant, text: str, code: str, kind: RemarkType, step: ConsentStep, empty_message: str
 ) -> Remark:
     consultation = lock_consultation(participant.consultation)
     consent_rules.check_step(consultation, step)
@@ -111,7 +111,7 @@ def answer_question(*, remark: Remark, user: User, text: str) -> Remark:
 
 
 @transaction.atomic
-def raise_objection(*, participant: Voice, reason: str, amendment: str = "", code: str = "") -> Objection:
+def raise_objection(*, participant: Participant, reason: str, amendment: str = "", code: str = "") -> Objection:
     """Record why the current version would do harm, and an optional amendment. Idempotent per reason.
 
     Like `declare_no_objection`, raises if the person already responded to this version with another code.
@@ -133,7 +133,7 @@ def raise_objection(*, participant: Voice, reason: str, amendment: str = "", cod
 
 
 @transaction.atomic
-def declare_no_objection(*, participant: Voice, code: str = "") -> Remark:
+def declare_no_objection(*, participant: Participant, code: str = "") -> Remark:
     """Record an explicit lack of objection, since silence does not count. The remark's text is the version number."""
     consultation = lock_consultation(participant.consultation)
     consent_rules.check_step(consultation, ConsentStep.OBJECT)
@@ -153,7 +153,7 @@ def _record_attendance(consultation: Consultation, code: str, *, is_again: bool)
 
 
 @transaction.atomic
-def lift_objection(*, objection: Objection, participant: Voice, resolution: str) -> Objection:
+def lift_objection(*, objection: Objection, participant: Participant, resolution: str) -> Objection:
     """Let an objection's author withdraw it, with a reason. Raises for anyone else."""
     if objection.voice_id != participant.pk:
         raise lifecycle_rules.ForbiddenError(_("Only whoever raised an objection lifts it."))
@@ -214,7 +214,7 @@ def _get_objection(consultation: Consultation, pk: int) -> Objection:
 
 
 @transaction.atomic
-def cast_final_vote(*, participant: Voice, code: str, value: int) -> Sheet:
+def cast_final_vote(*, participant: Participant, code: str, value: int) -> Ballot:
     """Vote yes, no or abstain on the current text; the vote can be changed until closing."""
     consultation = lock_consultation(participant.consultation)
     consent_rules.check_step(consultation, ConsentStep.DECIDE)

@@ -19,7 +19,7 @@ from boucle.together.consultations.enums import (
     ObjectionOutcome,
     RemarkType,
 )
-from boucle.together.consultations.models import Answer, Consultation, Objection, Remark, Version, Voice
+from boucle.together.consultations.models import Answer, Consultation, Objection, Participant, Remark, Version
 
 TALLY_VALUES = {AGREE: tally.YES, DISAGREE: tally.NO, PASS: tally.ABSTAIN}
 
@@ -92,7 +92,7 @@ def list_steps(consultation: Consultation) -> list[ProcessStep]:
     ]
 
 
-def load_proposal_history(consultation: Consultation, participant: Voice | None = None) -> ProposalHistory:
+def load_proposal_history(consultation: Consultation, participant: Participant | None = None) -> ProposalHistory:
     """Load in four queries, whatever the number of participants."""
     shown_types = (RemarkType.QUESTION, RemarkType.REACTION)  # "no objection" remarks are counted, not shown
     remarks = list(Remark.objects.filter(consultation=consultation, type__in=shown_types).order_by("id"))

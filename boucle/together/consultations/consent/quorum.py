@@ -5,7 +5,7 @@ from fractions import Fraction
 
 from boucle.together.consultations.engine import tally
 from boucle.together.consultations.enums import Access, ConsentStep, RemarkType
-from boucle.together.consultations.models import Consultation, Version, Voice
+from boucle.together.consultations.models import Consultation, Participant, Version
 
 
 @dataclass(frozen=True)
@@ -44,13 +44,13 @@ def count_responses(consultation: Consultation) -> ResponseCounts:
     )
 
 
-def has_responded(participant: Voice, version: Version) -> bool:
+def has_responded(participant: Participant, version: Version) -> bool:
     """True if the participant objected to this version or declared no objection."""
     harmless = participant.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number))
     return harmless.exists() or participant.objections.filter(version=version).exists()
 
 
-def has_declared_no_objection(participant: Voice) -> bool:
+def has_declared_no_objection(participant: Participant) -> bool:
     """Applies to the current version, during the objections step."""
     version = participant.consultation.versions.last()
     if version is None or participant.consultation.step != ConsentStep.OBJECT:

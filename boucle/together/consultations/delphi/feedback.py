@@ -13,10 +13,10 @@ from boucle.together.consultations.delphi.item_stats import Feedback, PublicQuot
 from boucle.together.consultations.delphi.queries import DelphiAnswers
 from boucle.together.consultations.engine import delphi_groups
 from boucle.together.consultations.enums import ItemType, Side
-from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote, Round, Voice
+from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Participant, Quote, Round
 
 
-def find_feedback(round_: Round, item: Item, participant: Voice) -> Feedback | None:
+def find_feedback(round_: Round, item: Item, participant: Participant) -> Feedback | None:
     """Return the group's previous answers to an item along with the participant's own, or None.
 
     For an item derived from open answers, return their count and quotes. Raise TranslatableError if the rule is

@@ -11,7 +11,7 @@ from django.db.models import Count, Q
 from boucle.together.consultations.engine import delphi_groups, delphi_rounds, delphi_rule
 from boucle.together.consultations.engine.delphi_types import Rule
 from boucle.together.consultations.enums import ItemType
-from boucle.together.consultations.models import Answer, Asked, Consultation, Group, Item, Panellist, Round, Sheet
+from boucle.together.consultations.models import Answer, Ballot, Consultation, Group, Item, Panellist, Round, RoundItem
 from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.queries import public
 
@@ -168,7 +168,7 @@ def _find_answered_rounds(
 
 def _list_asked_items(rounds: Sequence[Round]) -> tuple[tuple[Item, ...], dict[int, tuple[int, ...]]]:
     """Return the asked items and their round numbers, without items withdrawn by moderation."""
-    asked_items = Asked.objects.filter(round__in=rounds, item__is_withdrawn=False).select_related("item", "round")
+    asked_items = RoundItem.objects.filter(round__in=rounds, item__is_withdrawn=False).select_related("item", "round")
     items: dict[int, Item] = {}
     rounds_by_item: dict[int, tuple[int, ...]] = {}
     for asked_item in asked_items.order_by("item__number", "round__number"):
@@ -272,7 +272,7 @@ def _suppress_small_dropout(consultation: Consultation, stopped: int) -> int | N
 
 def _count_ballots(answers: DelphiAnswers) -> dict[object, Counts]:
     """Count submitted ballots by closed round and group."""
-    ballots = Sheet.objects.filter(round__in=answers.rounds, is_sent=True).order_by()
+    ballots = Ballot.objects.filter(round__in=answers.rounds, is_sent=True).order_by()
     counts: dict[object, Counts] = {consultation_round.number: {} for consultation_round in answers.rounds}
     for number, group, count in ballots.values_list("round__number", "voice__group").annotate(Count("pk")):
         counts[number][group] = count

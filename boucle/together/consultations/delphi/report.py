@@ -11,7 +11,7 @@ from boucle.together.consultations.delphi.labels import format_number, format_sh
 from boucle.together.consultations.delphi.queries import DelphiAnswers, PanelTurnout
 from boucle.together.consultations.delphi.verdicts import JudgedItem
 from boucle.together.consultations.enums import ItemType
-from boucle.together.consultations.models import Coding, Consultation, Shown
+from boucle.together.consultations.models import Coding, Consultation, ShownFeedback
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Checklist, Line, Report, Section, Table
 from boucle.together.consultations.setup import rule_text
@@ -154,7 +154,7 @@ def _list_round_lines(answers: DelphiAnswers) -> Iterator[Line]:
     types = sorted({str(ItemType(item.type).label) for item in answers.items})
     yield Line(_("How people answered"), ", ".join(types))
     yield Line(_("Where the items come from"), _format_origins(answers))
-    shown = Shown.objects.filter(sheet__round__in=answers.rounds).count()
+    shown = ShownFeedback.objects.filter(sheet__round__in=answers.rounds).count()
     feedback = _(
         "From round two: one's own former answer, distribution, median and quartiles, by family of %(least)s people or "
         "more, reasons without names. What each person saw was recorded (%(count)s times)."

@@ -7,13 +7,20 @@ from boucle.together.consultations.models.decision import Decision, Outcome
 from boucle.together.consultations.models.draws import Draw
 from boucle.together.consultations.models.group_names import GroupName
 from boucle.together.consultations.models.panel import Attendance, Panellist, PanelPass, Turnout
-from boucle.together.consultations.models.participants import Answer, Sheet, Shown, Voice, VoicePass, Vote
-from boucle.together.consultations.models.rounds import Asked, Item, Round
+from boucle.together.consultations.models.participants import (
+    Answer,
+    Ballot,
+    Participant,
+    ParticipantPass,
+    ShownFeedback,
+    Vote,
+)
+from boucle.together.consultations.models.rounds import Item, Round, RoundItem
 
 __all__ = [
     "Answer",
-    "Asked",
     "Attendance",
+    "Ballot",
     "Code",
     "Coder",
     "Coding",
@@ -27,15 +34,15 @@ __all__ = [
     "Outcome",
     "PanelPass",
     "Panellist",
+    "Participant",
+    "ParticipantPass",
     "Quote",
     "Remark",
     "Round",
-    "Sheet",
-    "Shown",
+    "RoundItem",
+    "ShownFeedback",
     "Statement",
     "Turnout",
     "Version",
-    "Voice",
-    "VoicePass",
     "Vote",
 ]

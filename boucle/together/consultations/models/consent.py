@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.together.consultations.enums import ObjectionOutcome, RemarkType
 from boucle.together.consultations.models.consultation import Consultation
-from boucle.together.consultations.models.participants import Voice
+from boucle.together.consultations.models.participants import Participant
 
 
 class Version(models.Model):
@@ -27,7 +27,7 @@ class Remark(models.Model):
     """A clarifying question with its answer, or a reaction, which gets no answer."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="remarks")
-    voice = models.ForeignKey(Voice, models.CASCADE, related_name="remarks")
+    voice = models.ForeignKey(Participant, models.CASCADE, related_name="remarks")
     type = models.CharField(max_length=8, choices=RemarkType.choices)
     text = models.CharField(max_length=1000)
     answer = models.CharField(max_length=2000, blank=True)
@@ -44,7 +44,7 @@ class Objection(models.Model):
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="objections")
     version = models.ForeignKey(Version, models.PROTECT, related_name="objections")
-    voice = models.ForeignKey(Voice, models.CASCADE, related_name="objections")  # author
+    voice = models.ForeignKey(Participant, models.CASCADE, related_name="objections")  # author
     reason = models.CharField(max_length=1000)
     amendment = models.CharField(max_length=2000, blank=True)
     fate = models.CharField(max_length=10, choices=ObjectionOutcome.choices, default=ObjectionOutcome.RAISED)

@@ -11,7 +11,7 @@ from boucle.together.consultations.models.consultation import Consultation, Grou
 from boucle.together.consultations.models.rounds import Item, Round
 
 
-class Voice(models.Model):
+class Participant(models.Model):
     """A participant, who can only be found with their access code: `code_hash` differs from the panellist's."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
@@ -22,6 +22,7 @@ class Voice(models.Model):
     entered_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
 
     class Meta:
+        db_table = "consultations_voice"
         ordering = ["id"]
         indexes = [models.Index(fields=["consultation", "id"], name="voice_consultation")]
 
@@ -29,31 +30,33 @@ class Voice(models.Model):
         return str(self.pk)
 
 
-class VoicePass(models.Model):
+class ParticipantPass(models.Model):
     """An additional access code for a participant, added when its holder presented both codes."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    voice = models.ForeignKey(Voice, models.CASCADE, related_name="passes")
+    voice = models.ForeignKey(Participant, models.CASCADE, related_name="passes")
     code_hash = models.CharField(max_length=64, unique=True)
 
     class Meta:
+        db_table = "consultations_voicepass"
         ordering = ["id"]
 
     def __str__(self) -> str:
         return str(self.pk)
 
 
-class Sheet(models.Model):
+class Ballot(models.Model):
     """A participant's answers in a round: saved at each step, counted once submitted, editable until the close."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    voice = models.ForeignKey(Voice, models.CASCADE, related_name="sheets")
+    voice = models.ForeignKey(Participant, models.CASCADE, related_name="sheets")
     round = models.ForeignKey(Round, models.CASCADE, related_name="sheets")
     is_sent = models.BooleanField(default=False)
     salt = models.CharField(max_length=32, blank=True)  # given to its owner, never published
     receipt = models.CharField(max_length=64, blank=True)  # SHA-256 of the salt and the answers; published at the close
 
     class Meta:
+        db_table = "consultations_sheet"
         ordering = ["id"]
         constraints = [
             models.UniqueConstraint(
@@ -80,7 +83,7 @@ class Answer(models.Model):
     """
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    sheet = models.ForeignKey(Sheet, models.CASCADE, related_name="answers")
+    sheet = models.ForeignKey(Ballot, models.CASCADE, related_name="answers")
     item = models.ForeignKey(Item, models.CASCADE, related_name="answers")
     value = models.JSONField(null=True)
     reason = models.TextField(max_length=2000, blank=True)
@@ -94,15 +97,16 @@ class Answer(models.Model):
         return str(self.pk)
 
 
-class Shown(models.Model):
+class ShownFeedback(models.Model):
     """The group feedback that a participant saw before answering, recorded because it influences answers."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    sheet = models.ForeignKey(Sheet, models.CASCADE, related_name="shown")
+    sheet = models.ForeignKey(Ballot, models.CASCADE, related_name="shown")
     item = models.ForeignKey(Item, models.CASCADE, related_name="+")
     feedback = models.JSONField()
 
     class Meta:
+        db_table = "consultations_shown"
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["sheet", "item"], name="shown_once")]
 
@@ -114,7 +118,7 @@ class Vote(models.Model):
     """An append-only vote on a statement; a participant's latest one counts."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="votes")
-    voice = models.ForeignKey(Voice, models.CASCADE, related_name="votes")
+    voice = models.ForeignKey(Participant, models.CASCADE, related_name="votes")
     item = models.ForeignKey(Item, models.CASCADE, related_name="votes")
     value = models.SmallIntegerField()  # 1 agree, 0 pass, -1 disagree
 

@@ -84,7 +84,7 @@ class Item(models.Model):
         return self.text
 
 
-class Asked(models.Model):
+class RoundItem(models.Model):
     """An item's fixed position in a round."""
 
     round = models.ForeignKey(Round, models.CASCADE, related_name="asked")
@@ -92,6 +92,7 @@ class Asked(models.Model):
     position = models.PositiveIntegerField()
 
     class Meta:
+        db_table = "consultations_asked"
         ordering = ["position", "id"]
         constraints = [models.UniqueConstraint(fields=["round", "item"], name="asked_once")]
 

@@ -14,7 +14,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.models import Asked, Consultation, Item, Statement, Voice, Vote
+from boucle.together.consultations.models import Consultation, Item, Participant, RoundItem, Statement, Vote
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.setup.actions.consultation import create_item, lock_consultation
 
@@ -77,10 +77,10 @@ def _create_statement_item(statement: Statement) -> None:
     item = create_item(consultation, kind, statement.contribution.title, source=statement.contribution)
     round_ = lookups.find_open_round(consultation)
     if round_ is not None:
-        Asked.objects.get_or_create(round=round_, item=item, defaults={"position": item.number})
+        RoundItem.objects.get_or_create(round=round_, item=item, defaults={"position": item.number})
 
 
-def cast_vote(*, participant: Voice, item: Item, value: object) -> Vote:
+def cast_vote(*, participant: Participant, item: Item, value: object) -> Vote:
     """Append a vote, unless it repeats the participant's latest one on this statement.
 
     Raise NotAllowedError after the close, or if the statement is withdrawn or belongs to another consultation.

@@ -18,11 +18,11 @@ from boucle.foundation.core import background, clock
 from boucle.together.consultations.engine import bridges, group_matching, opinions, pca, representative, sureness
 from boucle.together.consultations.engine.votes import Counts, Votes, count_latest
 from boucle.together.consultations.enums import Method, Stage
-from boucle.together.consultations.models import Consultation, Voice
+from boucle.together.consultations.models import Consultation, Participant
 from boucle.together.consultations.opinions import queries
 from boucle.together.consultations.queries import lookups
 
-CACHE_VERSION = 2  # bump to discard maps cached by an older release
+CACHE_VERSION = 3  # bump to discard maps cached by an older release
 MAX_INLINE_VOTES = 5_000  # fast enough to compute within a request
 LOCK_TIMEOUT_SECONDS = 600  # another computation may start after this
 COOLDOWN_FACTOR = 10  # times the last computation's duration: recording votes has priority
@@ -56,7 +56,7 @@ class OpinionMap:
     ties: list[bridges.Bridge]
     intervals: list[tuple[float, float]]  # aligned with `ties`, the bridging statements
     shared: list[bridges.MajorityStatement]
-    sureness: sureness.Sureness
+    sureness: sureness.BootstrapResult
     # See `group_names`; never cached with the map.
     names: Mapping[int, group_matching.Name] = field(default_factory=dict)
 
@@ -196,7 +196,7 @@ class OwnPosition:
     shares: list[float]
 
 
-def find_own_position(opinion_map: OpinionMap, participant: Voice) -> OwnPosition | None:
+def find_own_position(opinion_map: OpinionMap, participant: Participant) -> OwnPosition | None:
     """Return None if the participant had not voted when the map was computed."""
     index = int(np.searchsorted(opinion_map.participants, queries.get_pseudonym(participant)))
     if index == opinion_map.people or opinion_map.participants[index] != queries.get_pseudonym(participant):

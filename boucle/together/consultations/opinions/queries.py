@@ -21,7 +21,7 @@ from numpy.typing import NDArray
 from boucle.together.consultations.engine import routing, votes
 from boucle.together.consultations.engine.votes import Counts
 from boucle.together.consultations.enums import AGREE, DISAGREE, PASS, ItemType
-from boucle.together.consultations.models import Consultation, Item, Voice, Vote
+from boucle.together.consultations.models import Consultation, Item, Participant, Vote
 
 BATCH_SIZE = 20_000
 MIN_PSEUDONYM = 10**14  # all have 15 digits, which spreadsheets preserve
@@ -72,7 +72,7 @@ def compute_pseudonym(consultation_id: int, participant: str) -> int:
     return MIN_PSEUDONYM + int.from_bytes(digest[:8], "big") % PSEUDONYM_RANGE
 
 
-def get_pseudonym(participant: Voice) -> int:
+def get_pseudonym(participant: Participant) -> int:
     return compute_pseudonym(participant.consultation_id, participant.pk.hex)
 
 
@@ -164,7 +164,7 @@ class OwnVote:
     value: int
 
 
-def get_next_statements(participant: Voice) -> VotingQueue:
+def get_next_statements(participant: Participant) -> VotingQueue:
     """Pick the next statements deterministically, so that a reload shows the same one."""
     statements = _list_asked_statements(participant.consultation)
     voted = set(get_latest_votes(participant)) & {item.pk for item in statements}
@@ -191,12 +191,12 @@ def _list_asked_statements(consultation: Consultation) -> list[Item]:
     return list(opened.only("number", "text", "consultation_id").order_by("number"))
 
 
-def get_latest_votes(participant: Voice) -> dict[int, int]:
+def get_latest_votes(participant: Participant) -> dict[int, int]:
     """Return the participant's latest vote by item id."""
     return dict(Vote.objects.filter(voice=participant).order_by("id").values_list("item_id", "value"))
 
 
-def list_own_votes(participant: Voice) -> list[OwnVote]:
+def list_own_votes(participant: Participant) -> list[OwnVote]:
     """Return the participant's votes in statement order, without withdrawn statements."""
     last_votes = get_latest_votes(participant)
     return [

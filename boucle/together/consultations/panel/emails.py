@@ -11,7 +11,7 @@ from django.utils import translation
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.messages.queries import format_datetime
 from boucle.together.consultations.ballots.actions import participants
 from boucle.together.consultations.enums import ConsentStep, Method
@@ -27,9 +27,13 @@ def _select_reachable(consultation: Consultation) -> QuerySet[Panellist]:
     return staying.select_related("contact", "consultation__contribution__territory").order_by("id")
 
 
-def list_deliveries(consultation: Consultation, people: list[Panellist]) -> list[tuple[Panellist, Letter | None]]:
+def list_deliveries(
+    consultation: Consultation, people: list[Panellist]
+) -> list[tuple[Panellist, OutgoingEmail | None]]:
     """Each person with their latest email. Under anonymity, their first: later ones reveal who answered or left."""
-    emails = Letter.objects.filter(contact__in=[panellist.contact_id for panellist in people]).defer("context", "once")
+    emails = OutgoingEmail.objects.filter(contact__in=[panellist.contact_id for panellist in people]).defer(
+        "context", "once"
+    )
     if consultation.is_anonymous:
         emails = emails.exclude(template=Template.PANEL_REMINDER).reverse()
     by_contact = {email.contact_id: email for email in emails}

@@ -7,15 +7,15 @@ from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.enums import ConsentStep, Method, Stage
 from boucle.together.consultations.models import (
-    Asked,
+    Ballot,
     Consultation,
     Item,
     Panellist,
     PanelPass,
+    Participant,
+    ParticipantPass,
     Round,
-    Sheet,
-    Voice,
-    VoicePass,
+    RoundItem,
 )
 
 COUNTED_STEPS = (ConsentStep.OBJECT, ConsentStep.DECIDE)  # consent steps at which each person counts once
@@ -63,7 +63,7 @@ def find_counted_round(consultation: Consultation) -> Round | None:
 
 def list_round_items(round_: Round) -> list[Item]:
     """Return a round's items in order, without withdrawn ones."""
-    asked_items = Asked.objects.filter(round=round_, item__is_withdrawn=False).select_related("item")
+    asked_items = RoundItem.objects.filter(round=round_, item__is_withdrawn=False).select_related("item")
     return [asked_item.item for asked_item in asked_items.order_by("position", "id")]
 
 
@@ -77,19 +77,19 @@ def find_panellist_by_code(code: str) -> Panellist | None:
     return panellists.filter(pk__in=first.union(later)).first()
 
 
-def find_participant_by_code(code: str) -> Voice | None:
+def find_participant_by_code(code: str) -> Participant | None:
     if not codes.normalize_code(code):
         return None
-    participants = Voice.objects.select_related("consultation__contribution__territory", "group")
+    participants = Participant.objects.select_related("consultation__contribution__territory", "group")
     code_hash = codes.hash_for_participant(code)
-    first = Voice.objects.filter(code_hash=code_hash).order_by().values("pk")
-    later = VoicePass.objects.filter(code_hash=code_hash).order_by().values("voice")
+    first = Participant.objects.filter(code_hash=code_hash).order_by().values("pk")
+    later = ParticipantPass.objects.filter(code_hash=code_hash).order_by().values("voice")
     return participants.filter(pk__in=first.union(later)).first()
 
 
-def find_ballot(participant: Voice, round_: Round) -> Sheet | None:
+def find_ballot(participant: Participant, round_: Round) -> Ballot | None:
     answers = Prefetch("answers")
-    return Sheet.objects.filter(voice=participant, round=round_).prefetch_related(answers).first()
+    return Ballot.objects.filter(voice=participant, round=round_).prefetch_related(answers).first()
 
 
 def has_answered(panellist: Panellist) -> bool:

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 
 from boucle.together.consultations.enums import Access, Method
-from boucle.together.consultations.models import Consultation, Group, Item, Panellist, Round, Sheet, Voice, Vote
+from boucle.together.consultations.models import Ballot, Consultation, Group, Item, Panellist, Participant, Round, Vote
 from boucle.together.consultations.queries import lookups, small_cells
 
 
@@ -55,7 +55,7 @@ def count_respondents(consultation: Consultation) -> int:
     return _select_respondents(consultation).count()
 
 
-def _select_respondents(consultation: Consultation) -> QuerySet[Panellist] | QuerySet[Voice]:
+def _select_respondents(consultation: Consultation) -> QuerySet[Panellist] | QuerySet[Participant]:
     """Return one row per respondent.
 
     A panel is counted by panellist, since one person may have two participant rows; that cannot happen on an opinion
@@ -66,12 +66,12 @@ def _select_respondents(consultation: Consultation) -> QuerySet[Panellist] | Que
     return _select_active_participants(consultation)
 
 
-def _select_active_participants(consultation: Consultation) -> QuerySet[Voice]:
-    participants = Voice.objects.filter(consultation=consultation)
+def _select_active_participants(consultation: Consultation) -> QuerySet[Participant]:
+    participants = Participant.objects.filter(consultation=consultation)
     if consultation.method == Method.OPINIONS:
         # One index seek each, not a scan of all votes.
         return participants.filter(Exists(Vote.objects.filter(voice=OuterRef("pk"))))
-    condition = Q(pk__in=Sheet.objects.filter(round__consultation=consultation, is_sent=True).values("voice"))
+    condition = Q(pk__in=Ballot.objects.filter(round__consultation=consultation, is_sent=True).values("voice"))
     if consultation.method == Method.CONSENT:
         condition |= Q(pk__in=consultation.remarks.values("voice")) | Q(pk__in=consultation.objections.values("voice"))
     return participants.filter(condition)

@@ -8,7 +8,7 @@ from typing import Any
 
 from boucle.together.consultations.engine import tally
 from boucle.together.consultations.enums import AGREE, DISAGREE, Access, ItemType
-from boucle.together.consultations.models import Answer, Consultation, Item, Sheet
+from boucle.together.consultations.models import Answer, Ballot, Consultation, Item
 from boucle.together.consultations.queries import lookups, small_cells
 
 ANSWER_BY_VALUE = {AGREE: tally.YES, DISAGREE: tally.NO, 0: tally.ABSTAIN, None: tally.ABSTAIN}
@@ -64,7 +64,7 @@ def list_cast_votes(consultation: Consultation) -> list[CastVote]:
     answers_by_ballot: dict[Any, dict[int, Any]] = {}
     for ballot_id, number, value in answers.order_by("item__number").values_list("sheet_id", "item__number", "value"):
         answers_by_ballot.setdefault(ballot_id, {})[number] = value
-    sent = Sheet.objects.filter(round=round_, is_sent=True).values_list("pk", "voice__is_paper", "voice__group_id")
+    sent = Ballot.objects.filter(round=round_, is_sent=True).values_list("pk", "voice__is_paper", "voice__group_id")
     cast = [CastVote(is_paper, group, answers_by_ballot.get(pk, {})) for pk, is_paper, group in sent]
     return sorted(
         cast,

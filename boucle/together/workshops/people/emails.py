@@ -5,7 +5,7 @@ from typing import Any
 
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.workshops.models import Participant, Workshop
 
 
@@ -30,8 +30,8 @@ def notify_participants(
         )
 
 
-def list_unsent_emails(workshop: Workshop) -> list[tuple[Participant, Letter]]:
+def list_unsent_emails(workshop: Workshop) -> list[tuple[Participant, OutgoingEmail]]:
     """Return the participants whose latest email is pending or has failed."""
     people = {participant.contact_id: participant for participant in workshop.participants.exclude(contact=None)}
-    latest = {email.contact_id: email for email in Letter.objects.filter(contact__in=list(people))}
+    latest = {email.contact_id: email for email in OutgoingEmail.objects.filter(contact__in=list(people))}
     return [(people[key], email) for key, email in latest.items() if email.sent_at is None]

@@ -8,7 +8,7 @@ import pytest
 from django.utils import translation
 
 from boucle.during.watch.enums import SourceType
-from boucle.during.watch.models import LogEntry, OutsideAlert, Source
+from boucle.during.watch.models import ExternalAlert, LogEntry, Source
 from boucle.during.watch.sources import queries
 from boucle.during.watch.sources.actions import external_alerts, poller
 from boucle.during.watch.sources.engine import areas, cap, feeds
@@ -38,7 +38,7 @@ def crew() -> Crew:
     return watch.crew()
 
 
-def bring(crew: Crew, server: Web, *alerts: str) -> list[OutsideAlert]:
+def bring(crew: Crew, server: Web, *alerts: str) -> list[ExternalAlert]:
     """Each as the file that one source gives, one after the other; all that was kept, oldest first."""
     source = Source.objects.filter(variety=SourceType.ALERTS).first() or sources.watch(
         crew.room.situation.territory, server.address("/cap"), SourceType.ALERTS
@@ -49,7 +49,7 @@ def bring(crew: Crew, server: Web, *alerts: str) -> list[OutsideAlert]:
         poller.poll_due_sources()
     source.refresh_from_db()
     assert source.trouble == ""
-    return list(OutsideAlert.objects.order_by("sent_at", "id"))
+    return list(ExternalAlert.objects.order_by("sent_at", "id"))
 
 
 def list_headlines(territory: Territory) -> list[str]:

@@ -9,7 +9,7 @@ from django.views.decorators.http import require_safe
 from boucle.after.library import rules
 from boucle.after.library.articles import detail
 from boucle.after.library.engine import formats
-from boucle.after.library.models import Sheet
+from boucle.after.library.models import Article
 from boucle.after.library.publications import documents
 from boucle.after.library.queries import lookups
 from boucle.after.library.views import base
@@ -38,7 +38,7 @@ def article_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     )
 
 
-def _build_article_context(article: Sheet) -> dict[str, Any]:
+def _build_article_context(article: Article) -> dict[str, Any]:
     return {
         "sheet": article,
         "row": article.contribution,

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.after.library.articles import actions, forms
 from boucle.after.library.enums import ArticleType
-from boucle.after.library.models import Notebook, Sheet
+from boucle.after.library.models import Article, Notebook
 from boucle.after.library.notebooks import queries as notebooks_queries
 from boucle.after.library.queries import lookups
 from boucle.after.library.views import base
@@ -34,13 +34,13 @@ class ArticlePages(ContributionPages):
     arrived = gettext_lazy("Thank you, your sheet has arrived")
     what_follows = gettext_lazy("A referent reads it; then everybody finds it in the library.")
 
-    def find(self, request: HttpRequest, secret: str) -> Sheet | None:
+    def find(self, request: HttpRequest, secret: str) -> Article | None:
         article = lookups.find_contribution_article(lifecycle_queries.find_by_secret(secret))
         if article is not None:
             layout.set_nearest_page_context(request, article.contribution.territory)
         return article
 
-    def build_form(self, request: HttpRequest, own: Sheet) -> forms.ReviseForm:
+    def build_form(self, request: HttpRequest, own: Article) -> forms.ReviseForm:
         contribution = own.contribution
         initial = forms.get_form_initial(lifecycle_queries.get_latest_content(contribution), contribution.territory)
         initial["seen"] = lifecycle_queries.get_version(contribution)
@@ -49,7 +49,7 @@ class ArticlePages(ContributionPages):
             form_actions.get_post_data(request), files, territory=contribution.territory, initial=initial
         )
 
-    def save_form(self, own: Sheet, form: forms.ReviseForm, by: lifecycle_rules.Principal) -> None:
+    def save_form(self, own: Article, form: forms.ReviseForm, by: lifecycle_rules.Principal) -> None:
         data = form.cleaned_data
         actions.revise_article(
             article=own, content=form.content(), by=by, note=data["note"], seen=data["seen"], upload=form.drawn
@@ -112,7 +112,7 @@ def _handle_proposal_form(
     initial: dict[str, Any],
     context: dict[str, Any],
     *,
-    original: Sheet | None = None,
+    original: Article | None = None,
     notebook: Notebook | None = None,
 ) -> HttpResponseBase:
     """`original` is the article being reused, and `notebook` the one it is suggested for."""
@@ -138,7 +138,7 @@ def _handle_proposal_form(
     return PAGES.handle_proposal(request, form, submit, {**context, "original": original, "notebook": notebook})
 
 
-def _get_form_data(request: HttpRequest, original: Sheet | None) -> Any:
+def _get_form_data(request: HttpRequest, original: Article | None) -> Any:
     """Return the POST data; a reuse is always fieldwork, whatever was posted."""
     if request.method != "POST" or original is None:
         return form_actions.get_post_data(request)

@@ -20,7 +20,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
@@ -146,7 +146,7 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
 
 def _assign_and_alert(
     activation: Activation, email_context: dict[str, Any], contact: Contact, own_tasks: list[Task]
-) -> Letter:
+) -> OutgoingEmail:
     tasks_actions.assign_to_contact(tasks=own_tasks, contact=contact)
     path = tasks_queries.build_contact_path(contact) if own_tasks else _build_public_path(activation.scenario.plan)
     once: dict[str, Any] = {"private_path": path, "is_link": True}
@@ -169,7 +169,7 @@ def _build_email_context(activation: Activation) -> dict[str, Any]:
 
 def _send_alert(
     activation: Activation, context: dict[str, Any], own_tasks: Iterable[Task], once: dict[str, Any], **to: Any
-) -> Letter:
+) -> OutgoingEmail:
     """Task details go in `once`, which is erased after sending, because they may be staff-only."""
     task_lines = [messages_actions.build_task_context(task) for task in own_tasks]
     (recipient_key,) = (f"{kind}:{row.pk}" for kind, row in to.items())

@@ -14,7 +14,7 @@ from django.db.backends.utils import CursorWrapper
 
 from boucle.commons.search.indexing.actions import update
 from boucle.commons.search.indexing.actions.update import IndexLookup
-from boucle.commons.search.models import Document, Neighbour, Shelf, Term
+from boucle.commons.search.models import Document, IndexRow, Neighbour, Term
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -84,7 +84,7 @@ def _empty_tables() -> None:
     with connection.cursor() as cursor:
         if connection.vendor == "sqlite":
             cursor.execute("INSERT INTO search_words (search_words) VALUES ('delete-all')")
-        for model in (Shelf, Document, Neighbour, Term):
+        for model in (IndexRow, Document, Neighbour, Term):
             cursor.execute(f'DELETE FROM "{model._meta.db_table}"')
 
 

@@ -14,7 +14,7 @@ from django.db import connection, transaction
 
 from boucle.commons.search import engine
 from boucle.commons.search.fulltext import vocabulary
-from boucle.commons.search.models import Document, Neighbour, Shelf, Term
+from boucle.commons.search.models import Document, IndexRow, Neighbour, Term
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -135,7 +135,7 @@ def _lock_contributions(ids: Collection[int]) -> set[str]:
 
 def _remove_from_index(ids: Collection[int]) -> set[int]:
     """Return the ids of the territories under which they were indexed."""
-    index_rows = Shelf.objects.filter(contribution__in=ids).order_by()
+    index_rows = IndexRow.objects.filter(contribution__in=ids).order_by()
     places = set(index_rows.values_list("territory_id", flat=True).distinct())
     if places:
         index_rows.delete()
@@ -161,7 +161,7 @@ def _add_to_index(contributions: Collection[Contribution], lookup: IndexLookup) 
     """The contributions must not be indexed already."""
     lookup.load(contributions)
     index_rows = [index_row for contribution in contributions for index_row in _build_index_rows(contribution, lookup)]
-    Shelf.objects.bulk_create(index_rows, batch_size=BATCH_SIZE)
+    IndexRow.objects.bulk_create(index_rows, batch_size=BATCH_SIZE)
     documents = Document.objects.bulk_create(
         [build_document(contribution, lookup) for contribution in contributions], batch_size=BATCH_SIZE
     )
@@ -175,9 +175,9 @@ def compute_rank(contribution: Contribution) -> int:
     return round(contribution.verified_at.timestamp() * 1000)
 
 
-def _build_index_rows(contribution: Contribution, lookup: IndexLookup) -> Iterator[Shelf]:
+def _build_index_rows(contribution: Contribution, lookup: IndexLookup) -> Iterator[IndexRow]:
     for lane, territory, theme in lookup.list_keys(contribution):
-        yield Shelf(
+        yield IndexRow(
             lane=lane,
             territory_id=territory,
             theme_id=theme,

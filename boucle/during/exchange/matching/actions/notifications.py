@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.actions.sms import has_sms_gateway
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 
 CALLBACK_RETRY_DELAY = timedelta(minutes=30)
 # These supersede every pending notification about the match.
@@ -112,7 +112,7 @@ def lift_warnings(match: Match) -> None:
 
 def _supersede(notifications: QuerySet[Notification]) -> None:
     """Queued emails go too: after a mail outage, a confirmation must not arrive behind the warning that ended it."""
-    messages_actions.cancel_emails(Letter.objects.filter(pk__in=notifications.values("letter")))
+    messages_actions.cancel_emails(OutgoingEmail.objects.filter(pk__in=notifications.values("letter")))
     notifications.update(is_obsolete=True)
 
 
@@ -185,7 +185,7 @@ def _notify(need: Need, match: Match | None, recipient: Contribution, event: Eve
     )
 
 
-def _send(recipient: Contribution, event: str, key: str, **once: str) -> Letter | None:
+def _send(recipient: Contribution, event: str, key: str, **once: str) -> OutgoingEmail | None:
     context = {"event": event, "is_helper": recipient.kind == "offer", "phone": find_phone(recipient.territory)}
     return messages_actions.notify_author(
         contribution=recipient, template=Template.HELP, dedupe=key, context=context, once=once

@@ -20,7 +20,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 
 # Before each reminder; the last delay repeats.
 URGENT_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (10, 20, 30, 60, 120, 240))
@@ -105,7 +105,7 @@ def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:
     return list(dict.fromkeys(scope.user for scope in scopes))
 
 
-def _send_digest(user: User, due: list[DueItem]) -> Letter:
+def _send_digest(user: User, due: list[DueItem]) -> OutgoingEmail:
     """Titles may hold names and addresses, so the email has only kinds, states and links."""
     # Two workers that find the same items due send one email.
     rounds = " ".join(f"{item.key}/{item.unattended_since}/{item.is_urgent}/{round_}" for _label, item, round_ in due)

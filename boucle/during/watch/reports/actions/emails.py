@@ -20,13 +20,13 @@ from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 
 
 @dataclass(frozen=True)
 class Delivery:
     reader: Reader
-    email: Letter
+    email: OutgoingEmail
 
 
 def list_deliveries(report: SituationReport) -> list[Delivery]:
@@ -34,7 +34,7 @@ def list_deliveries(report: SituationReport) -> list[Delivery]:
     by_key = {
         _build_dedupe_key(report, reader): reader for reader in readers.select_readers(report.room.situation.territory)
     }
-    emails = Letter.objects.in_bulk(list(by_key), field_name="dedupe")
+    emails = OutgoingEmail.objects.in_bulk(list(by_key), field_name="dedupe")
     return [Delivery(reader, emails[key]) for key, reader in by_key.items() if key in emails]
 
 
@@ -42,7 +42,7 @@ def count_delivery_states(reports: Sequence[SituationReport]) -> list[dict[str, 
     """For each report, how many of its emails are in each delivery state; one query."""
     counts: dict[str, Counter[str]] = {str(report.uid): Counter() for report in reports}
     keys = Q(*(Q(dedupe__startswith=f"report:{uid}:") for uid in counts), Q(pk__in=[]), _connector=Q.OR)
-    for email in Letter.objects.filter(keys).defer("once", "context"):
+    for email in OutgoingEmail.objects.filter(keys).defer("once", "context"):
         counts[email.dedupe.split(":")[1]][email.delivery_state.value] += 1
     return [dict(count) for count in counts.values()]
 
@@ -55,7 +55,7 @@ def list_unsent_readers(report: SituationReport) -> list[Reader]:
     """Return the readers not yet emailed, such as those added after the report was sent."""
     found = readers.select_recipients(report.room, is_exercise=queries.is_exercise(report.room))
     by_key = {_build_dedupe_key(report, reader): reader for reader in found}
-    known = set(Letter.objects.filter(dedupe__in=list(by_key)).values_list("dedupe", flat=True))
+    known = set(OutgoingEmail.objects.filter(dedupe__in=list(by_key)).values_list("dedupe", flat=True))
     return [reader for key, reader in by_key.items() if key not in known]
 
 

@@ -52,7 +52,7 @@ class AnalysedDraft:
 
     draft: MessageDraft
     text: str
-    classification: classification.FirstReading
+    classification: classifier.Classification
     features: TextFeatures
     place: GeocodedPlace | None
 

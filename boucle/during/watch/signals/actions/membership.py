@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from boucle.during.watch import actions
 from boucle.during.watch.classification import classifier
 from boucle.during.watch.enums import MessageCategory, Urgency, VerificationLevel
-from boucle.during.watch.models import LikenessKey, Message, Notice, Room, Signal
+from boucle.during.watch.models import Message, Notice, Room, Signal, SimilarityKey
 from boucle.during.watch.signals import similarity_index
 from boucle.during.watch.signals.actions import attention, dispatch, source_counts
 from boucle.during.watch.verification import rules as verification_rules
@@ -42,7 +42,7 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     absorbed.merged_into, absorbed.holder, absorbed.held_until = target, None, None
     absorbed.messages_count = absorbed.voices = 0
     absorbed.save()
-    LikenessKey.objects.filter(signal=absorbed).delete()
+    SimilarityKey.objects.filter(signal=absorbed).delete()
     target.urgency = max(target.urgency, absorbed.urgency)
     target.first_at, target.last_at = min(target.first_at, absorbed.first_at), max(target.last_at, absorbed.last_at)
     if absorbed.ended_at is None:
@@ -153,7 +153,7 @@ def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
             signal.place, signal.lat, signal.lon = originals[0].place, originals[0].lat, originals[0].lon
         signal.save(update_fields=["title", "place", "lat", "lon", "ended_at"])
         attention.refresh_unread(signal)
-        LikenessKey.objects.filter(signal=signal).delete()
+        SimilarityKey.objects.filter(signal=signal).delete()
         all_features = [similarity_index.extract_message_features(message) for message in originals]
         similarity_index.index_signals(signal.room, ((signal, features) for features in all_features))
         live_actions.broadcast(signal.room.channel, what="signal", id=signal.pk, count=0)

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import CapSeverity, CapStatus, Channel, Direction, Priority
 from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import OutsideAlert, Source
+from boucle.during.watch.models import ExternalAlert, Source
 from boucle.during.watch.sources import footprints, queries, rooms
 from boucle.during.watch.sources.engine import areas, cap
 from boucle.foundation.core import clock
@@ -46,7 +46,7 @@ def save_alerts(*, source: Source, alerts: Sequence[tuple[str, cap.Alert | None]
 def _save_placeholder(source: Source, address: str) -> bool:
     """Record a URL that holds no public alert, so that it is not fetched again."""
     fields = {"address": address, "sent_at": clock.now(), "is_here": False, "is_over": True}
-    OutsideAlert.objects.get_or_create(source=source, identifier=address[:300], defaults=fields)
+    ExternalAlert.objects.get_or_create(source=source, identifier=address[:300], defaults=fields)
     return False
 
 
@@ -54,11 +54,11 @@ def _save_placeholder(source: Source, address: str) -> bool:
 def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: areas.Footprint) -> bool:
     """Return whether it is new. Some services reuse an alert's identifier for its update; the later one wins."""
     identifier = alert.identifier[:300]
-    existing = OutsideAlert.objects.select_for_update().filter(source=source, identifier=identifier).first()
+    existing = ExternalAlert.objects.select_for_update().filter(source=source, identifier=identifier).first()
     if existing is not None and existing.texts and existing.sent_at >= alert.sent_at:
         return False
     was_replaced = existing is not None and not existing.texts and existing.is_over
-    record = existing or OutsideAlert(source=source, identifier=identifier)
+    record = existing or ExternalAlert(source=source, identifier=identifier)
     for name, value in _build_alert_fields(alert, footprint).items():
         setattr(record, name, value)
     record.address = address or record.address
@@ -76,14 +76,14 @@ def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: ar
     return True
 
 
-def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[OutsideAlert]:
+def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[ExternalAlert]:
     """End the alerts that an update or cancellation references, even those that have not arrived yet."""
     ended = []
     for each in alert.references if alert.type in ("Update", "Cancel") else ():
         if each.identifier == alert.identifier:
             continue
         unseen = {"sender": each.sender[:200], "sent_at": each.sent_at or alert.sent_at, "is_here": False}
-        earlier = OutsideAlert.objects.get_or_create(source=source, identifier=each.identifier[:300], defaults=unseen)[
+        earlier = ExternalAlert.objects.get_or_create(source=source, identifier=each.identifier[:300], defaults=unseen)[
             0
         ]
         earlier.is_over = True
@@ -138,7 +138,7 @@ def _merge_texts(infos: Sequence[cap.Info], sent_at: datetime) -> list[dict[str,
     return [{"language": language, **content} for language, content in texts.items()]
 
 
-def _log_alert(source: Source, alert: OutsideAlert) -> None:
+def _log_alert(source: Source, alert: ExternalAlert) -> None:
     """Write the alert to the log of the current situation, if it is recent and severe enough."""
     room = rooms.open_current_room(source.territory)
     is_news = room is not None and alert.sent_at >= room.situation.activated_at and bool(alert.texts)
@@ -163,7 +163,7 @@ def _log_alert(source: Source, alert: OutsideAlert) -> None:
 
 def expire_alerts() -> int:
     """End expired alerts, invalidate the pages that show them, and return the count."""
-    ended = OutsideAlert.objects.filter(is_over=False, expires_at__lte=clock.now())
+    ended = ExternalAlert.objects.filter(is_over=False, expires_at__lte=clock.now())
     territory_ids = set(ended.filter(is_here=True).values_list("source__territory", flat=True))
     with transaction.atomic():
         count = ended.update(is_over=True)
@@ -180,5 +180,5 @@ def invalidate_pages(territory_ids: Collection[int]) -> None:
 
 def purge_alerts() -> int:
     """Delete old ended alerts for other places: a national feed lists thousands."""
-    old = OutsideAlert.objects.filter(is_over=True, is_here=False, sent_at__lt=clock.now() - RETENTION)
+    old = ExternalAlert.objects.filter(is_over=True, is_here=False, sent_at__lt=clock.now() - RETENTION)
     return old.delete()[0]

@@ -14,7 +14,7 @@ from boucle.foundation.core import wakeup
 from boucle.foundation.messages import actions, queries
 from boucle.foundation.messages.actions import outcome
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.messages.models import Letter
+from boucle.foundation.messages.models import OutgoingEmail
 
 
 class Command(BaseCommand):
@@ -49,7 +49,7 @@ class Command(BaseCommand):
                 self.stdout.write(_format_failure(email))
             self.stdout.write(_("Once the cause is mended: boucle undelivered --again. To give them up: --drop"))
 
-    def retry(self, emails: QuerySet[Letter]) -> None:
+    def retry(self, emails: QuerySet[OutgoingEmail]) -> None:
         count = actions.retry_emails(emails)
         message = ngettext(
             "%(count)d letter leaves as soon as the mail server takes it.",
@@ -60,7 +60,7 @@ class Command(BaseCommand):
         wakeup.wake_workers()
 
 
-def _format_failure(email: Letter) -> str:
+def _format_failure(email: OutgoingEmail) -> str:
     """Describe a failed email without its recipient."""
     reference = email.context.get("reference", "")
     params = {

@@ -15,21 +15,21 @@ from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import (
     Answer,
+    Ballot,
     Consultation,
     Group,
     Item,
     Panellist,
+    Participant,
     Round,
-    Sheet,
-    Shown,
-    Voice,
+    ShownFeedback,
 )
 from boucle.together.consultations.queries import lookups
 
 MAX_REASON_LENGTH = 2000
 
 
-def get_or_create_participant(*, code: str, former: str = "") -> Voice:
+def get_or_create_participant(*, code: str, former: str = "") -> Participant:
     """Return the participant for an access code, creating them on the first visit.
 
     `former` is a code that this device used before; if it is the same panellist's, both lead to one participant. Raise
@@ -53,7 +53,7 @@ def get_or_create_participant(*, code: str, former: str = "") -> Voice:
 
 
 @transaction.atomic
-def _handle_first_visit(panellist: Panellist, code: str) -> Voice:
+def _handle_first_visit(panellist: Panellist, code: str) -> Participant:
     rules.check_running(panellist.consultation)
     participant = participants.create_participant(panellist, code)
     _record_arrival(panellist, participant)
@@ -64,13 +64,13 @@ def _raise_invalid_code() -> NoReturn:
     raise NotAllowedError(_("This code opens nothing: check its signs, or ask for a new link."))
 
 
-def _check_not_replaced(participant: Voice, panellist: Panellist | None) -> None:
+def _check_not_replaced(participant: Participant, panellist: Panellist | None) -> None:
     """Reject a replaced code, which would give one invited person two participants."""
     if participant.consultation.access != Access.PUBLIC and panellist is None:
         raise NotAllowedError(_("This code was replaced by another one: use the newest letter, or the newest mail."))
 
 
-def _record_arrival(panellist: Panellist, participant: Voice) -> None:
+def _record_arrival(panellist: Panellist, participant: Participant) -> None:
     """Record the first visit, linking the panellist to the participant only if not anonymous.
 
     Votes need no submission, so anyone who opens an opinion map may have voted.
@@ -86,7 +86,7 @@ def _record_arrival(panellist: Panellist, participant: Voice) -> None:
 @transaction.atomic
 def join_consultation(
     *, consultation: Consultation, group: Group | None = None, code: str = "", on_paper: bool = False
-) -> tuple[Voice, str]:
+) -> tuple[Participant, str]:
     """Create a participant for someone uninvited, and return them with their code.
 
     `code` comes from the form, which makes a double submission idempotent. Raise NotAllowedError if an invitation is
@@ -96,7 +96,7 @@ def join_consultation(
     if consultation.access != Access.PUBLIC and not (on_paper and consultation.access == Access.MAIL):
         raise NotAllowedError(_("This consultation is for the people who were invited: type your code."))
     code = code or codes.generate_code()
-    participant, _is_new = Voice.objects.get_or_create(
+    participant, _is_new = Participant.objects.get_or_create(
         code_hash=codes.hash_for_participant(code), defaults={"consultation": consultation, "group": group}
     )
     return participant, code
@@ -105,7 +105,7 @@ def join_consultation(
 @transaction.atomic
 def save_answer(
     *,
-    participant: Voice,
+    participant: Participant,
     item: Item,
     value: Any,
     reason: str = "",
@@ -133,7 +133,7 @@ def save_answer(
 
 
 @transaction.atomic
-def save_option_answers(*, participant: Voice, values: dict[Item, Any]) -> Sheet:
+def save_option_answers(*, participant: Participant, values: dict[Item, Any]) -> Ballot:
     """Replace the answers to all of the open round's options; omitted options are cleared.
 
     Dots on a withdrawn option are returned. Raise NotAllowedError after the close, for an option that is not asked, or
@@ -155,16 +155,16 @@ def save_option_answers(*, participant: Voice, values: dict[Item, Any]) -> Sheet
     return ballot
 
 
-def _get_or_create_ballot(participant: Voice, round_: Round) -> Sheet:
+def _get_or_create_ballot(participant: Participant, round_: Round) -> Ballot:
     """Safe against concurrent requests."""
-    ballot = Sheet.objects.filter(voice=participant, round=round_).first()
+    ballot = Ballot.objects.filter(voice=participant, round=round_).first()
     if ballot is not None:
         return ballot
-    Sheet.objects.bulk_create([Sheet(voice=participant, round=round_)], ignore_conflicts=True)
-    return Sheet.objects.get(voice=participant, round=round_)
+    Ballot.objects.bulk_create([Ballot(voice=participant, round=round_)], ignore_conflicts=True)
+    return Ballot.objects.get(voice=participant, round=round_)
 
 
-def _upsert_answer(ballot: Sheet, item: Item, **fields: Any) -> Answer:
+def _upsert_answer(ballot: Ballot, item: Item, **fields: Any) -> Answer:
     answer = Answer.objects.filter(sheet=ballot, item=item).first()
     if answer is None:
         answer = Answer(sheet=ballot, item=item, **fields)
@@ -178,14 +178,14 @@ def _upsert_answer(ballot: Sheet, item: Item, **fields: Any) -> Answer:
 
 
 @transaction.atomic
-def record_shown_feedback(*, participant: Voice, round: Round, item: Item, feedback: dict[str, Any]) -> None:  # noqa: A002  # the model's own name
+def record_shown_feedback(*, participant: Participant, round: Round, item: Item, feedback: dict[str, Any]) -> None:  # noqa: A002  # the model's own name
     """Record the feedback that a participant saw; only the first is stored."""
-    shown = Shown(sheet=_get_or_create_ballot(participant, round), item=item, feedback=feedback)
-    Shown.objects.bulk_create([shown], ignore_conflicts=True)
+    shown = ShownFeedback(sheet=_get_or_create_ballot(participant, round), item=item, feedback=feedback)
+    ShownFeedback.objects.bulk_create([shown], ignore_conflicts=True)
 
 
 @transaction.atomic
-def submit_ballot(*, participant: Voice, code: str) -> Sheet:
+def submit_ballot(*, participant: Participant, code: str) -> Ballot:
     """Submit the open round's ballot and issue its receipt; resubmitting updates it.
 
     Raise NotAllowedError if it is empty or exceeds the dots or the budget.
@@ -201,14 +201,14 @@ def submit_ballot(*, participant: Voice, code: str) -> Sheet:
 
 
 @transaction.atomic
-def finish_voting(*, participant: Voice, code: str) -> None:
+def finish_voting(*, participant: Participant, code: str) -> None:
     """Mark an opinion map's participant as done, which stops reminders. Raise NotAllowedError after the close."""
     attendance.record_attendance(
         validators.check_open_round(lookups.find_open_round(participant.consultation)), code, is_again=True
     )
 
 
-def _validate_ballot(consultation: Consultation, ballot: Sheet) -> None:
+def _validate_ballot(consultation: Consultation, ballot: Ballot) -> None:
     """Check the constraints on a whole ballot: total dots and total cost."""
     if consultation.method == Method.BUDGET:
         validators.check_option_totals(consultation, list(ballot.answers.select_related("item")))

@@ -13,7 +13,7 @@ from boucle.together.consultations.ballots import codes, validators
 from boucle.together.consultations.ballots.actions import answers as ballots_answers
 from boucle.together.consultations.ballots.actions import attendance
 from boucle.together.consultations.enums import Access, Method
-from boucle.together.consultations.models import Consultation, Group, Item, Round, Voice
+from boucle.together.consultations.models import Consultation, Group, Item, Participant, Round
 from boucle.together.consultations.opinions import actions as opinions_actions
 
 ValuesByItem = Mapping[Item, Any]
@@ -28,7 +28,7 @@ def record_paper_ballot(
     code: str = "",
     group: Group | None = None,
     replaces: bool = False,
-) -> Voice:
+) -> Participant:
     """Record a paper ballot under its letter's code, or without one if no invitation is required.
 
     Raise NotAllowedError if it is empty, the code is invalid here, or the code already answered and `replaces` is
@@ -54,7 +54,7 @@ def record_paper_ballot(
     return participant
 
 
-def _resolve_participant(consultation: Consultation, code: str) -> Voice:
+def _resolve_participant(consultation: Consultation, code: str) -> Participant:
     if not codes.normalize_code(code):
         raise NotAllowedError(_("A code has twelve letters and digits, such as 7K4P-92QX-M3TD."))
     participant = ballots_answers.get_or_create_participant(code=code)
@@ -63,19 +63,19 @@ def _resolve_participant(consultation: Consultation, code: str) -> Voice:
     return participant
 
 
-def _create_walk_in_participant(consultation: Consultation, user: User, group: Group | None) -> tuple[Voice, str]:
+def _create_walk_in_participant(consultation: Consultation, user: User, group: Group | None) -> tuple[Participant, str]:
     if consultation.access == Access.PANEL:
         raise NotAllowedError(_("Only invited people take part here: type the code that is on the letter."))
     return ballots_answers.join_consultation(consultation=consultation, group=group, on_paper=True)
 
 
-def _has_answered(participant: Voice, round_: Round) -> bool:
+def _has_answered(participant: Participant, round_: Round) -> bool:
     if participant.consultation.method == Method.OPINIONS:
         return participant.votes.exists()
     return participant.sheets.filter(round=round_, is_sent=True).exists()
 
 
-def _save_answers(participant: Voice, round_: Round, values: ValuesByItem, code: str) -> None:
+def _save_answers(participant: Participant, round_: Round, values: ValuesByItem, code: str) -> None:
     if participant.consultation.method == Method.OPINIONS:
         for item, value in values.items():
             opinions_actions.cast_vote(participant=participant, item=item, value=value)

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.ballots import codes
-from boucle.together.consultations.models import Panellist, PanelPass, Voice, VoicePass
+from boucle.together.consultations.models import Panellist, PanelPass, Participant, ParticipantPass
 from boucle.together.consultations.queries import lookups
 
 ANONYMITY_SET_SIZE = 20  # the recipient of a single code is hidden among this many
@@ -40,15 +40,17 @@ def issue_codes(panellists: Iterable[Panellist]) -> dict[int, str]:
     return new_codes
 
 
-def create_participant(panellist: Panellist, code: str) -> Voice:
+def create_participant(panellist: Panellist, code: str) -> Participant:
     """Return the participant for a panellist's new code. Raise AlreadyAnsweredError if they answered with another."""
     if panellist.key is not None:
-        participant = Voice.objects.get(pk=panellist.key)
-        VoicePass.objects.get_or_create(code_hash=codes.hash_for_participant(code), defaults={"voice": participant})
+        participant = Participant.objects.get(pk=panellist.key)
+        ParticipantPass.objects.get_or_create(
+            code_hash=codes.hash_for_participant(code), defaults={"voice": participant}
+        )
         return participant
     if lookups.has_answered(panellist):
         raise AlreadyAnsweredError(_("Your answer is counted already."))
-    participant, _created = Voice.objects.get_or_create(
+    participant, _created = Participant.objects.get_or_create(
         code_hash=codes.hash_for_participant(code),
         defaults={"consultation": panellist.consultation, "group": panellist.group},
     )
@@ -56,7 +58,7 @@ def create_participant(panellist: Panellist, code: str) -> Voice:
 
 
 @transaction.atomic
-def merge_codes(*, code: str, former: str) -> Voice:
+def merge_codes(*, code: str, former: str) -> Participant:
     """Make both of a person's codes lead to the former code's participant.
 
     Raise NotAllowedError if the former code is someone else's or has never been used.
@@ -69,11 +71,11 @@ def merge_codes(*, code: str, former: str) -> Voice:
         return earlier
     if participant is not None:
         _merge_participants(participant, earlier)
-    VoicePass.objects.get_or_create(code_hash=codes.hash_for_participant(code), defaults={"voice": earlier})
+    ParticipantPass.objects.get_or_create(code_hash=codes.hash_for_participant(code), defaults={"voice": earlier})
     return earlier
 
 
-def _merge_participants(participant: Voice, earlier: Voice) -> None:
+def _merge_participants(participant: Participant, earlier: Participant) -> None:
     """Move a participant's answers to the earlier one and delete it; a submitted ballot wins over a draft."""
     if participant.votes.exists():
         raise NotAllowedError(_("You voted with both codes: each of them keeps its votes."))
@@ -89,4 +91,6 @@ def _merge_participants(participant: Voice, earlier: Voice) -> None:
     participant.objections.update(voice=earlier)
     code_hashes = [participant.code_hash, *participant.passes.values_list("code_hash", flat=True)]
     participant.delete()
-    VoicePass.objects.bulk_create(VoicePass(voice=earlier, code_hash=code_hash) for code_hash in code_hashes)
+    ParticipantPass.objects.bulk_create(
+        ParticipantPass(voice=earlier, code_hash=code_hash) for code_hash in code_hashes
+    )

@@ -16,7 +16,7 @@ from boucle.together.consultations.ballots.views import participant, receipts
 from boucle.together.consultations.delphi import charts
 from boucle.together.consultations.delphi import feedback as delphi_feedback
 from boucle.together.consultations.enums import ItemType
-from boucle.together.consultations.models import Voice
+from boucle.together.consultations.models import Participant
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
@@ -28,7 +28,7 @@ STATEMENT_TYPES = (ItemType.SCALE, ItemType.STATEMENT, ItemType.PROPOSAL)
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @participant.participant_required
-def answer_item(request: HttpRequest, voice: Voice, code: str, number: int) -> HttpResponseBase:
+def answer_item(request: HttpRequest, voice: Participant, code: str, number: int) -> HttpResponseBase:
     """Show an item of the open round and save its answer. A POST redirects to the next unanswered item."""
     try:
         round_ = validators.check_open_round(lookups.find_open_round(voice.consultation))
@@ -50,7 +50,7 @@ def answer_item(request: HttpRequest, voice: Voice, code: str, number: int) -> H
 
 def _save_answer_from_form(
     request: HttpRequest,
-    participant: Voice,
+    participant: Participant,
     code: str,
     progress: queries.BallotProgress,
     line: queries.BallotLine,
@@ -79,7 +79,7 @@ def _save_answer_from_form(
 
 def _render_question(
     request: HttpRequest,
-    participant: Voice,
+    participant: Participant,
     code: str,
     progress: queries.BallotProgress,
     line: queries.BallotLine,
@@ -112,7 +112,7 @@ def _render_question(
 @never_cache
 @require_POST
 @participant.participant_required
-def submit_ballot(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def submit_ballot(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Submit the participant's ballot for the open round."""
     try:
         answers.submit_ballot(participant=voice, code=code)
@@ -124,7 +124,7 @@ def submit_ballot(request: HttpRequest, voice: Voice, code: str) -> HttpResponse
 @never_cache
 @require_http_methods(["GET", "HEAD"])
 @participant.participant_required
-def download_receipt(request: HttpRequest, voice: Voice, code: str, number: int) -> HttpResponseBase:
+def download_receipt(request: HttpRequest, voice: Participant, code: str, number: int) -> HttpResponseBase:
     """Download a ballot's receipt as text, with instructions to verify it."""
     ballot = next((ballot for ballot in queries.list_submitted_ballots(voice) if ballot.round.number == number), None)
     if ballot is None:
@@ -140,7 +140,7 @@ def download_receipt(request: HttpRequest, voice: Voice, code: str, number: int)
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @participant.participant_required
-def leave_panel(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def leave_panel(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Let a panellist opt out, after confirmation. 404 for participants who were not invited."""
     panellist = lookups.find_panellist_by_code(code)
     if panellist is None:

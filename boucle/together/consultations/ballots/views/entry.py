@@ -19,7 +19,7 @@ from boucle.together.consultations.ballots import codes, cookies, queries
 from boucle.together.consultations.ballots.actions import answers, participants
 from boucle.together.consultations.ballots.views import participant
 from boucle.together.consultations.enums import Access, Method
-from boucle.together.consultations.models import Consultation, Group, Voice
+from boucle.together.consultations.models import Consultation, Group, Participant
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import emails
 from boucle.together.consultations.queries import lookups
@@ -106,7 +106,7 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
 @never_cache
 @require_http_methods(["GET", "HEAD"])
 @participant.participant_required
-def participant_home(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def participant_home(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Show what the participant has to do now.
 
     A round with a single item redirects to it, unless there is something to read first or statements are accepted.
@@ -225,7 +225,7 @@ def merge_codes(request: HttpRequest, code: str) -> HttpResponseBase:
 @never_cache
 @require_http_methods(["GET", "HEAD"])
 @participant.participant_required
-def code_detail(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def code_detail(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Show the participant's access code and link, to write down, print or scan."""
     consultation = layout.set_page_context(request, voice.consultation)
     url = request.build_absolute_uri(reverse("consultations:take_part", args=[code]))

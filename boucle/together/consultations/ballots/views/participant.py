@@ -17,7 +17,7 @@ from boucle.together.consultations import rules
 from boucle.together.consultations.ballots import cookies, queries
 from boucle.together.consultations.ballots.actions import answers, participants
 from boucle.together.consultations.enums import Access, Method, Stage
-from boucle.together.consultations.models import Consultation, Round, Voice
+from boucle.together.consultations.models import Consultation, Participant, Round
 from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
@@ -78,7 +78,7 @@ def render_invalid_code(request: HttpRequest, code: str, message: str) -> HttpRe
 
 def render_ballot(
     request: HttpRequest,
-    participant: Voice,
+    participant: Participant,
     code: str,
     *,
     progress: queries.BallotProgress | None = None,
@@ -113,7 +113,7 @@ def render_ballot(
     return render(request, "consultations/participate/sheet.html", context, status=status)
 
 
-def is_late_newcomer(participant: Voice, round_: Round) -> bool:
+def is_late_newcomer(participant: Participant, round_: Round) -> bool:
     """Return whether a participant with no ballot arrives in a later round, and so may have used another code."""
     consultation = participant.consultation
     if consultation.method != Method.DELPHI or consultation.access == Access.PUBLIC or round_.number == 1:
@@ -128,7 +128,7 @@ def _reverse_or_empty(route: str, *args: str) -> str:
         return ""
 
 
-def render_unknown_question(request: HttpRequest, participant: Voice, code: str, number: int) -> HttpResponse:
+def render_unknown_question(request: HttpRequest, participant: Participant, code: str, number: int) -> HttpResponse:
     message = _("This round does not ask question %(number)s: here is what it asks.") % {"number": number}
     return render_ballot(request, participant, code, message=message, status=404)
 

@@ -7,12 +7,12 @@ from django.views.decorators.http import require_safe
 
 from boucle.together.consultations.ballots import receipts
 from boucle.together.consultations.enums import Method
-from boucle.together.consultations.models import Consultation, Sheet
+from boucle.together.consultations.models import Ballot, Consultation
 from boucle.together.consultations.results import access
 from boucle.together.consultations.views import layout
 
 
-def render_receipt(consultation: Consultation, ballot: Sheet) -> str:
+def render_receipt(consultation: Consultation, ballot: Ballot) -> str:
     """Return plain text with the receipt, the salt, the answers and a command to verify them."""
     canonical = receipts.get_canonical_answers(ballot)
     lines = [

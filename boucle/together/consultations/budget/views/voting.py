@@ -18,7 +18,7 @@ from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.ballots.views import participant as ballots_participant
 from boucle.together.consultations.enums import BallotType, Method
-from boucle.together.consultations.models import Consultation, Item, Voice
+from boucle.together.consultations.models import Consultation, Item, Participant
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
 
@@ -159,7 +159,7 @@ INVALID_FORM_STATUS = 422
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @ballots_participant.participant_required
-def fill_ballot(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def fill_ballot(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Save a participant's ballot as a draft or submit it, depending on the button pressed."""
     try:
         round_ = validators.check_open_round(lookups.find_open_round(voice.consultation))
@@ -188,7 +188,7 @@ def fill_ballot(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBa
 
 
 def _render_ballot(
-    request: HttpRequest, participant: Voice, code: str, form: BallotForm, *, status: int = 200
+    request: HttpRequest, participant: Participant, code: str, form: BallotForm, *, status: int = 200
 ) -> HttpResponse:
     consultation = layout.set_page_context(request, participant.consultation)
     context: dict[str, Any] = {

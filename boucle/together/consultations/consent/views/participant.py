@@ -15,7 +15,7 @@ from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.ballots.views import participant as ballots_participant
 from boucle.together.consultations.consent import actions, forms, process, quorum
 from boucle.together.consultations.enums import ConsentStep, Method
-from boucle.together.consultations.models import Consultation, Voice
+from boucle.together.consultations.models import Consultation, Participant
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.results import access
 from boucle.together.consultations.views import layout
@@ -33,7 +33,7 @@ FORMS: dict[str, type[django_forms.Form]] = {
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @ballots_participant.participant_required
-def participant_step(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def participant_step(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Show and handle the participant's form for the current step of a consent process."""
     consultation = layout.set_page_context(request, voice.consultation)
     if consultation.method != Method.CONSENT:
@@ -56,7 +56,7 @@ def participant_step(request: HttpRequest, voice: Voice, code: str) -> HttpRespo
 
 
 def _handle_no_objection(
-    request: HttpRequest, consultation: Consultation, participant: Voice, code: str
+    request: HttpRequest, consultation: Consultation, participant: Participant, code: str
 ) -> HttpResponseBase:
     try:
         actions.declare_no_objection(participant=participant, code=code)
@@ -65,7 +65,7 @@ def _handle_no_objection(
     return redirect(f"{reverse('consultations:consent_part', args=[code])}?said={consultation.step}")
 
 
-def _save_step_response(consultation: Consultation, participant: Voice, code: str, data: dict[str, Any]) -> None:
+def _save_step_response(consultation: Consultation, participant: Participant, code: str, data: dict[str, Any]) -> None:
     if consultation.step == ConsentStep.CLARIFY:
         actions.ask_question(participant=participant, text=data["text"], code=code)
     elif consultation.step == ConsentStep.REACT:
@@ -84,7 +84,7 @@ def _save_step_response(consultation: Consultation, participant: Voice, code: st
 def _render_step(
     request: HttpRequest,
     consultation: Consultation,
-    participant: Voice,
+    participant: Participant,
     code: str,
     *,
     form: django_forms.Form | None = None,
@@ -109,7 +109,7 @@ def _render_step(
     return render(request, "consultations/consent/part.html", context, status=status)
 
 
-def _get_final_vote_initial(consultation: Consultation, participant: Voice) -> dict[str, Any]:
+def _get_final_vote_initial(consultation: Consultation, participant: Participant) -> dict[str, Any]:
     round_ = lookups.find_open_round(consultation)
     ballot = lookups.find_ballot(participant, round_) if round_ else None
     answer = next(iter(ballot.answers.all()), None) if ballot else None

@@ -15,7 +15,7 @@ from boucle.together.consultations.ballots.views import participant
 from boucle.together.consultations.engine import votes
 from boucle.together.consultations.engine.opinions import Why
 from boucle.together.consultations.enums import Method
-from boucle.together.consultations.models import Consultation, Item, Voice
+from boucle.together.consultations.models import Consultation, Item, Participant
 from boucle.together.consultations.opinions import charts, group_names, maps, queries
 from boucle.together.consultations.opinions import labels as opinions_labels
 from boucle.together.consultations.queries import lookups, public
@@ -33,7 +33,7 @@ def render_opinion_map(request: HttpRequest, consultation: Consultation) -> Http
 @never_cache
 @require_http_methods(["GET", "HEAD"])
 @participant.participant_required
-def own_map(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def own_map(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Show the opinion map with the participant's own position."""
     consultation = layout.set_page_context(request, voice.consultation)
     if consultation.method != Method.OPINIONS or not access.are_results_public(consultation):
@@ -41,7 +41,7 @@ def own_map(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
     return render(request, TEMPLATE, _build_context(consultation, voice) | {"code": code})
 
 
-def _build_context(consultation: Consultation, participant: Voice | None = None) -> dict[str, Any]:
+def _build_context(consultation: Consultation, participant: Participant | None = None) -> dict[str, Any]:
     turnout = public.get_public_turnout(consultation)
     context: dict[str, Any] = {
         "row": consultation,
@@ -59,7 +59,7 @@ def _build_context(consultation: Consultation, participant: Voice | None = None)
 
 
 def _build_chart_context(
-    consultation: Consultation, cached_map: maps.OpinionMap, participant: Voice | None
+    consultation: Consultation, cached_map: maps.OpinionMap, participant: Participant | None
 ) -> dict[str, Any]:
     opinion_map = group_names.with_group_names(consultation, cached_map)
     items = {item.number: item for item in consultation.items.all()}

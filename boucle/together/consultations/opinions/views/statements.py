@@ -16,7 +16,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
 from boucle.together.consultations.ballots.views import participant
-from boucle.together.consultations.models import Statement, Voice
+from boucle.together.consultations.models import Participant, Statement
 from boucle.together.consultations.opinions import actions
 from boucle.together.consultations.opinions.actions import MAX_STATEMENT_LENGTH
 from boucle.together.consultations.queries import lookups
@@ -28,7 +28,7 @@ HTTP_UNPROCESSABLE = 422
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @participant.participant_required
-def submit_statement(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def submit_statement(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Submit a statement. After moderation it is put to all participants."""
     consultation = layout.set_page_context(request, voice.consultation)
     text = request.POST.get("text", "")

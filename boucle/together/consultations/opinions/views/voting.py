@@ -12,7 +12,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.ballots.views import participant
 from boucle.together.consultations.enums import Access
-from boucle.together.consultations.models import Item, Voice
+from boucle.together.consultations.models import Item, Participant
 from boucle.together.consultations.opinions import actions, queries
 from boucle.together.consultations.views import layout
 
@@ -22,7 +22,7 @@ HTTP_UNPROCESSABLE, HTTP_CONFLICT = 422, 409
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @participant.participant_required
-def vote_on_statement(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def vote_on_statement(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Show a statement and record a vote on it. An htmx request gets the next statement as a fragment."""
     if request.method != "POST":
         return _render_statement(request, voice, code)
@@ -38,7 +38,7 @@ def vote_on_statement(request: HttpRequest, voice: Voice, code: str) -> HttpResp
     return redirect("consultations:vote", code)
 
 
-def _try_vote(voice: Voice, item: Item | None, value: str) -> str:
+def _try_vote(voice: Participant, item: Item | None, value: str) -> str:
     """Cast the vote and return "", or the error message."""
     if item is None:
         return str(participant.NOT_ASKED_ERROR)
@@ -50,7 +50,7 @@ def _try_vote(voice: Voice, item: Item | None, value: str) -> str:
 
 
 def _render_statement(
-    request: HttpRequest, voice: Voice, code: str, *, message: str = "", status: int = 200
+    request: HttpRequest, voice: Participant, code: str, *, message: str = "", status: int = 200
 ) -> HttpResponse:
     is_partial = bool(request.headers.get("HX-Request"))
     consultation = (
@@ -74,7 +74,7 @@ def _render_statement(
 @never_cache
 @require_http_methods(["GET", "HEAD"])
 @participant.participant_required
-def own_vote_list(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def own_vote_list(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """List the participant's votes so that they can change one."""
     consultation = layout.set_page_context(request, voice.consultation)
     context = {
@@ -89,7 +89,7 @@ def own_vote_list(request: HttpRequest, voice: Voice, code: str) -> HttpResponse
 @never_cache
 @require_POST
 @participant.participant_required
-def stop_voting(request: HttpRequest, voice: Voice, code: str) -> HttpResponseBase:
+def stop_voting(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Mark the participant as finished, which stops reminders."""
     try:
         answers.finish_voting(participant=voice, code=code)

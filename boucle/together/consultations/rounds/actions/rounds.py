@@ -20,7 +20,7 @@ from boucle.together.consultations import rules
 from boucle.together.consultations.ballots.actions import attendance
 from boucle.together.consultations.delphi import verdicts
 from boucle.together.consultations.enums import Access, Method, Stage
-from boucle.together.consultations.models import Asked, Consultation, Item, Round
+from boucle.together.consultations.models import Consultation, Item, Round, RoundItem
 from boucle.together.consultations.panel import emails
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.setup import decision_rule
@@ -63,8 +63,8 @@ def plan_round(
         opens_at=opens_at,
         closes_at=closes_at,
     )
-    Asked.objects.bulk_create(
-        Asked(round=round_, item=item, position=position) for position, item in enumerate(asked, start=1)
+    RoundItem.objects.bulk_create(
+        RoundItem(round=round_, item=item, position=position) for position, item in enumerate(asked, start=1)
     )
     return round_
 

@@ -11,7 +11,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations import rules
-from boucle.together.consultations.models import Asked, Item, Round
+from boucle.together.consultations.models import Item, Round, RoundItem
 from boucle.together.consultations.setup.actions.consultation import lock_consultation
 
 
@@ -39,8 +39,8 @@ def update_round(
     current.introduction, current.opens_at, current.closes_at = text.clean(introduction), opens_at, closes_at
     current.save()
     current.asked.all().delete()
-    Asked.objects.bulk_create(
-        Asked(round=current, item=item, position=position) for position, item in enumerate(asked, start=1)
+    RoundItem.objects.bulk_create(
+        RoundItem(round=current, item=item, position=position) for position, item in enumerate(asked, start=1)
     )
     return current
 

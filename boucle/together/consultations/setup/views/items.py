@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.enums import BallotType, ItemType, Method
-from boucle.together.consultations.models import Asked, Consultation, Item
+from boucle.together.consultations.models import Consultation, Item, RoundItem
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 from boucle.together.consultations.setup.actions import items
 from boucle.together.consultations.views.facilitate import layout
@@ -187,7 +187,7 @@ MAX_LISTED = 500
 
 def _list_items(consultation: Consultation) -> QuerySet[Item]:
     """Return the items, annotated with `is_asked` if an opened round includes them."""
-    asked_items = Asked.objects.filter(item=OuterRef("pk"), round__opened_at__isnull=False)
+    asked_items = RoundItem.objects.filter(item=OuterRef("pk"), round__opened_at__isnull=False)
     return consultation.items.annotate(is_asked=Exists(asked_items)).order_by("number")
 
 

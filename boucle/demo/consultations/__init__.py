@@ -1,0 +1,66 @@
+"""Seed the demo consultations from fictional texts, by calling the real actions under a simulated clock.
+
+Seeded atomically, once per territory. Scores, votes and dots use a fixed seed; participant codes are random, except
+those given to visitors.
+"""
+
+from collections.abc import Callable
+
+from django.db import transaction
+
+from boucle.demo.consultations import consent, delphi, dots, opinions, short_rounds
+from boucle.demo.consultations.context import DemoLink, SeedContext
+from boucle.foundation.accounts.models import User
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+from boucle.together.consultations.enums import Method
+from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.opinions import maps
+
+SEED_MODULES = (dots, delphi, consent, short_rounds, opinions)  # the last one seeded is listed first
+
+__all__ = [
+    "DemoLink",
+    "_is_seeded",
+    "list_demo_links",
+    "seed_demo",
+]
+
+
+def _is_seeded(territory: Territory) -> bool:
+    return Consultation.objects.filter(contribution__territory=territory).exists()
+
+
+@transaction.atomic
+def seed_demo(
+    *,
+    territory: Territory,
+    situation: Situation | None,
+    users: tuple[User, User],
+    progress: Callable[[str], object] = lambda sentence: None,
+) -> None:
+    """`users` are the territory's coordinator and a second coder."""
+    if _is_seeded(territory):
+        return
+    context = SeedContext(territory, situation, *users)
+    for module in SEED_MODULES:
+        progress(module.NAME)
+        module.seed(context)
+    for consultation in Consultation.objects.filter(contribution__territory=territory, method=Method.OPINIONS):
+        maps.refresh_map(consultation)  # so that the map is ready for the first visitor
+
+
+def list_demo_links(territory: Territory) -> list[DemoLink]:
+    """Return the consultations in list order, each with its visitor code."""
+    consultations = (
+        Consultation.objects.filter(contribution__territory=territory).select_related("contribution").order_by("-pk")
+    )
+    codes = {module.TITLE: module.CODE for module in SEED_MODULES if module.CODE}
+    return [
+        DemoLink(
+            consultation.contribution.title,
+            consultation.contribution.reference,
+            codes.get(consultation.contribution.title, ""),
+        )
+        for consultation in consultations
+    ]

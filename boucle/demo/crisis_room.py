@@ -1,0 +1,68 @@
+"""Seed the demo's flood exercise: a crisis room with four players and timed injects.
+
+A later visitor restarts it from its scenario, and the injects then arrive on schedule.
+"""
+
+import json
+from collections.abc import Callable, Iterator
+from datetime import timedelta
+
+from django.db import transaction
+from django.urls import reverse
+
+from boucle.before.plans.activation.actions import activations, scenarios
+from boucle.before.plans.models import Activation, Measure, Plan
+from boucle.demo import seed
+from boucle.demo.plans import context
+from boucle.foundation.accounts.enums import Post, Right
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.territories.addresses import actions as addresses_actions
+
+TROOZ = "BE-62122"
+SEE_RIGHTS, DECIDE_RIGHTS = frozenset({Right.SEE}), frozenset({Right.SEE, Right.DECIDE})
+MEMBERS = (
+    seed.Member("telephone@boucle.example", "Odile, au téléphone", TROOZ, rights=SEE_RIGHTS),
+    seed.Member("verification@boucle.example", "Karim, à la vérification", TROOZ, rights=DECIDE_RIGHTS),
+    seed.Member("bourgmestre@boucle.example", "Anne, bourgmestre", TROOZ, post=Post.COORDINATOR),
+    seed.Member("communication@boucle.example", "Léa, à la communication", TROOZ, rights=DECIDE_RIGHTS),
+)
+
+
+@transaction.atomic
+def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda sentence: None) -> Activation:
+    """Return the existing activation if it is already seeded."""
+    content = json.loads((seed.DATA_DIR / "evening.json").read_text(encoding="utf-8"))
+    existing = Activation.objects.filter(scenario__plan=plan, scenario__name=content["scenario"]["name"]).first()
+    if existing is not None:
+        return existing
+    progress(content["name"])
+    # Fictional points, to locate the injects on the map.
+    addresses_actions.load_addresses(paths=[seed.DATA_DIR / "trooz.csv"])
+    coordinator = User.objects.get(email="liege@boucle.example")
+    for member in MEMBERS:
+        seed.create_member(member, plan.territory, {TROOZ: plan.territory})
+    scenario = scenarios.create_scenario(
+        plan=plan,
+        user=coordinator,
+        measures=Measure.objects.filter(section__plan=plan, title__in=content["measures"]),
+        template=None,
+        **content["scenario"],
+    )
+    for inject in content["injects"]:
+        activations.add_inject(scenario=scenario, user=coordinator, **inject)
+    return activations.activate_scenario(
+        scenario=scenario,
+        user=coordinator,
+        nature=Nature.EXERCISE,
+        name=content["name"],
+        end_review_on=clock.today() + timedelta(days=7),
+        plays_alone=True,
+    )
+
+
+def list_demo_links(plan: Plan) -> Iterator[context.DemoLink]:
+    activation = Activation.objects.filter(scenario__plan=plan, plays_alone=True).select_related("situation").first()
+    if activation is not None:
+        yield context.DemoLink(activation.situation.name, reverse("watch:board", args=[activation.situation_id]))

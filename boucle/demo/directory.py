@@ -1,0 +1,116 @@
+"""Seed the demo's directory: fictional actors, their ties and one accepted meeting.
+
+The water research team and the water utility are left unconnected, so that their private pages suggest a meeting.
+"""
+
+import json
+import uuid
+from collections.abc import Callable
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+from django.db import transaction
+from django.urls import reverse
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.actors import actions
+from boucle.foundation.actors.actions import meetings, submission, ties
+from boucle.foundation.actors.models import Actor
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules
+from boucle.foundation.situations.models import Theme
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+DATA_FILE = Path(__file__).parent / "data" / "actors.json"
+COPIED_FIELDS = ("title", "text", "role", "knows", "seeks", "offers", "knows_themes", "seeks_themes", "offers_themes")
+TIES = (("works", "list", "liens"), ("warm", "list", "liens"), ("warm", "school", "chaleur"), ("works", "school", ""))
+MEETING = ("warm", "power")
+MEETING_MESSAGE = (
+    "Bonjour, nous ouvrons soixante places au chaud le vendredi soir, et la salle tombe dans le noir une semaine sur"
+    " trois. Pourrions-nous voir ensemble ce qu’il faudrait pour tenir de 17 h à 20 h ?"
+)
+TIED_AGO, MET_AGO = timedelta(days=12), timedelta(days=8)
+SeededActor = tuple[Actor, rules.Principal]
+
+
+@transaction.atomic
+def seed_actors(*, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None) -> None:
+    """No-op if the territory already has actors. `user` must coordinate it, and it must contain their communes."""
+    if Actor.objects.filter(contribution__territory__in=territories_queries.list_descendant_ids(territory)).exists():
+        return
+    with translation.override("fr"):
+        actors = {row["key"]: _seed_actor(row, user) for row in json.loads(DATA_FILE.read_text(encoding="utf-8"))}
+        with clock.freeze(clock.now() - TIED_AGO):
+            for first, second, theme in TIES:
+                _seed_tie(actors[first], actors[second], theme)
+        with clock.freeze(clock.now() - MET_AGO):
+            _seed_meeting(actors[MEETING[0]], actors[MEETING[1]])
+    progress(_("Directory: %(count)d") % {"count": len(actors)})
+
+
+def list_demo_links(territory: Territory) -> list[tuple[str, str]]:
+    """Return (title, path) of the pages to visit first."""
+    return [
+        ("Qui fait quoi", reverse("directory:list", args=[territory.slug])),
+        ("Qui travaille avec qui", reverse("directory:picture", args=[territory.slug])),
+    ]
+
+
+def _seed_actor(row: dict[str, Any], user: User) -> SeededActor:
+    place = territories_queries.find_by_code(row["place"])
+    if place is None:
+        raise LookupError(row["place"])
+    with clock.freeze(clock.now() - timedelta(days=row["ago"])):
+        sent = submission.submit_actor(
+            territory=place,
+            content=_build_actor_content(row),
+            by=rules.ANONYMOUS,
+            contact=lifecycle_actions.ContactDetails(email=f"{row['key']}@acteurs.example"),
+        )
+        lifecycle_actions.publish(contribution=sent.contribution, by=rules.Principal(user=user))
+    actor = Actor.objects.select_related("contribution__territory").get(pk=sent.contribution.pk)
+    return actor, rules.Principal(secret=sent.secret)
+
+
+def _build_actor_content(row: dict[str, Any]) -> dict[str, Any]:
+    is_person = bool(row.get("is_person"))
+    return {
+        **{name: row[name] for name in COPIED_FIELDS if name in row},
+        "is_person": is_person,
+        "agrees": True,
+        "is_shared": not is_person,
+        "lat": row.get("lat"),
+        "lon": row.get("lon"),
+        "theme": "",
+        "territory": row["place"],
+        "language": "fr",
+    }
+
+
+def _seed_tie(first: SeededActor, second: SeededActor, slug: str) -> None:
+    theme = Theme.objects.get(slug=slug) if slug else None
+    asked = ties.request_tie(
+        asker=first[0], asked=second[0], by=first[1], answer=_make_url_builder("answer_tie"), theme=theme
+    )
+    actions.accept_tie(tie=asked)
+
+
+def _seed_meeting(first: SeededActor, second: SeededActor) -> None:
+    meeting = meetings.request_meeting(
+        asker=first[0],
+        asked=second[0],
+        words=MEETING_MESSAGE,
+        by=first[1],
+        form_key=uuid.uuid4(),
+        answer=_make_url_builder("answer_meeting"),
+    )
+    actions.accept_meeting(meeting=meeting)
+
+
+def _make_url_builder(name: str) -> Callable[[str], str]:
+    return lambda secret: reverse(f"directory:{name}", args=[secret])

@@ -1,0 +1,142 @@
+"""Seed the demo inventory: fictional rotating cuts in real communes near Liège.
+
+Uses the ordinary actions, atomically and once per territory.
+"""
+
+import io
+from collections.abc import Callable
+from datetime import date
+from pathlib import Path
+from typing import BinaryIO
+
+from django.db import transaction
+
+from boucle.before.dominos.challenges import actions as challenges_actions
+from boucle.before.dominos.files import imports, parser
+from boucle.before.dominos.inventory import actions as inventory_actions
+from boucle.before.dominos.inventory import measures, schedules
+from boucle.before.dominos.inventory.measures import MeasureChange
+from boucle.before.dominos.models import Challenge, Dependency, Inventory
+from boucle.before.dominos.models.challenge import Fate
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+INVENTORY_NAME = "Délestage tournant, bassin Ourthe-Vesdre"
+BASIN_NAME = "Bassin Ourthe-Vesdre"
+COMMUNES = ("BE-62122", "BE-62022", "BE-62032", "BE-62038", "BE-62015", "BE-62063")
+# Trooz, Chaudfontaine, Esneux, Fléron, Beyne-Heusay, Liège
+DATA_DIR = Path(__file__).parent / "data" / "dominos"
+SEASON = "Hiver 2026-2027"
+FIRST_DAY = date(2026, 11, 16)
+DAYS = 7
+GENERATOR_ARRIVAL_MINUTE = 18 * 60
+INTRODUCTION = (
+    "**Tout ceci est inventé**, sauf les communes : un hiver où le courant manque, et où chaque tranche est coupée à"
+    " son tour de 17 h à 20 h. Les chiffres servent à montrer comment une coupure en entraîne d’autres. Aucun ne décrit"
+    " un réseau réel."
+)
+
+
+def has_demo_dominos(territory: Territory) -> bool:
+    return Inventory.objects.filter(territory=territory, name=INVENTORY_NAME).exists()
+
+
+def seed_basin() -> Territory:
+    """Create and open the six-commune basin; needs the Belgian communes to be loaded."""
+    found = [
+        territory
+        for territory in (territories_queries.find_by_code(code) for code in COMMUNES)
+        if territory is not None
+    ]
+    made = territories_actions.save_basin(name=BASIN_NAME, communes=found)
+    return territories_actions.open_territory(territory=made)
+
+
+@transaction.atomic
+def seed_dominos(
+    *, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None
+) -> Inventory:
+    """`territory` must contain the six communes, and `user` must coordinate it."""
+    existing = Inventory.objects.filter(territory=territory, name=INVENTORY_NAME).first()
+    if existing is not None:
+        return existing
+    progress(INVENTORY_NAME)
+    made = inventory_actions.create_inventory(
+        territory=territory, user=user, name=INVENTORY_NAME, introduction=INTRODUCTION
+    )
+    parsed = parser.parse_files(
+        made,
+        _open_demo_file("services.csv"),
+        _open_demo_file("dependencies.csv"),
+        "relevé inventé pour la démonstration",
+    )
+    imports.import_files(inventory=made, user=user, parsed=parsed)
+    schedules.add_rotation(inventory=made, user=user, country="BE", first=FIRST_DAY, days=DAYS, season=SEASON)
+    unfair = parser.parse_files(
+        made, None, None, "annonce inventée pour la démonstration", _open_demo_file("schedules.csv")
+    )
+    imports.import_files(inventory=made, user=user, parsed=unfair)
+    _seed_measures(made, user)
+    inventory_actions.open_to_public(inventory=made, user=user)
+    _seed_challenges(made, user)
+    return made
+
+
+def _open_demo_file(name: str) -> BinaryIO:
+    return io.BytesIO((DATA_DIR / name).read_bytes())
+
+
+def _seed_measures(made: Inventory, user: User) -> None:
+    services = {service.code: service for service in made.services.all()}
+
+    def add_measure(name: str, cost: int, delay: str, *changes: tuple[str, str, float, str], start: int = 0) -> None:
+        parts = [
+            MeasureChange(services[code], change, value, services[supplier], start)
+            for code, change, value, supplier in changes
+        ]
+        measures.save_measure(inventory=made, user=user, name=name, changes=parts, cost=cost, delay=delay)
+
+    add_measure("Batteries de 4 h au relais du Ry", 18_000, "au printemps", ("m-ry", "autonomy", 4, "f-trooz"))
+    add_measure("Groupe mobile au pompage", 0, "demain", ("p-ness", "autonomy", 6, "f-trooz"))
+    add_measure("Remplir le réservoir avant 17 h", 0, "ce soir", ("r-thier", "autonomy", 1.6, "p-ness"))
+    add_measure("Quatorze batteries prêtées", 4_200, "trois semaines", ("d-trooz", "autonomy", 6, "f-trooz"))
+    add_measure(
+        "Groupe loué, livré à 18 h au relais du Ry",
+        350,
+        "le jour même",
+        ("m-ry", "autonomy", 6, "f-trooz"),
+        start=GENERATOR_ARRIVAL_MINUTE,
+    )
+    add_measure("Groupe au pompage de Méry", 26_000, "l’été prochain", ("p-mery", "autonomy", 6, "f-esneux"))
+
+
+def _seed_challenges(made: Inventory, user: User) -> None:
+    """One challenge is accepted, another awaits its answer."""
+    dependencies = Dependency.objects.filter(service__inventory=made).select_related("service__inventory", "supplier")
+    by_user = lifecycle_rules.Principal(user=user)
+    alarm = dependencies.get(service__code="h-beyne", supplier__code="f-beyne")
+    proposed = challenges_actions.submit_challenge(
+        row=alarm,
+        figure="autonomy",
+        value="30/60/120",
+        text="Le groupe de la maison de repos a calé au bout d’une heure lors de l’essai de septembre.",
+        source="J’y travaille de nuit",
+    )
+    lifecycle_actions.publish(contribution=proposed.contribution, by=by_user)
+    challenge = Challenge.objects.select_related("contribution", "service__inventory").get(pk=proposed.contribution.pk)
+    challenges_actions.answer_challenge(
+        challenge=challenge, user=user, fate=Fate.CHANGED, reason="La direction de la maison le confirme."
+    )
+    mast = dependencies.get(service__code="m-ry", supplier__code="f-trooz")
+    other = challenges_actions.submit_challenge(
+        row=mast,
+        figure="autonomy",
+        value="10/15/20",
+        text="En octobre, il s’est tu un quart d’heure après la coupure.",
+        source="J’habite en face",
+    )
+    lifecycle_actions.publish(contribution=other.contribution, by=by_user)

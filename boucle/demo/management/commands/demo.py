@@ -1,0 +1,66 @@
+"""`boucle demo`: seed the demo on first use, then serve it."""
+
+from argparse import ArgumentParser
+from typing import Any
+
+from django.conf import settings
+from django.core.management import call_command
+from django.core.management.base import BaseCommand, CommandError
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.demo import crisis_room, preparedness, seed
+from boucle.foundation.lifecycle import jobs
+from boucle.foundation.running.actions import bootstrap
+from boucle.foundation.running.actions.schema import create_tables
+from boucle.foundation.territories.basemap import loader, tilefile
+
+
+class Command(BaseCommand):
+    help = "Makes a demo with invented fiches in a real basin, on first use, then serves it."
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        parser.add_argument("--port", type=int, default=8000)
+        parser.add_argument("--host", default="127.0.0.1")
+        parser.add_argument("--only-make", action="store_true", help="make it, do not serve it")
+
+    def handle(self, *args: Any, **options: Any) -> None:
+        if not settings.BOUCLE["DEMO"]:
+            raise CommandError(_("The demo has a database of its own. Run: make demo, or set BOUCLE_DEMO=1."))
+        if bootstrap.has_tables():
+            call_command("migrate", verbosity=0, interactive=False)
+        else:
+            create_tables()
+        if not seed.is_seeded():
+            self.seed()
+        if tilefile.get_basemap() is None:
+            loader.load_basemap(seed.DATA_DIR / "streets.geojson.gz", lambda step, done, whole: None)
+        seed.seed_together(progress=self.stdout.write)
+        preparedness.seed_plan(progress=self.stdout.write)
+        while jobs.process_outbox():
+            pass
+        self.print_introduction(options["host"], options["port"])
+        if not options["only_make"]:
+            call_command("serve", host=options["host"], port=options["port"])
+
+    def seed(self) -> None:
+        self.stdout.write("Communes, themes…")
+        call_command("territories", "load", verbosity=0)
+        call_command("themes", "load", verbosity=0)
+        self.stdout.write("Fiches…")
+        seed.seed_fiches(progress=self.stdout.write)
+
+    def print_introduction(self, host: str, port: int) -> None:
+        self.stdout.write(f"\nBoucle: http://{host}:{port}/")
+        self.stdout.write(_("Accounts (password: %(password)s):") % {"password": seed.PASSWORD})
+        for member in (*seed.MEMBERS, *preparedness.MEMBERS, *crisis_room.MEMBERS):
+            self.stdout.write(f"  {member.email}  {member.name}")
+        self.stdout.write(_("Mail stays here: %(address)s") % {"address": f"http://{host}:{port}/mailbox/"})
+        self.stdout.write(_("A plan, and an exercise that is open (sign in to follow it):"))
+        for page in preparedness.list_demo_links():
+            self.stdout.write(f"  http://{host}:{port}{page.path}  {page.title}")
+        self.stdout.write(_("Consultations (the code opens a participant's own page):"))
+        for link in seed.list_demo_links():
+            code = f"  http://{host}:{port}{reverse('consultations:take_part', args=[link.code])}" if link.code else ""
+            self.stdout.write(f"  http://{host}:{port}/c/{link.reference}/  {link.title}{code}")
+        self.stdout.write("")

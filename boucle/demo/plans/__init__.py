@@ -1,0 +1,71 @@
+"""Demo plan: a winter of rolling power cuts in Trooz.
+
+Seeded atomically, once per territory, by calling the real actions in date order under a simulated clock.
+"""
+
+from collections.abc import Callable, Iterator
+
+from django.db import transaction
+from django.urls import reverse
+from django.utils import translation
+
+from boucle.before.plans.models import Activation, Plan
+from boucle.demo.plans import approaches, exercise, notes, sections
+from boucle.demo.plans import plan as plans_plan
+from boucle.demo.plans.context import DemoLink
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.territories.models import Territory
+
+SEED_MODULES = (sections, approaches, notes, exercise)
+
+__all__ = [
+    "DemoLink",
+    "find_demo_plan",
+    "is_seeded",
+    "list_demo_links",
+    "seed_demo",
+]
+
+
+def find_demo_plan(territory: Territory) -> Plan | None:
+    return Plan.objects.filter(territory=territory, name=plans_plan.get_plan_name()).first()
+
+
+def is_seeded(territory: Territory) -> bool:
+    return find_demo_plan(territory) is not None
+
+
+@transaction.atomic
+def seed_demo(
+    *,
+    territory: Territory,
+    basin: Territory,
+    users: tuple[User, User],
+    report: Callable[[str], object] = lambda sentence: None,
+) -> Plan:
+    """Create the demo plan, or return it if it exists.
+
+    `territory` is a commune of `basin`, which shares the plan. `users` are the coordinator of both and a section owner.
+    """
+    existing = find_demo_plan(territory)
+    if existing is not None:
+        return existing
+    report(plans_plan.get_plan_name())
+    with translation.override("fr"):
+        cast = plans_plan.seed_plan(territory, basin, *users)
+        steps = [step for module in SEED_MODULES for step in module.list_steps(cast)]
+        for step in sorted(steps, key=lambda one: one.at):
+            with clock.freeze(step.at):
+                step.act()
+    return Plan.objects.get(pk=cast.plan.pk)
+
+
+def list_demo_links(territory: Territory) -> Iterator[DemoLink]:
+    """Yield the pages that a visitor should open first."""
+    plan = find_demo_plan(territory)
+    if plan is None:
+        return
+    yield DemoLink(plan.name, reverse("plans:plan", args=[plan.slug]))
+    for activation in Activation.objects.filter(scenario__plan=plan, ended_at=None).select_related("situation"):
+        yield DemoLink(activation.situation.name, reverse("plans:board", args=[activation.pk]))

@@ -1,0 +1,53 @@
+"""Seed the notes of residents and field staff on sections, and the answers to them."""
+
+from collections.abc import Iterator
+from functools import partial
+from typing import Any
+
+from boucle.before.plans.enums import NoteFate, NoteType
+from boucle.before.plans.models import Note
+from boucle.before.plans.notes import actions as notes_actions
+from boucle.before.plans.sections.actions import reload_section
+from boucle.demo.plans.context import SeedContext, SeedStep, days_ago, load_data
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+
+OPTIONAL_FIELDS = ("speaker", "passage", "proposed")
+
+
+def list_steps(context: SeedContext) -> Iterator[SeedStep]:
+    for content in load_data("notes"):
+        state: dict[str, Note] = {}
+        yield SeedStep(days_ago(content["ago"]), partial(_submit_note, context, content, state))
+        if "published" in content:
+            yield SeedStep(days_ago(content["published"]), partial(_publish_note, context, state))
+        if "fate" in content:
+            yield SeedStep(days_ago(content["answered"]), partial(_answer_note, context, content, state))
+
+
+def _submit_note(cast: SeedContext, content: dict[str, Any], kept: dict[str, Note]) -> None:
+    submitted = notes_actions.submit_note(
+        section=reload_section(cast.sections[content["section"]]),
+        text=content["text"],
+        variety=NoteType(content.get("variety", NoteType.REMARK)),
+        **{name: content[name] for name in OPTIONAL_FIELDS if name in content},
+    )
+    kept["note"] = Note.objects.select_related("contribution").get(pk=submitted.contribution.pk)
+
+
+def _publish_note(cast: SeedContext, kept: dict[str, Note]) -> None:
+    lifecycle_actions.publish(contribution=kept["note"].contribution, by=cast.by)
+
+
+def _answer_note(cast: SeedContext, content: dict[str, Any], kept: dict[str, Note]) -> None:
+    if content["fate"] != NoteFate.TAKEN:
+        notes_actions.answer_note(
+            note=kept["note"], user=cast.coordinator, fate=NoteFate(content["fate"]), words=content["answer"]
+        )
+        return
+    notes_actions.accept_note(
+        note=kept["note"],
+        user=cast.coordinator,
+        content={"text": content["proposed"]},
+        why=content["why"],
+        words=content["answer"],
+    )

@@ -1,0 +1,125 @@
+"""Seed sections with their entries and measures, then publish, revise and verify them."""
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from typing import Any
+
+from boucle.before.plans import actions
+from boucle.before.plans.entries import actions as entries_actions
+from boucle.before.plans.entries import types
+from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.law import checklists
+from boucle.before.plans.models import Person, Section
+from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.plans.sections.actions import SECTION_FIELDS, reload_section
+from boucle.demo.plans.context import SeedContext, SeedStep, build_contact, days_ago, insert_exercise_date, load_data
+from boucle.demo.plans.plan import CHECKLIST_CODE
+from boucle.foundation.core import clock
+from boucle.foundation.territories import queries as territories_queries
+
+LINES_KEY = "lines"
+
+
+def list_steps(context: SeedContext) -> Iterator[SeedStep]:
+    entries = load_data("entries")
+    content = load_data("sections")
+    for section in content["sections"]:
+        yield from _list_section_steps(context, section, entries.get(section["number"]))
+    for section in content["milestones"]:
+        yield SeedStep(days_ago(section["ago"]), partial(_seed_milestone, context, section))
+
+
+def _list_section_steps(
+    context: SeedContext, content: dict[str, Any], entries: dict[str, Any] | None
+) -> Iterator[SeedStep]:
+    def build_step(ago: float, act: Callable[..., object], *args: Any) -> SeedStep:
+        return SeedStep(days_ago(ago), partial(act, context, content["number"], *args))
+
+    yield build_step(content["begun"], _create_section, content)
+    if entries is not None:
+        yield build_step(content["begun"], _seed_entries, entries[LINES_KEY])
+    if "published" in content:
+        yield build_step(content["published"], _publish_section)
+    for revision in content.get("revisions", ()):
+        yield build_step(revision["ago"], _revise_section, revision["text"], insert_exercise_date(revision["note"]))
+    for ago in content.get("verified", ()):
+        yield build_step(ago, _verify_section)
+    if entries is not None and "checked" in entries:
+        yield build_step(entries["checked"], _verify_entries)
+    if "archived" in content:
+        yield build_step(content["archived"]["ago"], _archive_section, content["archived"]["note"])
+
+
+def _create_section(cast: SeedContext, number: str, content: dict[str, Any]) -> None:
+    user = cast.coordinator
+    section = sections_actions.add_section(
+        plan=cast.plan,
+        user=user,
+        title=content["title"],
+        text=content.get("first") or content["text"],
+        parent=cast.sections.get(number.rpartition(".")[0]),
+        keeper=cast.keeper if content.get("keeper") else None,
+        **{name: content[name] for name in SECTION_FIELDS if name in content},
+    )
+    points = {**dict.fromkeys(content.get("points", ()), False), **dict.fromkeys(content.get("part", ()), True)}
+    checklists.tag_section(section=section, user=user, code=CHECKLIST_CODE, points=points)
+    for measure in content.get("measures", ()):
+        sections_actions.add_measure(section=section, user=user, **measure)
+    if "staff" in content:
+        sections_actions.save_staff_text(section=section, user=user, text=content["staff"])
+    cast.sections[number] = reload_section(section)
+
+
+def _seed_entries(cast: SeedContext, number: str, lines: list[dict[str, Any]]) -> None:
+    section = cast.sections[number]
+    model = types.BY_CONTENT[section.content].model
+    for line in lines:
+        fields = {name: value for name, value in line.items() if name != "contact"}
+        entries_actions.add_entry(
+            section=section,
+            user=cast.coordinator,
+            model=model,
+            fields=_resolve_references(section, fields),
+            contact=build_contact(line.get("contact")),
+        )
+
+
+def _resolve_references(section: Section, fields: dict[str, Any]) -> dict[str, Any]:
+    """Replace a commune code and a `stands_in_for` job title with their rows."""
+    if "territory" in fields:
+        fields["territory"] = territories_queries.find_by_code(fields["territory"])
+    if "stands_in_for" in fields:
+        fields["stands_in_for"] = Person.objects.get(section=section, function=fields["stands_in_for"])
+    return fields
+
+
+def _publish_section(cast: SeedContext, number: str) -> None:
+    cast.sections[number] = sections_actions.publish_section(section=cast.sections[number], user=cast.coordinator)
+
+
+def _revise_section(cast: SeedContext, number: str, text: str, note: str) -> None:
+    cast.sections[number] = sections_actions.revise_section(
+        section=reload_section(cast.sections[number]),
+        user=cast.coordinator,
+        content={"text": text},
+        note=note,
+    )
+
+
+def _verify_section(cast: SeedContext, number: str) -> None:
+    cast.sections[number] = sections_actions.verify_section(
+        section=reload_section(cast.sections[number]), user=cast.coordinator
+    )
+
+
+def _verify_entries(cast: SeedContext, number: str) -> None:
+    entries_actions.verify_entries(section=cast.sections[number], user=cast.coordinator)
+
+
+def _archive_section(cast: SeedContext, number: str, note: str) -> None:
+    sections_actions.archive_section(section=reload_section(cast.sections[number]), user=cast.coordinator, note=note)
+
+
+def _seed_milestone(cast: SeedContext, content: dict[str, Any]) -> None:
+    fields = {"type": MilestoneType(content["type"]), "on": clock.today(), "note": content["note"]}
+    actions.add_milestone(plan=cast.plan, user=cast.coordinator, **fields)

@@ -1,0 +1,158 @@
+"""Seed two demo workshops: from questions to three projects, and four models on two axes.
+
+They are created through the regular actions, with fictional participants and the clock set back.
+"""
+
+import json
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import timedelta
+from pathlib import Path
+from random import Random
+from typing import Any
+
+from django.db import transaction
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+from boucle.together.workshops.cards.actions import cards, marks, projects
+from boucle.together.workshops.models import Card, Participant, Step, Workshop
+from boucle.together.workshops.people import actions as people_actions
+from boucle.together.workshops.steps.actions import workshop as steps_workshop
+
+DATA_DIR = Path(__file__).parent / "data" / "workshops"
+SEED = 12
+PLACEMENT_SD = 9  # around a model's position, on a scale of 100
+DAYS_AGO = 20
+
+
+@dataclass
+class DemoWorkshop:
+    """A workshop being seeded, with its facilitator and participants."""
+
+    workshop: Workshop
+    user: User
+    people: dict[str, Participant]
+
+    def go_to(self, number: int) -> Step:
+        opened = steps_workshop.go_to_step(workshop=self.workshop, user=self.user, number=number)
+        step = opened.steps.get(number=number)
+        step.workshop = opened
+        return step
+
+    def add_cards(self, step: Step, lines: list[list[Any]]) -> None:
+        """Add (column, text) cards without an author."""
+        for lane, text in lines:
+            cards.create_card(step=step, text=text, lane=lane)
+
+
+def _is_seeded(territory: Territory) -> bool:
+    return Workshop.objects.filter(contribution__territory=territory).exists()
+
+
+@transaction.atomic
+def seed_workshops(
+    *,
+    territory: Territory,
+    situation: Situation | None,
+    user: User,
+    log: Callable[[str], object] = lambda sentence: None,
+) -> None:
+    """Seed a territory's workshops, unless it already has one."""
+    if _is_seeded(territory):
+        return
+    log("Ateliers…")
+    with clock.freeze(clock.now() - timedelta(days=DAYS_AGO + 10)):
+        _seed_models_workshop(_create_demo_workshop(territory, situation, user, "models"))
+    with clock.freeze(clock.now() - timedelta(days=DAYS_AGO)):
+        _seed_questions_workshop(_create_demo_workshop(territory, situation, user, "innovation"))
+
+
+def _load_data(chain: str) -> dict[str, Any]:
+    name = {"innovation": "questions", "models": "models"}[chain]
+    text: dict[str, Any] = json.loads((DATA_DIR / f"{name}.json").read_text(encoding="utf-8"))
+    return text
+
+
+def _create_demo_workshop(territory: Territory, situation: Situation | None, user: User, chain: str) -> DemoWorkshop:
+    text = _load_data(chain)
+    workshop = steps_workshop.create_workshop(
+        territory=territory,
+        user=user,
+        title=text["title"],
+        text=text["text"],
+        chain=chain,
+        situation=situation,
+        held_at=clock.now(),
+        where=text["where"],
+    )
+    people = {
+        name: people_actions.join_workshop(workshop=workshop, nickname=name, role=role, is_remote=is_remote)[0]
+        for name, role, is_remote in text["people"]
+    }
+    return DemoWorkshop(workshop, user, people)
+
+
+def _seed_questions_workshop(demo: DemoWorkshop) -> None:
+    text = _load_data("innovation")
+    collect = demo.go_to(1)
+    groups: list[list[Card]] = [
+        [
+            cards.create_card(step=collect, text=card_text, author=demo.people[name])
+            for name, card_text in group["cards"]
+        ]
+        for group in text["groups"]
+    ]
+    for name, card_text in text["alone"]:
+        cards.create_card(step=collect, text=card_text, author=demo.people[name])
+    grouping = demo.go_to(2)
+    named = [
+        cards.group_cards(step=grouping, user=demo.user, cards=members, name=group["name"])
+        for members, group in zip(groups, text["groups"], strict=True)
+    ]
+    _seed_dot_vote(demo, demo.go_to(3), named, [group["weight"] for group in text["groups"]])
+    rewriting = demo.go_to(4)
+    burning = sorted(zip(named, text["groups"], strict=True), key=lambda pair: -pair[1]["weight"])
+    powerful = [
+        cards.create_card(step=rewriting, text=card_text, origins=[card])
+        for card_text, (card, _group) in zip(text["powerful"], burning, strict=False)
+    ]
+    demo.add_cards(demo.go_to(5), text["forces"])
+    project_step = demo.go_to(6)
+    for origin, entry in zip(powerful, text["projects"], strict=True):
+        due_at = clock.now() + timedelta(days=DAYS_AGO + entry["days"])
+        project = projects.Project(entry["title"], entry["lines"], entry["carrier"], due_at)
+        projects.save_project(step=project_step, user=demo.user, project=project, origin=origin)
+    demo.add_cards(demo.go_to(7), text["debrief"])
+    steps_workshop.end_workshop(workshop=demo.workshop, user=demo.user)
+    steps_workshop.set_report_public(workshop=demo.workshop, user=demo.user, is_public=True)
+
+
+def _seed_dot_vote(demo: DemoWorkshop, step: Step, options: list[Card], weights: list[int]) -> None:
+    """Place two dots per participant, plus a show of hands."""
+    rng = Random(SEED)
+    for participant in demo.people.values():
+        first, second = rng.choices(options, weights, k=2)
+        dots = {first: 2} if first == second else {first: 1, second: 1}
+        marks.place_dots(step=step, participant=participant, dots=dots)
+    for option, weight in zip(options, weights, strict=True):
+        marks.record_hands(step=step, user=demo.user, card=option, number=weight)
+
+
+def _seed_models_workshop(demo: DemoWorkshop) -> None:
+    text = _load_data("models")
+    rng = Random(SEED)
+    demo.go_to(1)
+    naming = demo.go_to(2)
+    models = [cards.create_card(step=naming, text=model["name"]) for model in text["models"]]
+    demo.add_cards(demo.go_to(3), text["grid"])
+    plane = demo.go_to(4)
+    for participant in demo.people.values():
+        for card, model in zip(models, text["models"], strict=True):
+            x, y = (min(100, max(0, round(rng.gauss(model[axis], PLACEMENT_SD)))) for axis in ("x", "y"))
+            marks.place_on_plane(step=plane, participant=participant, card=card, x=x, y=y)
+    demo.add_cards(demo.go_to(5), text["debrief"])
+    steps_workshop.end_workshop(workshop=demo.workshop, user=demo.user)
+    steps_workshop.set_report_public(workshop=demo.workshop, user=demo.user, is_public=True)
