@@ -30,7 +30,7 @@ def main() -> None:
 
 
 def measure(number: int) -> None:
-    from boucle.commons.search.global_search import alerts
+    from boucle.commons.search.global_search import actions as global_search_actions
     from boucle.commons.search.indexing.actions import update
     from boucle.foundation.lifecycle.models import Contribution
 
@@ -39,8 +39,8 @@ def measure(number: int) -> None:
     chosen = random.Random(1).sample(rows, SAMPLE_SIZE)
     transitions = [_build_publish_transition(row) for row in chosen]
     indexed = _measure_mean_seconds(lambda at: update.index_contributions(ids=[chosen[at].pk]))
-    matched = _measure_mean_seconds(lambda at: alerts.match_alerts(transition=transitions[at]))
-    match_counts = [alerts.match_alerts(transition=each) for each in transitions]
+    matched = _measure_mean_seconds(lambda at: global_search_actions.match_alerts(transition=transitions[at]))
+    match_counts = [global_search_actions.match_alerts(transition=each) for each in transitions]
     ratio = indexed / matched
     print(
         f"{number} saved searches: a fiche meets them in {1000 * matched:.1f} ms, and fits {sum(match_counts) / SAMPLE_SIZE:.1f}"

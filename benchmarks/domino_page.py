@@ -34,9 +34,10 @@ def _seed_inventory() -> Any:
     """Import feeders, battery-backed masts, pumps, reservoirs and homes; return a schedule."""
     from io import BytesIO
 
-    from boucle.before.dominos.files import imports, parser
+    from boucle.before.dominos.files import actions as files_actions
+    from boucle.before.dominos.files import parser
     from boucle.before.dominos.inventory import actions as inventory_actions
-    from boucle.before.dominos.inventory import schedules
+    from boucle.before.dominos.schedules import actions as schedules_actions
     from boucle.foundation.accounts import actions as accounts_actions
     from boucle.foundation.accounts import rules
     from boucle.foundation.accounts.enums import Post, Right
@@ -52,9 +53,9 @@ def _seed_inventory() -> Any:
     inventory = inventory_actions.create_inventory(territory=territory, user=user, name="Commune de 500 services")
     services, needs = _build_csv_files()
     parsed = parser.parse_files(inventory, BytesIO(services.encode()), BytesIO(needs.encode()), "bench")
-    imports.import_files(inventory=inventory, user=user, parsed=parsed)
-    schedule = schedules.create_schedule(inventory=inventory, user=user, name="Un soir", day=date(2026, 11, 18))
-    schedules.add_cut(schedule=schedule, user=user, tranche="4", start=17 * 60, end=20 * 60)
+    files_actions.import_files(inventory=inventory, user=user, parsed=parsed)
+    schedule = schedules_actions.create_schedule(inventory=inventory, user=user, name="Un soir", day=date(2026, 11, 18))
+    schedules_actions.add_cut(schedule=schedule, user=user, tranche="4", start=17 * 60, end=20 * 60)
     inventory_actions.open_to_public(inventory=inventory, user=user)
     return schedule
 

@@ -12,12 +12,14 @@ from typing import BinaryIO
 from django.db import transaction
 
 from boucle.before.dominos.challenges import actions as challenges_actions
-from boucle.before.dominos.files import imports, parser
+from boucle.before.dominos.files import actions as files_actions
+from boucle.before.dominos.files import parser
 from boucle.before.dominos.inventory import actions as inventory_actions
-from boucle.before.dominos.inventory import measures, schedules
-from boucle.before.dominos.inventory.measures import MeasureChange
+from boucle.before.dominos.measures import actions as measures_actions
+from boucle.before.dominos.measures.actions import MeasureChange
 from boucle.before.dominos.models import Challenge, Dependency, Inventory
 from boucle.before.dominos.models.challenge import Fate
+from boucle.before.dominos.schedules import actions as schedules_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -74,12 +76,12 @@ def seed_dominos(
         _open_demo_file("dependencies.csv"),
         "relevé inventé pour la démonstration",
     )
-    imports.import_files(inventory=made, user=user, parsed=parsed)
-    schedules.add_rotation(inventory=made, user=user, country="BE", first=FIRST_DAY, days=DAYS, season=SEASON)
+    files_actions.import_files(inventory=made, user=user, parsed=parsed)
+    schedules_actions.add_rotation(inventory=made, user=user, country="BE", first=FIRST_DAY, days=DAYS, season=SEASON)
     unfair = parser.parse_files(
         made, None, None, "annonce inventée pour la démonstration", _open_demo_file("schedules.csv")
     )
-    imports.import_files(inventory=made, user=user, parsed=unfair)
+    files_actions.import_files(inventory=made, user=user, parsed=unfair)
     _seed_measures(made, user)
     inventory_actions.open_to_public(inventory=made, user=user)
     _seed_challenges(made, user)
@@ -98,7 +100,7 @@ def _seed_measures(made: Inventory, user: User) -> None:
             MeasureChange(services[code], change, value, services[supplier], start)
             for code, change, value, supplier in changes
         ]
-        measures.save_measure(inventory=made, user=user, name=name, changes=parts, cost=cost, delay=delay)
+        measures_actions.save_measure(inventory=made, user=user, name=name, changes=parts, cost=cost, delay=delay)
 
     add_measure("Batteries de 4 h au relais du Ry", 18_000, "au printemps", ("m-ry", "autonomy", 4, "f-trooz"))
     add_measure("Groupe mobile au pompage", 0, "demain", ("p-ness", "autonomy", 6, "f-trooz"))

@@ -11,7 +11,7 @@ from django.db import transaction
 
 from boucle.before.dominos.models import Inventory, Schedule
 from boucle.before.dominos.runs import actions as runs_actions
-from boucle.before.dominos.sections import attachments
+from boucle.before.dominos.sections import actions as sections_actions
 from boucle.before.plans.models import Plan, Section
 from boucle.demo import crisis_room, directory, dominos, lessons, library, plans, seed
 from boucle.demo.plans import context
@@ -90,7 +90,7 @@ def get_section(plan: Plan, title: str) -> Section:
 def _attach_dominos(plan: Plan, inventory: Inventory, user: User) -> None:
     """Attach one evening's run to the water section and compute it."""
     schedule = Schedule.objects.select_related("inventory").get(inventory=inventory.pk, slug=SCHEDULE_SLUG)
-    attachments.attach_run(schedule=schedule, section=get_section(plan, WATER_SECTION), user=user)
+    sections_actions.attach_run(schedule=schedule, section=get_section(plan, WATER_SECTION), user=user)
     computation = runs_actions.queue_computation(
         schedule=schedule, user=user, draws=runs_actions.DEFAULT_DRAWS, seed=runs_actions.DEFAULT_SEED
     )

@@ -6,9 +6,10 @@ from datetime import date
 from typing import Any
 
 from boucle.before.dominos.inventory import actions as inventory_actions
-from boucle.before.dominos.inventory import measures, schedules
+from boucle.before.dominos.measures import actions as measures_actions
 from boucle.before.dominos.models import Dependency, Inventory, Schedule, Service
 from boucle.before.dominos.queries.figures import FigureSource
+from boucle.before.dominos.schedules import actions as schedules_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.guard import forms as guard_forms
@@ -53,8 +54,10 @@ def need(service: Service, *suppliers: Service, likely: int = 0, **fields: Any) 
 
 def schedule(of: Inventory, tranche: str = "4", name: str = "Coupure du soir", season: str = "hiver") -> Schedule:
     """Cut from 17:00 to 20:00."""
-    made = schedules.create_schedule(inventory=of, user=keeper(of), name=name, day=date(2026, 11, 18), season=season)
-    schedules.add_cut(schedule=made, user=keeper(of), tranche=tranche, start=EVENING[0], end=EVENING[1])
+    made = schedules_actions.create_schedule(
+        inventory=of, user=keeper(of), name=name, day=date(2026, 11, 18), season=season
+    )
+    schedules_actions.add_cut(schedule=made, user=keeper(of), tranche=tranche, start=EVENING[0], end=EVENING[1])
     return made
 
 
@@ -86,11 +89,11 @@ def town(territory: Territory | None = None, *, is_open: bool = True) -> Invento
             vulnerability="devices", is_vital=True, lat=45.7333, lon=4.9133,
         )  # fmt: skip
         need(hidden, feeder, likely=120)
-    measures.save_measure(
+    measures_actions.save_measure(
         inventory=made,
         user=keeper(made),
         name="Batteries au relais",
-        changes=[measures.MeasureChange(mast, "autonomy", 4, feeder)],
+        changes=[measures_actions.MeasureChange(mast, "autonomy", 4, feeder)],
         cost=18_000,
         delay="au printemps",
     )

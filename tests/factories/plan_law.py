@@ -5,6 +5,7 @@ from datetime import date
 from boucle.before.plans import actions
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import checklists
+from boucle.before.plans.law.actions import adoption
 from boucle.before.plans.models import Milestone, Plan, Section
 from tests.factories import plans
 
@@ -15,14 +16,14 @@ PCS = (date(2005, 9, 16), date(2022, 6, 22), date(2022, 12, 10))
 def answering(plan: Plan | None = None, code: str = "pgui", version: date = PGUI) -> Plan:
     """A plan that answers to a list."""
     row = plan or plans.plan()
-    checklists.adopt_checklist(plan=row, user=plans.keeper(row), code=code, version=version)
+    adoption.adopt_checklist(plan=row, user=plans.keeper(row), code=code, version=version)
     return row
 
 
 def tagged(section: Section, *points: str, part: tuple[str, ...] = (), code: str = "pgui") -> Section:
     """A section that answers these points."""
     answered = {**dict.fromkeys(points, False), **dict.fromkeys(part, True)}
-    checklists.tag_section(section=section, user=plans.keeper(section.plan), code=code, points=answered)
+    adoption.tag_section(section=section, user=plans.keeper(section.plan), code=code, points=answered)
     return section
 
 

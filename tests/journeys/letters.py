@@ -14,7 +14,7 @@ from boucle.after.lessons.loop import reminders as loop_reminders
 from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.testimonies import emails
 from boucle.before.plans.enums import NoteFate
-from boucle.before.plans.law import reminders
+from boucle.before.plans.law.actions import reminders
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.commons.moderation import jobs as moderation_jobs
@@ -47,7 +47,7 @@ from boucle.foundation.messages.models import OutgoingEmail, Subscription
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.panel import actions as panel_actions
-from boucle.together.workshops.meeting import dates
+from boucle.together.workshops.meeting import actions as meeting_actions
 from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.steps.actions import workshop
 from tests.factories import accounts as accounts_factories
@@ -127,8 +127,8 @@ def of_workshops(territory: Territory, coordinator: User) -> None:
     """Somebody left their address: the date that was chosen, then what came out."""
     made = workshop.create_workshop(territory=territory, user=coordinator, title="Après l’exercice", text="Pour tous.")
     people_actions.join_workshop(workshop=made, nickname="Awa", email="awa@boucle.example")
-    date = dates.propose_date(workshop=made, user=coordinator, starts_at=clock.now() + timedelta(days=9))
-    dates.choose_date(date=date, user=coordinator)
+    date = meeting_actions.propose_date(workshop=made, user=coordinator, starts_at=clock.now() + timedelta(days=9))
+    meeting_actions.choose_date(date=date, user=coordinator)
     workshop.go_to_step(workshop=made, user=coordinator, number=1)
     workshop.end_workshop(workshop=made, user=coordinator)
     workshop.set_report_public(workshop=made, user=coordinator, is_public=True)

@@ -100,11 +100,12 @@ def plant_plan(town: Town) -> None:
 
 
 def plant_dominos(town: Town) -> None:
-    from boucle.before.dominos.files import imports, parser
+    from boucle.before.dominos.files import actions as files_actions
+    from boucle.before.dominos.files import parser
 
     made = dominos.town(town.place)
     read = parser.parse_files(made, io.BytesIO(SERVICES.encode()), None, f"registre {SECRET}")
-    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read)
+    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read)
     home = made.services.get(code="home")
     dominos.need(home, made.services.get(code="feeder"), likely=60)
     town.slugs["dominos"] = made.slug

@@ -6,9 +6,10 @@ from typing import Any
 from django.utils import translation
 
 from boucle.after.library.references import views as references_views
-from boucle.before.dominos.files import imports
+from boucle.before.dominos.files import views as files_views
 from boucle.before.plans.activation.actions.exercises import FIRST_INJECT_MINUTE, INJECT_INTERVAL_MINUTES, MAX_LESSONS
-from boucle.before.plans.law import deadlines, reminders
+from boucle.before.plans.law import deadlines
+from boucle.before.plans.law.actions import reminders
 from boucle.commons.moderation.queries import dashboard_searches
 from boucle.commons.opendata import forms as opendata_forms
 from boucle.commons.search import enums as search_enums
@@ -69,7 +70,7 @@ SAID: dict[str, tuple[Any, Any]] = {
     "This picture weighs more than 10 MB: choose a smaller one.": (10 * MEGABYTE, images.MAX_BYTES),
     "This picture has too many pixels (50 million at most): choose a smaller one.": (50_000_000, images.MAX_PIXELS),
     "The file weighs more than 50 MB: cut it in several.": (50 * MEGABYTE, opendata_forms.MAX_UPLOAD_BYTES),
-    "These files weigh more than 20 MB: cut them in several.": (20 * MEGABYTE, imports.MAX_UPLOAD_BYTES),
+    "These files weigh more than 20 MB: cut them in several.": (20 * MEGABYTE, files_views.MAX_UPLOAD_BYTES),
     "This file weighs more than 2 MB: cut it in two.": (
         (2_000_000, 2 * MEGABYTE),
         (panel_views.MAX_FILE_BYTES, references_views.MAX_FILE_BYTES),

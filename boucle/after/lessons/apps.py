@@ -18,11 +18,12 @@ class LessonsConfig(AppConfig):
     def ready(self) -> None:
         from boucle.after.lessons.loop import reminders
         from boucle.after.lessons.queries import related
+        from boucle.before.plans import registry as plans_registry
         from boucle.foundation.lifecycle import registry
 
         registry.register_kind(_build_testimony_kind())
         registry.register_kind(_build_lesson_kind())
-        registry.register_lessons("lessons", related.list_related_lessons)
+        plans_registry.LESSON_PROVIDERS.append(related.list_related_lessons)
         registry.register_periodic(
             registry.PeriodicTask("lesson reminders", REMINDER_INTERVAL_SECONDS, reminders.send_reminders)
         )

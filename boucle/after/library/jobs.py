@@ -5,7 +5,7 @@ import logging
 from django.conf import settings
 from django.utils.translation import gettext as _
 
-from boucle.after.library.references import links
+from boucle.after.library.references import actions as references_actions
 from boucle.after.library.reports import queries as reports_queries
 from boucle.after.library.reports.actions import publish
 
@@ -43,4 +43,4 @@ def check_links() -> int:
     """Check the links not visited for a month and return how many. Makes no request if CHECK_LINKS is off."""
     if not settings.BOUCLE["CHECK_LINKS"]:
         return 0
-    return links.check_links(limit=LINK_BATCH_SIZE)
+    return references_actions.check_links(limit=LINK_BATCH_SIZE)

@@ -20,7 +20,7 @@ class DominosConfig(AppConfig):
         _register_kinds()
         recompute_registry.register("dominos", "boucle.before.dominos.management.recompute.dominos")
         registry.register_periodic(registry.PeriodicTask("dominos", POLL_SECONDS, runs_actions.start_computations))
-        plans_registry.register_panel(panel.build_panel)
+        plans_registry.PANELS.append(panel.build_panel)
 
 
 def _register_kinds() -> None:

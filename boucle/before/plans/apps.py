@@ -19,7 +19,7 @@ class PlansConfig(AppConfig):
     def ready(self) -> None:
         from boucle.before.plans.activation.actions import injects
         from boucle.before.plans.entries import presets
-        from boucle.before.plans.law import reminders
+        from boucle.before.plans.law.actions import reminders
         from boucle.foundation.lifecycle import registry
 
         _register_kinds()
@@ -104,11 +104,8 @@ def _build_note_kind() -> "registry.Kind":
 def _register_activations() -> None:
     from boucle.before.plans.activation import board
     from boucle.before.plans.activation import rules as activation_rules
-    from boucle.before.plans.activation.actions import alerts, exercises
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.tasks import registry as tasks_registry
 
     registry.register_facts("plans", board.list_facts)
-    registry.register_rehearsals("plans", exercises.list_rehearsals)
-    tasks_registry.register_role_check("plans", activation_rules.fills_role)
-    tasks_registry.register_contact_provider("plans", alerts.find_role_contacts)
+    tasks_registry.ROLE_CHECKS.append(activation_rules.fills_role)

@@ -1,29 +1,54 @@
-"""Registry of the panels that other packages add to a section's page."""
+"""What plans show from the packages above: panels on a section's page, and past lessons."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 
 from boucle.before.plans.models import Section
-
-
-@dataclass(frozen=True)
-class Panel:
-    """A template and its context."""
-
-    template: str
-    context: dict[str, Any]
-
+from boucle.foundation.lifecycle.registry import Panel
 
 PANELS: list[Callable[[Section], Panel | None]] = []
-
-
-def register_panel(panel: Callable[[Section], Panel | None]) -> None:
-    """`panel(section)` returns a Panel to show below the section's text, or None. Idempotent."""
-    if panel not in PANELS:
-        PANELS.append(panel)
 
 
 def list_panels(section: Section) -> list[Panel]:
     panels = (panel(section) for panel in PANELS)
     return [panel for panel in panels if panel is not None]
+
+
+@dataclass(frozen=True)
+class PastLesson:
+    """A lesson from an earlier event, shown on the contributions that it concerns."""
+
+    title: str
+    address: str
+    words: str  # the practice to follow from now on
+    event: str  # name of the situation; may be empty
+    on: date  # when it was observed
+    stage: Any  # lazy label
+    is_open: bool  # False: closed with evidence
+    contribution: int = 0  # the lesson's own contribution id
+    happened: str = ""  # the observation behind it
+
+
+@dataclass(frozen=True)
+class LessonQuery:
+    """Selects lessons by contribution, situation or territory; each field holds ids or a subquery."""
+
+    contributions: Collection[int] = ()
+    situations: Collection[int] = ()
+    places: Collection[int] = ()
+    among: Collection[int] | None = None  # restrict to these lessons, by contribution id
+    only_open: bool = False  # exclude lessons closed with evidence
+    most: int | None = None
+
+
+LESSON_PROVIDERS: list[Callable[[LessonQuery], list[PastLesson]]] = []
+
+
+def list_past_lessons(query: LessonQuery) -> list[PastLesson]:
+    """Collect matching lessons: open ones first, then newest first."""
+    past_lessons = [past_lesson for provider in LESSON_PROVIDERS for past_lesson in provider(query)]
+    return sorted(
+        past_lessons, key=lambda past_lesson: (not past_lesson.is_open, -past_lesson.on.toordinal(), past_lesson.title)
+    )[: query.most]

@@ -11,6 +11,7 @@ class SearchConfig(AppConfig):
         from boucle.commons.search import jobs
         from boucle.commons.search.counts import actions as counts_actions
         from boucle.commons.search.counts import queries as counts_queries
+        from boucle.commons.search.global_search import actions as global_search_actions
         from boucle.commons.search.global_search import alerts
         from boucle.commons.search.indexing.actions import rebuild
         from boucle.foundation.core import counters, page_cache
@@ -25,7 +26,7 @@ class SearchConfig(AppConfig):
             registry.PeriodicTask("pieces of the full text", NIGHTLY, rebuild.merge_fts_segments)
         )
         registry.register_periodic(
-            registry.PeriodicTask("told alerts", NIGHTLY, alerts.purge_alert_hits, is_irreversible=True)
+            registry.PeriodicTask("told alerts", NIGHTLY, global_search_actions.purge_alert_hits, is_irreversible=True)
         )
         registry.register_periodic(
             registry.PeriodicTask("searches in vain", NIGHTLY, counts_actions.purge_searchers, is_irreversible=True)
@@ -33,7 +34,10 @@ class SearchConfig(AppConfig):
         page_cache.register_revision_getter(counts_queries.get_revision)
         messages_registry.register_search_provider(
             messages_registry.SavedSearchProvider(
-                alerts.describe_alert, alerts.build_alert_url, alerts.list_pending_hits, alerts.mark_hits_notified
+                alerts.describe_alert,
+                alerts.build_alert_url,
+                alerts.list_pending_hits,
+                global_search_actions.mark_hits_notified,
             ),
         )
         counters.register(page_cache.VISITS_COUNTER, counts_actions.save_visits)

@@ -1,6 +1,6 @@
 """Outbox jobs: reindex a contribution after a transition, and match it against alerts."""
 
-from boucle.commons.search.global_search import alerts
+from boucle.commons.search.global_search import actions as global_search_actions
 from boucle.commons.search.indexing.actions import update
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Transition
@@ -20,4 +20,4 @@ def alert_followers(transition_id: int) -> None:
     """Match a first publication against the saved searches."""
     transition = Transition.objects.select_related("contribution").get(pk=transition_id)
     if transition.source == State.PROPOSED:
-        alerts.match_alerts(transition=transition)
+        global_search_actions.match_alerts(transition=transition)

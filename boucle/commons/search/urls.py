@@ -2,10 +2,10 @@
 
 from django.urls import path
 
-from boucle.commons.search.global_search import alerts, views
+from boucle.commons.search.global_search import views
 
 app_name = "search"
 urlpatterns = [
     path("t/<slug:slug>/search/", views.global_search, name="everywhere"),
-    path("t/<slug:slug>/search/follow/", alerts.follow_search, name="follow"),
+    path("t/<slug:slug>/search/follow/", views.follow_search, name="follow"),
 ]

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 from random import Random
 
-from boucle.before.plans.approaches import placements
+from boucle.before.plans.approaches import actions as approaches_actions
 from boucle.before.plans.models.placement import AXIS_LIMIT
 from boucle.demo.plans.context import SeedContext, SeedStep, days_ago
 
@@ -17,13 +17,16 @@ MEANS = {"norms": (-72, -66), "outreach": (-28, -18), "strategic": (30, 34), "la
 def list_steps(context: SeedContext) -> Iterator[SeedStep]:
     yield SeedStep(
         days_ago(CHOSEN_DAYS_AGO),
-        partial(placements.choose_approach, plan=context.plan, user=context.coordinator, code=APPROACH_CODE),
+        partial(approaches_actions.choose_approach, plan=context.plan, user=context.coordinator, code=APPROACH_CODE),
     )
     rng = Random(SEED)
     for number in range(PEOPLE):
         points = {code: (_sample_coordinate(rng, x), _sample_coordinate(rng, y)) for code, (x, y) in MEANS.items()}
         place = partial(
-            placements.save_placements, plan=context.plan, voice=f"personne inventée {number}", points=points
+            approaches_actions.save_placements,
+            plan=context.plan,
+            voice=f"personne inventée {number}",
+            points=points,
         )
         yield SeedStep(days_ago(rng.uniform(*PLACED_DAYS_AGO_RANGE)), place)
 

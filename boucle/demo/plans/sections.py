@@ -8,7 +8,7 @@ from boucle.before.plans import actions
 from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import types
 from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.law import checklists
+from boucle.before.plans.law.actions import adoption
 from boucle.before.plans.models import Person, Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.actions import SECTION_FIELDS, reload_section
@@ -62,7 +62,7 @@ def _create_section(cast: SeedContext, number: str, content: dict[str, Any]) -> 
         **{name: content[name] for name in SECTION_FIELDS if name in content},
     )
     points = {**dict.fromkeys(content.get("points", ()), False), **dict.fromkeys(content.get("part", ()), True)}
-    checklists.tag_section(section=section, user=user, code=CHECKLIST_CODE, points=points)
+    adoption.tag_section(section=section, user=user, code=CHECKLIST_CODE, points=points)
     for measure in content.get("measures", ()):
         sections_actions.add_measure(section=section, user=user, **measure)
     if "staff" in content:

@@ -3,27 +3,20 @@
 PostgreSQL workers share the outbox with SKIP LOCKED; SQLite has one writer at a time.
 """
 
-import logging
 import math
-import traceback
-from datetime import timedelta
 
 from django.db import connection, transaction
 from django.db.models import QuerySet
 
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.actions.deliveries import complete_delivery, reset_skewed_deliveries, schedule_retry
 from boucle.foundation.lifecycle.models import Delivery
-
-logger = logging.getLogger("boucle.work")
-
-MAX_DELAY_SECONDS = 3600
-MAX_BACKOFF_EXPONENT = 12  # 2¹² seconds exceeds the maximum delay
 
 
 def process_outbox(limit: int = 100) -> int:
     """Run up to `limit` due deliveries, oldest first; return how many were attempted."""
-    _reset_skewed_deliveries()
+    reset_skewed_deliveries()
     attempted = 0
     while attempted < limit and _process_next():
         attempted += 1
@@ -41,21 +34,14 @@ def _process_next() -> bool:
         try:
             with transaction.atomic():
                 _run_job(delivery)
-                delivery.delete()
+                complete_delivery(delivery)
         except Exception as error:  # one failing job must not stop the outbox
-            _schedule_retry(delivery, error)
+            schedule_retry(delivery, error)
     return True
 
 
 def _list_due_deliveries() -> QuerySet[Delivery]:
     return Delivery.objects.filter(next_at__lte=clock.now()).order_by("next_at", "id")
-
-
-def _reset_skewed_deliveries() -> None:
-    """Make due the deliveries that a wrong clock scheduled too far ahead."""
-    skewed = Delivery.objects.filter(next_at__gt=clock.now() + timedelta(seconds=2 * MAX_DELAY_SECONDS))
-    if skewed.exists():
-        skewed.update(next_at=clock.now())
 
 
 def seconds_until_next() -> float:
@@ -74,21 +60,3 @@ def _run_job(delivery: Delivery) -> None:
     job = registry.JOBS.get(delivery.job)
     if job is not None:  # deliveries of removed jobs are dropped
         job.run(delivery.transition_id)
-
-
-def _schedule_retry(delivery: Delivery, error: Exception) -> None:
-    delivery.attempts += 1
-    wait = min(MAX_DELAY_SECONDS, 2 ** min(delivery.attempts, MAX_BACKOFF_EXPONENT))
-    delivery.next_at = clock.now() + timedelta(seconds=wait)
-    delivery.error = _format_error_location(error)[:300]
-    delivery.save()
-    logger.warning(
-        "job failed",
-        extra={"job": delivery.job, "transition": delivery.transition_id, "attempts": delivery.attempts},
-    )
-
-
-def _format_error_location(error: Exception) -> str:
-    """Return the exception's type and line, but never its message, which may contain personal data."""
-    frames = traceback.extract_tb(error.__traceback__)
-    return f"{type(error).__name__}, {frames[-1].filename}:{frames[-1].lineno}" if frames else type(error).__name__

@@ -3,9 +3,8 @@
 Packages register in `ready()`, so that lower layers can use them without importing them.
 """
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import date
 from math import inf
 from typing import Any
 
@@ -28,7 +27,7 @@ class Column:
 
 @dataclass(frozen=True)
 class Panel:
-    """A kind's extra template and context on the moderation page."""
+    """An extra template and its context, shown on another package's page."""
 
     template: str
     context: dict[str, Any]
@@ -116,42 +115,6 @@ class Fact:
 
 
 @dataclass(frozen=True)
-class PastLesson:
-    """A lesson from an earlier event, shown on the contributions that it concerns."""
-
-    title: str
-    address: str
-    words: str  # the practice to follow from now on
-    event: str  # name of the situation; may be empty
-    on: date  # when it was observed
-    stage: Any  # lazy label
-    is_open: bool  # False: closed with evidence
-    contribution: int = 0  # the lesson's own contribution id
-    happened: str = ""  # the observation behind it
-
-
-@dataclass(frozen=True)
-class Rehearsal:
-    """An exercise that tests a lesson."""
-
-    title: str
-    on: date
-    url: str  # empty except for its organisers
-
-
-@dataclass(frozen=True)
-class LessonQuery:
-    """Selects lessons by contribution, situation or territory; each field holds ids or a subquery."""
-
-    contributions: Collection[int] = ()
-    situations: Collection[int] = ()
-    places: Collection[int] = ()
-    among: Collection[int] | None = None  # restrict to these lessons, by contribution id
-    only_open: bool = False  # exclude lessons closed with evidence
-    most: int | None = None
-
-
-@dataclass(frozen=True)
 class Shortage:
     """A commune's unmet needs and available offers for one theme."""
 
@@ -188,16 +151,12 @@ FactProvider = Callable[[Situation], list[Fact]]
 PresetMessageProvider = Callable[[Territory], list[PresetMessage]]
 NewsListener = Callable[[ExerciseNews], object]
 ShortageProvider = Callable[[Territory, accounts_queries.AnyUser], list[Shortage]]
-LessonProvider = Callable[[LessonQuery], list[PastLesson]]
-RehearsalProvider = Callable[[Collection[int], accounts_queries.AnyUser], list[Rehearsal]]
 
 KINDS: dict[str, Kind] = {}
 JOBS: dict[str, Job] = {}
 PERIODIC_TASKS: dict[str, PeriodicTask] = {}
 FACT_PROVIDERS: dict[str, FactProvider] = {}
 SHORTAGE_PROVIDERS: dict[str, ShortageProvider] = {}
-LESSON_PROVIDERS: dict[str, LessonProvider] = {}
-REHEARSAL_PROVIDERS: dict[str, RehearsalProvider] = {}
 PRESET_MESSAGE_PROVIDERS: dict[str, PresetMessageProvider] = {}
 NEWS_LISTENERS: dict[str, NewsListener] = {}
 
@@ -232,32 +191,6 @@ def register_shortages(name: str, provider: ShortageProvider) -> None:
 
 def list_shortages(territory: Territory, user: accounts_queries.AnyUser) -> list[Shortage]:
     return [gap for name in sorted(SHORTAGE_PROVIDERS) for gap in SHORTAGE_PROVIDERS[name](territory, user)]
-
-
-def register_lessons(name: str, provider: LessonProvider) -> None:
-    """Register a provider of public lessons; it must apply `limit` in the order of `list_past_lessons`."""
-    LESSON_PROVIDERS[name] = provider
-
-
-def list_past_lessons(query: LessonQuery) -> list[PastLesson]:
-    """Collect matching lessons: open ones first, then newest first."""
-    past_lessons = [past_lesson for name in sorted(LESSON_PROVIDERS) for past_lesson in LESSON_PROVIDERS[name](query)]
-    return sorted(
-        past_lessons, key=lambda past_lesson: (not past_lesson.is_open, -past_lesson.on.toordinal(), past_lesson.title)
-    )[: query.most]
-
-
-def register_rehearsals(name: str, provider: RehearsalProvider) -> None:
-    """Register a provider that takes lessons' contribution ids and returns the exercises that the user may see."""
-    REHEARSAL_PROVIDERS[name] = provider
-
-
-def list_rehearsals(lessons: Collection[int], user: accounts_queries.AnyUser) -> list[Rehearsal]:
-    """Collect the exercises that the user may see, by date."""
-    found = [
-        rehearsal for name in sorted(REHEARSAL_PROVIDERS) for rehearsal in REHEARSAL_PROVIDERS[name](lessons, user)
-    ]
-    return sorted(found, key=lambda rehearsal: (rehearsal.on, rehearsal.title))
 
 
 def register_preset_messages(name: str, provider: PresetMessageProvider) -> None:

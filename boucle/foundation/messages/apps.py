@@ -11,13 +11,12 @@ class MessagesConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.foundation.lifecycle import registry
-        from boucle.foundation.messages import actions, jobs, queries
-        from boucle.foundation.messages.actions.task_emails import notify_task_ended
+        from boucle.foundation.messages import jobs, queries
+        from boucle.foundation.messages.actions.task_emails import notify_task_ended, notify_task_owner
         from boucle.foundation.tasks import events
-        from boucle.foundation.tasks import registry as tasks_registry
 
         registry.register_job(registry.Job("tell_author", jobs.notify_author, frozenset(jobs.DECISION_TEMPLATES)))
-        tasks_registry.register_notifier("letters", actions.notify_task_owner)
+        events.task_assigned.connect(notify_task_owner)
         events.task_ended.connect(notify_task_ended)
         emails = registry.PeriodicTask(
             "letters", 3, jobs.send_all_due, threads=SENDER_THREADS, next_in=queries.seconds_until_next

@@ -5,14 +5,13 @@ from collections.abc import Sequence
 
 from django.conf import settings
 from django.core import mail
-from django.core.mail import EmailMessage, EmailMultiAlternatives
+from django.core.mail import EmailMessage
 from django.core.mail.backends import smtp
 from django.core.mail.backends.base import BaseEmailBackend
 
-from boucle.foundation.core import clock
 from boucle.foundation.messages import queries
 from boucle.foundation.messages.actions.enqueue import enqueue_prerendered
-from boucle.foundation.messages.models import MailboxMail
+from boucle.foundation.messages.actions.mailbox import save_to_mailbox
 
 DJANGO_SMTP_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
 # RFC 5321 (4.5.3.2.6) asks for minutes: hanging up before the final "250 OK" causes a duplicate.
@@ -70,21 +69,5 @@ class Mailbox(BaseEmailBackend):
     """Store emails, one row per recipient, instead of sending them."""
 
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
-        MailboxMail.objects.bulk_create(
-            MailboxMail(
-                recipient=recipient,
-                subject=str(mail.subject),
-                text=str(mail.body),
-                html=_get_html_body(mail),
-                sent_at=clock.now(),
-            )
-            for mail in email_messages
-            for recipient in mail.recipients()
-        )
+        save_to_mailbox(email_messages)
         return len(email_messages)
-
-
-def _get_html_body(mail: EmailMessage) -> str:
-    if not isinstance(mail, EmailMultiAlternatives):
-        return ""
-    return next((str(content) for content, kind in mail.alternatives if kind == "text/html"), "")

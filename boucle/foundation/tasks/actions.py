@@ -17,7 +17,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.tasks import events, registry, rules
+from boucle.foundation.tasks import events, rules
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Entrusted, Step, Task
 from boucle.foundation.territories.models import Territory
@@ -74,7 +74,7 @@ def create_tasks(
     created = Task.objects.bulk_create(tasks)
     Step.objects.bulk_create(_build_first_step(task, by, now) for task in created)
     for task in created:
-        registry.notify_assignment(task, by, 1)
+        _send_task_assigned(task, by, 1)
     return created
 
 
@@ -181,7 +181,7 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "") -> Tas
     locked.owner, locked.role = to, new_role
     locked.save(update_fields=["owner", "role"])
     _append_step(locked, TaskStatus(locked.standing), by, "")
-    registry.notify_assignment(locked, by, locked.steps.count())
+    _send_task_assigned(locked, by, locked.steps.count())
     return locked
 
 
@@ -253,3 +253,8 @@ def _append_step(task: Task, source: TaskStatus, by: User | None, note: str) -> 
 
 def _clean_field(name: str, value: str) -> str:
     return text.clean_line(value)[: MAX_LENGTHS[name]]
+
+
+def _send_task_assigned(task: Task, by: User | None, step: int) -> None:
+    if task.owner is not None and task.owner != by:
+        events.task_assigned.send(Task, task=task, step=step)

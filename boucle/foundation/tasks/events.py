@@ -4,3 +4,6 @@ from django.dispatch import Signal
 
 # Sent inside the transaction, when a task is done or dropped, with `task` and `user` (None: through a private link).
 task_ended = Signal()
+
+# Sent inside the transaction, when somebody else gives a task to its owner, with `task` and `step` (its number).
+task_assigned = Signal()

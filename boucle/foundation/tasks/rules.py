@@ -34,7 +34,7 @@ def fills_role(task: Task, user: AnyUser) -> bool:
     if not task.role or not (user.is_authenticated and user.is_active):
         return False
     sees = accounts_rules.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)
-    return sees or any(role_check(task, user) for role_check in registry.ROLE_CHECKS.values())
+    return sees or any(role_check(task, user) for role_check in registry.ROLE_CHECKS)
 
 
 def can_perform(task: Task, user: AnyUser) -> bool:

@@ -15,6 +15,7 @@ class WorkshopsConfig(AppConfig):
         from boucle.foundation.lifecycle import registry
         from boucle.together.workshops.models import Workshop
         from boucle.together.workshops.results import content
+        from boucle.together.workshops.steps.actions import workshop
 
         registry.register_kind(
             registry.Kind(
@@ -24,7 +25,7 @@ class WorkshopsConfig(AppConfig):
                 plural=_("workshops"),
                 model=Workshop,
                 content=content.get_content,
-                apply=content.apply_content,
+                apply=workshop.apply_content,
                 labels=content.LABELS,
                 columns=content.COLUMNS,
                 url_name="workshops:workshop",

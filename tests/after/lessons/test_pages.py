@@ -13,8 +13,8 @@ from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.register import similarity
 from boucle.after.lessons.steps.actions import lessons as steps_lessons
+from boucle.before.plans import registry as plans_registry
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import LinkType
 from boucle.foundation.lifecycle.models import Link
 from boucle.foundation.tasks import actions as tasks_actions
@@ -269,9 +269,9 @@ def test_what_was_learnt_is_told_still_open_first(place: Territory) -> None:
     section = lessons.changed_section(place, keeper)
     for at in (Stage.VERIFIED, Stage.DONE):
         lessons.lesson(at, place, section=section, user=keeper)
-    found = registry.list_past_lessons(registry.LessonQuery([section.pk]))
+    found = plans_registry.list_past_lessons(plans_registry.LessonQuery([section.pk]))
     assert [one.is_open for one in found] == [True, False]
-    assert registry.list_past_lessons(registry.LessonQuery()) == []
+    assert plans_registry.list_past_lessons(plans_registry.LessonQuery()) == []
 
 
 def test_the_register_leaves_as_csv_and_json_with_its_reasons(place: Territory) -> None:

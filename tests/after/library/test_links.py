@@ -12,7 +12,7 @@ import pytest
 from boucle.after.library import jobs
 from boucle.after.library.engine import link_probe, links
 from boucle.after.library.models import Check
-from boucle.after.library.references import links as references_links
+from boucle.after.library.references import actions as references_actions
 from boucle.foundation.core import clock
 from tests.factories import library
 
@@ -100,9 +100,9 @@ def test_links_are_visited_one_per_host_then_left_alone_for_a_month(server: str)
     place = library.place()
     for path in ("/a", "/nothing"):
         library.sheet(territory=place, link=server + path)
-    assert references_links.check_links(limit=20, visit=here) == 1
-    assert references_links.check_links(limit=20, visit=here) == 1
-    assert references_links.check_links(limit=20, visit=here) == 0
+    assert references_actions.check_links(limit=20, visit=here) == 1
+    assert references_actions.check_links(limit=20, visit=here) == 1
+    assert references_actions.check_links(limit=20, visit=here) == 0
     assert dict(Check.objects.values_list("address", "answer")) == {f"{server}/a": "200", f"{server}/nothing": "404"}
 
 
@@ -111,13 +111,13 @@ def test_a_link_is_said_dead_after_three_failures_and_alive_after_one_answer(ser
     sheet = library.sheet(link=f"{server}/nothing")
     states = []
     for _time in range(3):
-        references_links.check_links(limit=20, visit=here)
+        references_actions.check_links(limit=20, visit=here)
         states.append(Check.objects.get().state)
         Check.objects.update(at=clock.now() - timedelta(days=3))
     assert states == ["answers", "answers", "gone"]
     Check.objects.update(address=f"{server}/a")
     type(sheet).objects.update(link=f"{server}/a")
-    references_links.check_links(limit=20, visit=here)
+    references_actions.check_links(limit=20, visit=here)
     assert (Check.objects.get().state, Check.objects.get().failures) == ("answers", 0)
 
 

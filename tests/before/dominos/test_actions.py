@@ -9,13 +9,16 @@ from django.core.exceptions import PermissionDenied
 
 from boucle.before.dominos.challenges import actions as challenges_actions
 from boucle.before.dominos.enums import Gate
-from boucle.before.dominos.files import downloads, imports, parser
+from boucle.before.dominos.files import actions as files_actions
+from boucle.before.dominos.files import downloads, parser
 from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.inventory import actions as inventory_actions
-from boucle.before.dominos.inventory import library, measures, schedules
+from boucle.before.dominos.inventory import library
 from boucle.before.dominos.inventory import queries as inventory_queries
+from boucle.before.dominos.measures import actions as measures_actions
 from boucle.before.dominos.models import Challenge, Dependency, Inventory, Provenance, Service
 from boucle.before.dominos.models.challenge import Fate
+from boucle.before.dominos.schedules import actions as schedules_actions
 from boucle.commons.opendata.exports import columns
 from boucle.commons.opendata.queries import records
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -114,19 +117,19 @@ def test_two_cuts_of_one_tranche_do_not_overlap(town: Inventory) -> None:
     made = town
     schedule = dominos.schedule(made)
     with pytest.raises(NotAllowedError):
-        schedules.add_cut(schedule=schedule, user=dominos.keeper(made), tranche="4", start=19 * 60, end=21 * 60)
+        schedules_actions.add_cut(schedule=schedule, user=dominos.keeper(made), tranche="4", start=19 * 60, end=21 * 60)
 
 
 def test_a_cut_names_a_tranche_that_is_there(town: Inventory) -> None:
     made = town
     schedule = dominos.schedule(made)
     with pytest.raises(NotAllowedError):
-        schedules.add_cut(schedule=schedule, user=dominos.keeper(made), tranche="8", start=0, end=60)
+        schedules_actions.add_cut(schedule=schedule, user=dominos.keeper(made), tranche="8", start=0, end=60)
 
 
 def test_a_belgian_rotation_writes_one_evening_for_each_day(town: Inventory) -> None:
     made = town
-    found = schedules.add_rotation(
+    found = schedules_actions.add_rotation(
         inventory=made, user=dominos.keeper(made), country="BE", first=date(2026, 11, 16), days=3, season="hiver"
     )
     cuts = [(one.day.day, [(cut.tranche, cut.start, cut.end) for cut in one.cuts.all()]) for one in found]
@@ -136,9 +139,9 @@ def test_a_belgian_rotation_writes_one_evening_for_each_day(town: Inventory) -> 
 def test_a_measure_behind_a_supply_that_is_not_there_would_change_nothing(town: Inventory) -> None:
     made = town
     services = {one.code: one for one in made.services.all()}
-    piece = measures.MeasureChange(services["mast"], "autonomy", 4, services["pump"])
+    piece = measures_actions.MeasureChange(services["mast"], "autonomy", 4, services["pump"])
     with pytest.raises(NotAllowedError):
-        measures.save_measure(inventory=made, user=dominos.keeper(made), name="Rien", changes=[piece])
+        measures_actions.save_measure(inventory=made, user=dominos.keeper(made), name="Rien", changes=[piece])
 
 
 # Files
@@ -154,8 +157,8 @@ SERVICES = "id,name,kind,people,restart,source,date,confidence\na,Antenne,mast,1
 
 def test_files_are_taken_once_and_the_same_again_change_nothing(made: Inventory) -> None:
     services, needs = SERVICES + "b,Courant,feeder,200,,,,\n", "service,supplier,autonomy\na,b,0:30\n"
-    first = imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
-    again = imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
+    first = files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
+    again = files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
     assert (first.new_services, first.new_needs) == (2, 1)
     assert (again.new_services, again.changed_services, again.new_needs, again.changed_needs) == (0, 0, 0, 0)
     source = Provenance.objects.get(service__code="a", figure="people")
@@ -164,7 +167,7 @@ def test_files_are_taken_once_and_the_same_again_change_nothing(made: Inventory)
 
 def test_nobody_is_said_to_have_given_a_figure_that_no_file_holds(made: Inventory) -> None:
     services, needs = SERVICES + "b,Courant,feeder,200,,,,\n", "service,supplier,autonomy\na,b,0:30\n"
-    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
+    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
     told = {(one.service_id is None, one.figure): one for one in Provenance.objects.exclude(service__code="a")}
     sure = {key: (one.confidence, one.source == "fichier.csv") for key, one in told.items()}
     assert sure == {
@@ -198,7 +201,7 @@ def test_a_file_without_its_columns_is_refused_in_one_sentence() -> None:
 def test_dependencies_alone_join_services_that_are_there(town: Inventory) -> None:
     made = town
     found = read(made, needs="service,supplier,autonomy\nschool,feeder,1:30\n")
-    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=found)
+    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=found)
     row = Dependency.objects.get(service__code="school", supplier__code="feeder")
     assert (row.low, row.likely, row.high) == (90, 90, 90)
 
@@ -208,7 +211,7 @@ def test_points_come_from_geojson(made: Inventory) -> None:
         '{"type": "FeatureCollection", "features": [{"type": "Feature", "properties": {"id": "a", "kind": "mast"},'
         ' "geometry": {"type": "Point", "coordinates": [4.91, 45.73]}}]}'
     )
-    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, text))
+    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, text))
     service = made.services.get()
     assert (service.code, service.kind, service.lat, service.lon) == ("a", "mast", 45.73, 4.91)
 
@@ -218,7 +221,7 @@ def test_what_is_exported_can_be_read_back_whole(town: Inventory) -> None:
     town = inventory_queries.get_town(made, is_whole=True)
     other = dominos.inventory(made.territory, user=dominos.keeper(made))
     found = read(other, downloads.render_services_csv(town), downloads.render_dependencies_csv(town))
-    imports.import_files(inventory=other, user=dominos.keeper(made), parsed=found)
+    files_actions.import_files(inventory=other, user=dominos.keeper(made), parsed=found)
     other.refresh_from_db()
     copy = inventory_queries.get_town(other, is_whole=True)
     assert found.problems == []
@@ -253,7 +256,10 @@ def test_rules_write_once_with_their_source_and_never_over_what_is_written_by_ha
     dominos.service(made, "p", "pump", lat=45.731, lon=4.911)
     by_hand = dominos.service(made, "q", "pump", lat=45.731, lon=4.912)
     dominos.need(by_hand, feeder, likely=99)
-    counts = [library.apply_rules(inventory=made, user=dominos.keeper(made), codes=["pump-feeder"]) for _ in range(2)]
+    counts = [
+        inventory_actions.apply_rules(inventory=made, user=dominos.keeper(made), codes=["pump-feeder"])
+        for _ in range(2)
+    ]
     assert counts == [1, 0]
     row = Dependency.objects.get(service__code="p")
     assert (row.by_rule, row.provenances.get(figure="autonomy").confidence) == ("pump-feeder", "assumed")

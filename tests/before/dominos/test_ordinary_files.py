@@ -10,7 +10,8 @@ from django.urls import reverse
 
 from boucle.before.dominos.engine import model, reading, reading_plan, run, tally
 from boucle.before.dominos.enums import Kind
-from boucle.before.dominos.files import imports, parser
+from boucle.before.dominos.files import actions as files_actions
+from boucle.before.dominos.files import parser
 from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.models import Inventory, Schedule, Service
 from boucle.before.dominos.runs import simulation
@@ -117,7 +118,7 @@ def test_a_storm_during_a_rotation_counts_once_on_the_page_and_by_the_command(ma
     town = model.compile(territory.services, territory.dependencies)
     assert tally.tally(town, run.run(town, plan.outages, 48 * 60)).total == 100 * 6 + 300 * 1.5
     assert plan.problems == []
-    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, cuts=cuts))
+    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, cuts=cuts))
     assert simulation.run_schedule(Schedule.objects.get(), is_whole=True).tally.total == 1050
 
 

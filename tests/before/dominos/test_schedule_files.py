@@ -8,7 +8,8 @@ from django.test import Client
 from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.before.dominos.files import downloads, imports, parser
+from boucle.before.dominos.files import actions as files_actions
+from boucle.before.dominos.files import downloads, parser
 from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Cut, Inventory, Schedule
@@ -34,7 +35,7 @@ def read(made: Inventory, text: str) -> ParsedFiles:
 
 
 def take(made: Inventory, text: str) -> int:
-    return imports.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, text)).new_cuts
+    return files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, text)).new_cuts
 
 
 def cuts(made: Inventory) -> list[tuple[object, ...]]:
@@ -59,7 +60,7 @@ def test_what_was_read_before_another_took_the_same_file_writes_no_double(made: 
     take(made, WINTER.replace("Mardi", "Lundi"))
     early = read(made, WINTER + "Lundi soir,2026-12-07,,4,,21:00,22:00\n")
     take(made, WINTER + "Lundi soir,2026-12-07,,4,,21:00,22:00\n")
-    imports.import_files(inventory=made, user=dominos.keeper(made), parsed=early)
+    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=early)
     assert Schedule.objects.filter(inventory=made, name="Lundi soir", day="2026-12-07").count() == 1
     assert Cut.objects.filter(tranche="4", start=1260).count() == 1
 
@@ -105,7 +106,7 @@ def test_cuts_may_name_services_of_the_same_import(made: Inventory) -> None:
         b"event,day,tranche,service,from,to\nN,2026-12-01,9,,17:00,18:00\nN,2026-12-01,,nouveau,18:00,19:00\n"
     )
     found = parser.parse_files(made, services, None, "deux.csv", rows)
-    taken = imports.import_files(inventory=made, user=dominos.keeper(made), parsed=found)
+    taken = files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=found)
     assert (taken.new_services, taken.new_cuts, found.problems) == (1, 2, [])
 
 

@@ -10,6 +10,7 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import IntegrityError, connection, transaction
 from django.test.utils import CaptureQueriesContext
 
+from boucle.before.plans.activation import queries as activation_queries
 from boucle.before.plans.activation.actions import activations, injects, scenarios
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Activation, Debrief, Played, Scenario
@@ -237,16 +238,16 @@ def test_the_next_use_inherits_what_the_last_one_left() -> None:
     )
     sections_actions.revise_section(section=section, user=user, content={"text": "Le groupe est essayé chaque mois."})
     new = plans.section(scenario.plan)
-    found = scenarios.list_changed_sections(scenario.plan, scenarios.find_last_activation(scenario))
+    found = activation_queries.list_changed_sections(scenario.plan, activation_queries.find_last_activation(scenario))
     assert [(one.reference, one.old_revision) for one in found] == [
         (section.contribution.reference, 1),
         (new.contribution.reference, None),
     ]
-    assert [task.situation for task in scenarios.list_leftover_tasks(scenario)] == [first.situation] * 4
-    assert [one.next for one in scenarios.list_recent_debriefs(scenario)] == ["Un essai."]
+    assert [task.situation for task in activation_queries.list_leftover_tasks(scenario)] == [first.situation] * 4
+    assert [one.next for one in activation_queries.list_recent_debriefs(scenario)] == ["Un essai."]
     second = plan_active_factories.activation(scenario)
-    assert scenarios.find_last_activation(scenario, second) == first
-    assert len(scenarios.list_leftover_tasks(scenario, second)) == 4
+    assert activation_queries.find_last_activation(scenario, second) == first
+    assert len(activation_queries.list_leftover_tasks(scenario, second)) == 4
 
 
 def test_facts_are_told_to_whoever_draws_lessons() -> None:

@@ -11,7 +11,7 @@ from django.urls import reverse
 from boucle.before.dominos.models import Attachment, Computed
 from boucle.before.dominos.models.computed import Stage
 from boucle.before.dominos.sections import panel as sections_panel
-from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans.activation import queries as activation_queries
 from boucle.before.plans.enums import Content, Mark, NoteFate
 from boucle.before.plans.law import coverage, deadlines
 from boucle.before.plans.law.engine import Verdict
@@ -117,7 +117,7 @@ def test_one_exercise_has_its_debrief_and_one_is_open(plan: Plan) -> None:
     assert list(done.filter(ended_at__gt=F("due_at")).values_list("title", flat=True)) == [
         "Changer le texte des trois panneaux lumineux"
     ]
-    changed = [str(one.section) for one in scenarios.list_changed_sections(plan, past, today)]
+    changed = [str(one.section) for one in activation_queries.list_changed_sections(plan, past, today)]
     assert sorted(changed) == [preparedness.WATER_SECTION, preparedness.SHELTERS_SECTION, "Moyens propres"]
 
 

@@ -10,9 +10,11 @@ from django.test import Client
 from django.urls import reverse
 from icalendar import Calendar
 
+from boucle.before.plans.activation import queries as activation_queries
 from boucle.before.plans.activation.actions import exercises
 from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.law import deadlines, reminders
+from boucle.before.plans.law import deadlines
+from boucle.before.plans.law.actions import reminders
 from boucle.before.plans.models import Exercise, Plan, Reminder
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -199,7 +201,7 @@ def test_an_exercise_that_is_called_off_leaves_every_page_and_letter(plan: Plan)
 def test_one_whose_day_is_over_waits_for_its_date_then_leaves(plan: Plan) -> None:
     row = planned(plan)
     with clock.freeze(datetime(2027, 3, 20, 11, tzinfo=UTC)):
-        assert exercises.list_overdue_exercises(plan) == [row]
+        assert activation_queries.list_overdue_exercises(plan) == [row]
         assert "son jour est passé" in page("scenarios", plan, keeper(plan))
         plan_law_factories.fact(plan, MilestoneType.EXERCISED, SPRING)
-        assert exercises.list_overdue_exercises(plan) == []
+        assert activation_queries.list_overdue_exercises(plan) == []

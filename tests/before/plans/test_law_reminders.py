@@ -10,7 +10,7 @@ from django.db import IntegrityError, connection, transaction
 from pytest_django.fixtures import Settings
 
 from boucle.before.plans.enums import MilestoneType, Stage
-from boucle.before.plans.law import reminders
+from boucle.before.plans.law.actions import reminders
 from boucle.before.plans.models import Plan, Reminder, Section
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.core import clock

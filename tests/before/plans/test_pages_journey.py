@@ -5,7 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from boucle.before.plans.approaches import placements
+from boucle.before.plans.approaches import actions as approaches_actions
 from boucle.before.plans.enums import NoteFate
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.before.plans.notes import actions as notes_actions
@@ -117,7 +117,7 @@ def test_the_pages_are_accessible_and_fit_a_phone(page: Page, section: Section) 
         section=section, user=plans.keeper(section.plan), content={"text": plan_pages.OTHER_TEXT}
     )
     for rank in range(5):
-        placements.save_placements(plan=section.plan, voice=f"voix {rank}", points={"norms": (-80, 5 * rank)})
+        approaches_actions.save_placements(plan=section.plan, voice=f"voix {rank}", points={"norms": (-80, 5 * rank)})
     reference = section.contribution.reference
     for path in (
         f"/t/{section.plan.territory.slug}/plans/",

@@ -6,6 +6,7 @@ import pytest
 from django.core.cache import cache
 from django.test import Client
 
+from boucle.before.plans.approaches import actions as approaches_actions
 from boucle.before.plans.approaches import placements
 from boucle.before.plans.approaches.views import COOKIE_NAME
 from boucle.before.plans.models import Placement, Plan, Section
@@ -31,7 +32,7 @@ def address(plan: Plan) -> str:
 
 def people(plan: Plan, number: int) -> None:
     for rank in range(number):
-        placements.save_placements(
+        approaches_actions.save_placements(
             plan=plan, voice=f"voix {rank}", points={"norms": (-80 + 10 * rank, -50), "": (0, 30)}
         )
 
@@ -99,9 +100,9 @@ def test_a_place_off_the_axes_is_refused(plan: Plan, value: str) -> None:
     answer = plan_pages.signed().post(address(plan), {"x-norms": value, "y-norms": 0})
     assert (answer.status_code, Placement.objects.count()) == (422, 0)
     with pytest.raises(NotAllowedError):
-        placements.save_placements(plan=plan, voice="voix", points={"norms": (101, 0)})
+        approaches_actions.save_placements(plan=plan, voice="voix", points={"norms": (101, 0)})
     with pytest.raises(NotAllowedError):
-        placements.save_placements(plan=plan, voice="voix", points={"rien": (1, 0)})
+        approaches_actions.save_placements(plan=plan, voice="voix", points={"rien": (1, 0)})
 
 
 def test_a_network_that_sends_too_much_waits(plan: Plan) -> None:
@@ -127,7 +128,7 @@ def test_a_plan_follows_one_way_whose_steps_become_one_draft(plan: Plan) -> None
 
 def test_nobody_else_chooses_for_a_plan(plan: Plan) -> None:
     with pytest.raises(ForbiddenError):
-        placements.choose_approach(plan=plan, user=accounts.stranger(), code="lab")
+        approaches_actions.choose_approach(plan=plan, user=accounts.stranger(), code="lab")
 
 
 def test_the_page_is_kept_by_no_cache_for_it_shows_one_s_own_places(plan: Plan) -> None:

@@ -11,11 +11,13 @@ from pytest_django import DjangoAssertNumQueries
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
 from boucle.before.plans import actions
+from boucle.before.plans import registry as plans_registry
+from boucle.before.plans.activation import queries as activation_queries
 from boucle.before.plans.activation.actions import exercises
+from boucle.before.plans.activation.rehearsals import list_rehearsals
 from boucle.before.plans.models import Exercise, Plan, Scenario
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.territories.models import Territory
 from config.translations import insert_no_break_spaces
@@ -49,7 +51,12 @@ def path(plan: Plan) -> str:
 
 
 def rehearsed(plan: Plan, **fields: Any) -> Exercise:
-    known = {"title": "À l’épreuve", "on": DAY, "lessons": exercises.list_offered_lessons(plan), **fields}
+    known = {
+        "title": "À l’épreuve",
+        "on": DAY,
+        "lessons": activation_queries.list_offered_lessons(plan),
+        **fields,
+    }
     return exercises.create_exercise_from_lessons(plan=plan, **{"user": plans_factories.keeper(plan), **known})
 
 
@@ -95,7 +102,11 @@ def test_lessons_of_the_place_of_sections_and_of_earlier_uses_are_offered_while_
         lessons.lesson(stage, place)
     lessons.lesson(territory=place, is_public=False)
     lessons.lesson(territory=contributions.commune("Oullins"))
-    assert {one.contribution for one in exercises.list_offered_lessons(plan)} == {here.pk, used.pk, touched.pk}
+    assert {one.contribution for one in activation_queries.list_offered_lessons(plan)} == {
+        here.pk,
+        used.pk,
+        touched.pk,
+    }
 
 
 def test_the_scenario_holds_the_measures_of_the_sections_touched_else_of_the_whole_plan(place: Territory) -> None:
@@ -109,7 +120,7 @@ def test_the_scenario_holds_the_measures_of_the_sections_touched_else_of_the_who
     assert row.scenario is not None
     assert set(row.scenario.measures.all()) == set(every)
     lessons.lesson(Stage.DONE, place, section=section, user=keeper)
-    touching = [one for one in exercises.list_offered_lessons(plan) if one.contribution != loose.pk]
+    touching = [one for one in activation_queries.list_offered_lessons(plan) if one.contribution != loose.pk]
     row = rehearsed(plan, title="Autre", lessons=touching)
     assert row.scenario is not None
     assert set(row.scenario.measures.all()) == {own}
@@ -133,7 +144,7 @@ def test_a_lesson_says_that_an_exercise_puts_it_to_the_test_unless_it_is_a_surpr
     assert scenarios.count(of(row)) == 2
     exercises.cancel_exercise(plan=plan, user=plans_factories.keeper(plan), number=opened.pk)
     assert "Annoncé" not in lesson_pages.page(Client(), of(row))
-    assert [one.title for one in registry.list_rehearsals([row.pk], plans_factories.keeper(plan))] == ["Surprise"]
+    assert [one.title for one in list_rehearsals([row.pk], plans_factories.keeper(plan))] == ["Surprise"]
 
 
 def test_a_surprise_is_its_staffs_and_that_of_a_plan_not_yet_open_too(place: Territory) -> None:
@@ -145,9 +156,9 @@ def test_a_surprise_is_its_staffs_and_that_of_a_plan_not_yet_open_too(place: Ter
         rehearsed(plan, title=f"Annoncé {is_open}", is_open=True)
     staff = accounts.coordinator(around)
     every = ["Annoncé False", "Annoncé True", "Surprise False", "Surprise True"]
-    assert [one.title for one in registry.list_rehearsals([row.pk], staff)] == every
+    assert [one.title for one in list_rehearsals([row.pk], staff)] == every
     for known in (AnonymousUser(), lessons.keeper(row)):  # who keeps the lesson does not prepare the plan around it
-        found = [(one.title, one.url) for one in registry.list_rehearsals([row.pk], known)]
+        found = [(one.title, one.url) for one in list_rehearsals([row.pk], known)]
         assert found == [("Annoncé True", "")]
     page = lesson_pages.page(lesson_pages.signed(lessons.keeper(row)), of(row))
     assert [title in page for title in every] == [False, True, False, False]
@@ -156,7 +167,7 @@ def test_a_surprise_is_its_staffs_and_that_of_a_plan_not_yet_open_too(place: Ter
 
 def test_what_cannot_be_an_exercise_is_refused_and_nothing_is_half_written(plan: Plan, place: Territory) -> None:
     lessons.lesson(territory=place)
-    offered = exercises.list_offered_lessons(plan)
+    offered = activation_queries.list_offered_lessons(plan)
     rehearsed(plan)
     refused: tuple[dict[str, Any], ...] = (
         {"lessons": []},
@@ -169,7 +180,7 @@ def test_what_cannot_be_an_exercise_is_refused_and_nothing_is_half_written(plan:
         with pytest.raises(NotAllowedError):
             rehearsed(plan, **fields)
     lessons.check(lessons.lesson(Stage.DONE, place))
-    closed = registry.list_past_lessons(registry.LessonQuery(places=[place.pk]))[-1]
+    closed = plans_registry.list_past_lessons(plans_registry.LessonQuery(places=[place.pk]))[-1]
     assert not closed.is_open
     with pytest.raises(NotAllowedError, match="plus ouvert"):
         rehearsed(plan, title="Clos", lessons=[closed])
@@ -230,10 +241,10 @@ def test_the_way_from_a_lesson_leads_to_the_only_plan_else_asks_which(plan: Plan
 def test_a_title_that_is_taken_gets_a_number(plan: Plan, place: Territory) -> None:
     lessons.lesson(territory=place)
     rehearsed(plan)
-    assert exercises.build_unique_title(plan, "À l’épreuve") == "À l’épreuve (2)"
+    assert activation_queries.build_unique_title(plan, "À l’épreuve") == "À l’épreuve (2)"
     rehearsed(plan, title="À l’épreuve (2)")
-    assert exercises.build_unique_title(plan, "À l’épreuve") == "À l’épreuve (3)"
-    assert exercises.build_unique_title(plan, "Autre") == "Autre"
+    assert activation_queries.build_unique_title(plan, "À l’épreuve") == "À l’épreuve (3)"
+    assert activation_queries.build_unique_title(plan, "Autre") == "Autre"
 
 
 def test_many_lessons_are_offered_in_as_many_questions_as_one(
@@ -242,13 +253,13 @@ def test_many_lessons_are_offered_in_as_many_questions_as_one(
     for _number in range(5):
         lessons.lesson(territory=place)
     with django_assert_max_num_queries(1):
-        assert len(exercises.list_offered_lessons(plan)) == 5
+        assert len(activation_queries.list_offered_lessons(plan)) == 5
 
 
 def test_the_newest_are_offered_and_an_older_one_from_its_own_page(
     plan: Plan, place: Territory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(exercises, "MAX_OFFERED_LESSONS", 2)
+    monkeypatch.setattr(activation_queries, "MAX_OFFERED_LESSONS", 2)
     with clock.freeze(NOON - timedelta(days=30)):
         older = lessons.lesson(territory=place, title="L’ancien")
     newer = [lessons.lesson(territory=place, title=title) for title in ("Neuf 1", "Neuf 2")]
@@ -270,22 +281,25 @@ def test_what_is_learnt_is_cut_with_what_is_still_open_first(place: Territory) -
     closed = lessons.lesson(Stage.VERIFIED, place)
     here = [place.pk]
     every, first, still = (
-        [one.contribution for one in registry.list_past_lessons(registry.LessonQuery(places=here, **wanted))]
+        [
+            one.contribution
+            for one in plans_registry.list_past_lessons(plans_registry.LessonQuery(places=here, **wanted))
+        ]
         for wanted in ({}, {"most": 1}, {"only_open": True})
     )
     assert (every, first, still) == ([opened.pk, closed.pk], [opened.pk], [opened.pk])
-    assert registry.list_past_lessons(registry.LessonQuery(places=here, among=[])) == []
+    assert plans_registry.list_past_lessons(plans_registry.LessonQuery(places=here, among=[])) == []
 
 
 def test_the_plans_that_somebody_keeps_are_chosen_before_the_list_is_cut(
     plan: Plan, place: Territory, monkeypatch: pytest.MonkeyPatch, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
-    monkeypatch.setattr(exercises, "MAX_PLANS", 2)
+    monkeypatch.setattr(activation_queries, "MAX_PLANS", 2)
     around = contributions.metropole()
     wide = accounts.coordinator(around)
     for number in range(3):
         actions.create_plan(territory=around, user=wide, name=f"Avant {number}")
     with django_assert_max_num_queries(2):
-        assert exercises.list_managed_plans(place, plans_factories.keeper(plan)) == [plan]
-    assert [row.name for row in exercises.list_managed_plans(place, wide)] == ["Avant 0", "Avant 1"]
-    assert exercises.list_managed_plans(place, AnonymousUser()) == []
+        assert activation_queries.list_managed_plans(place, plans_factories.keeper(plan)) == [plan]
+    assert [row.name for row in activation_queries.list_managed_plans(place, wide)] == ["Avant 0", "Avant 1"]
+    assert activation_queries.list_managed_plans(place, AnonymousUser()) == []

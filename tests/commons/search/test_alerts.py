@@ -10,6 +10,7 @@ from django.db import IntegrityError, transaction
 from django.test import Client
 from django.utils import timezone
 
+from boucle.commons.search.global_search import actions as global_search_actions
 from boucle.commons.search.global_search import alerts, filters, results
 from boucle.commons.search.models import Alert, AlertHit, AlertKey
 from boucle.foundation.core import clock
@@ -40,7 +41,7 @@ def place() -> Territory:
 def saved(place: Territory, email: str = "awa@bron.example", **typed: object) -> Subscription:
     asked, sentences = filters.parse_global_filter({name: str(value) for name, value in typed.items()}, place)
     assert sentences == []
-    made = alerts.save_search(search_filter=asked, email=email, rhythm=Frequency.HOURLY, language="fr")
+    made = global_search_actions.save_search(search_filter=asked, email=email, rhythm=Frequency.HOURLY, language="fr")
     assert made is not None
     return messages_actions.confirm_subscription(subscription=made)
 
@@ -98,7 +99,7 @@ def test_an_alert_never_names_the_same_thing_twice(place: Territory) -> None:
     lifecycle_actions.publish(contribution=row, by=by)
     assert tell() == [["Soupe du soir"]]
     first = Transition.objects.filter(contribution=row, verb="publish").earliest("number")
-    alerts.match_alerts(transition=first)  # a worker that stopped halfway does it again
+    global_search_actions.match_alerts(transition=first)  # a worker that stopped halfway does it again
     assert tell() == [["Soupe du soir"]]
     with pytest.raises(IntegrityError), transaction.atomic():
         AlertHit.objects.create(alert=Alert.objects.get(), contribution=row)
@@ -148,7 +149,9 @@ def test_an_exercise_another_place_and_what_came_before_are_never_told(place: Te
 
 def test_nothing_is_told_to_an_address_that_did_not_confirm(place: Territory) -> None:
     asked, _ = filters.parse_global_filter({"q": "soupe"}, place)
-    alerts.save_search(search_filter=asked, email="awa@bron.example", rhythm=Frequency.DAILY, language="fr")
+    global_search_actions.save_search(
+        search_filter=asked, email="awa@bron.example", rhythm=Frequency.DAILY, language="fr"
+    )
     contributions.contribution(State.PUBLISHED, territory=place, title="Soupe")
     assert tell() == []
     assert AlertHit.objects.count() == 0
@@ -202,7 +205,7 @@ def test_a_new_fiche_meets_few_of_many_alerts_in_as_many_queries(
     assert AlertHit.objects.count() == 1
     transition = Transition.objects.filter(contribution=row, verb="publish").get()
     with django_assert_max_num_queries(14):
-        alerts.match_alerts(transition=transition)
+        global_search_actions.match_alerts(transition=transition)
 
 
 def test_a_new_fiche_reads_no_alert_of_another_kind_moment_theme_or_situation(place: Territory) -> None:

@@ -158,7 +158,7 @@ def test_what_is_given_to_a_person_alone_is_not_the_members_to_tick() -> None:
 
 def test_another_room_says_who_fills_a_role(monkeypatch: pytest.MonkeyPatch) -> None:
     task, neighbour = tasks_factories.task(), accounts.stranger()
-    monkeypatch.setattr(registry, "ROLE_CHECKS", {"test": lambda row, user: user == neighbour})
+    monkeypatch.setattr(registry, "ROLE_CHECKS", [lambda row, user: user == neighbour])
     assert actions.finish_task(task=task, by=neighbour).standing == TaskStatus.DONE
 
 

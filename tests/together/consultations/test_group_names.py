@@ -45,7 +45,7 @@ def leans(row: Consultation) -> list[dict[str, float]]:
 
 
 def give(row: Consultation, group: int = 0, name: str = NAME, sentence: str = SENTENCE) -> GroupName:
-    return group_names.name_group(
+    return opinions_actions.name_group(
         consultation=row,
         user=consultations_factories.facilitator(row),
         name=name,
@@ -115,7 +115,9 @@ def test_a_name_follows_its_group_when_its_letter_changes() -> None:
 def test_a_name_falls_away_with_its_group_is_told_and_comes_back_with_it() -> None:
     row, items = two_groups()
     strange: Leans = {str(item.number): (-1.0) ** (number // 3) for number, item in enumerate(items)}
-    group_names.name_group(consultation=row, user=consultations_factories.facilitator(row), name=NAME, leans=strange)
+    opinions_actions.name_group(
+        consultation=row, user=consultations_factories.facilitator(row), name=NAME, leans=strange
+    )
     assert names(row) == {}
     assert NAME not in shown(row)
     page = signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
@@ -150,7 +152,7 @@ def test_names_are_given_after_the_close_until_it_is_decided() -> None:
     with pytest.raises(NotAllowedError):
         give(row, 1, name="Trop tard")
     with pytest.raises(NotAllowedError):
-        group_names.delete_group_name(
+        opinions_actions.delete_group_name(
             consultation=row, user=consultations_factories.facilitator(row), number=GroupName.objects.get().pk
         )
     page = signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
@@ -189,7 +191,9 @@ def test_a_map_that_is_not_open_or_has_no_groups_says_so() -> None:
         in signed(consultations_factories.facilitator(bare)).get(address(bare, "groups")).content.decode()
     )
     with pytest.raises(NotAllowedError):
-        group_names.name_group(consultation=bare, user=consultations_factories.facilitator(bare), name=NAME, leans={})
+        opinions_actions.name_group(
+            consultation=bare, user=consultations_factories.facilitator(bare), name=NAME, leans={}
+        )
     row, items = conversations.opened()
     assert (
         "There is no map yet"
@@ -209,8 +213,8 @@ def test_a_stranger_names_nothing() -> None:
     given = give(row)
     somebody = accounts.stranger()
     for forbidden in (
-        lambda: group_names.name_group(consultation=row, user=somebody, name="Faux", leans=leans(row)[0]),
-        lambda: group_names.delete_group_name(consultation=row, user=somebody, number=given.pk),
+        lambda: opinions_actions.name_group(consultation=row, user=somebody, name="Faux", leans=leans(row)[0]),
+        lambda: opinions_actions.delete_group_name(consultation=row, user=somebody, number=given.pk),
     ):
         with pytest.raises(ForbiddenError):
             forbidden()

@@ -1,14 +1,14 @@
-"""Lifecycle hook that gives other apps the lessons related to contributions, situations or territories."""
+"""The lessons related to contributions, situations or territories, which plans show."""
 
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 from django.urls import reverse
 
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
+from boucle.before.plans.registry import LessonQuery, PastLesson
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.models import Link
-from boucle.foundation.lifecycle.registry import LessonQuery, PastLesson
 
 MAX_SUMMARY_LENGTH = 200
 DEFERRED_FIELDS = ("raw", "expected", "why", "error_words")  # long texts

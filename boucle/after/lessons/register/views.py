@@ -14,11 +14,11 @@ from boucle.after.lessons.queries import facts, lookups
 from boucle.after.lessons.register import similarity, timeline
 from boucle.after.lessons.testimonies import rules as testimonies_rules
 from boucle.after.lessons.views import base
+from boucle.before.plans.activation.rehearsals import list_rehearsals
 from boucle.commons.opendata import exports as opendata_exports
 from boucle.commons.search.lists import parser
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock, page_cache
-from boucle.foundation.lifecycle import registry as lifecycle_registry
 from boucle.foundation.situations.views import layout
 
 PAGE_SIZE = 50
@@ -60,7 +60,7 @@ def lesson_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     can_manage = request.user.is_authenticated and rules.can_manage(place.pk, request.user)
     context = build_lesson_context(lesson, request.user)
     context |= {"may_keep": can_manage, "next": _get_next_step_route(lesson) if can_manage else ""}
-    context["rehearsals"] = lifecycle_registry.list_rehearsals([lesson.pk], request.user)
+    context["rehearsals"] = list_rehearsals([lesson.pk], request.user)
     context["may_open"] = can_manage and rules.can_open_facts(lesson, request.user)
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "lesson", context), place)
 

@@ -6,9 +6,10 @@ from typing import Any
 
 from django.urls import reverse
 
-from boucle.after.library.engine.booklet import Figure
+from boucle.after.library.engine.booklet import Booklet, Figure
 from boucle.after.library.models import Article, Picture
 from boucle.after.library.queries import fields
+from boucle.foundation.core import images
 from boucle.foundation.documents.engine import Image
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
@@ -88,3 +89,8 @@ def load_image_bytes(shown: Sequence[Figure]) -> dict[str, bytes]:
     )
     stored = dict(pictures) if shown else {}
     return {figure.file: bytes(stored[figure.image_id]) for figure in shown}
+
+
+def load_jpegs(booklet: Booklet) -> dict[str, bytes]:
+    """Load the figures as JPEG, by file name. This is the only place where their bytes are read."""
+    return {name: images.convert_to_jpeg(image) for name, image in load_image_bytes(booklet.figures).items()}

@@ -1,33 +1,17 @@
-"""Render a publication as HTML, PDF, ODT or EPUB, and serve session downloads."""
+"""Render a publication as HTML, PDF, ODT or EPUB."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_safe
 
-from boucle.after.library.articles import images
+from boucle.after.library.articles.images import load_jpegs
 from boucle.after.library.engine.booklet import Booklet, Figure
-from boucle.after.library.enums import ArticleType
-from boucle.after.library.models import Article
 from boucle.after.library.publications import booklets, epub, odt
-from boucle.after.library.views import base
-from boucle.foundation.core import downloads
-from boucle.foundation.core import images as core_images
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports as documents_exports
-from boucle.foundation.situations.views import layout
-
-
-def load_jpegs(booklet: Booklet) -> dict[str, bytes]:
-    """Load the figures as JPEG, by file name. This is the only place where their bytes are read."""
-    return {
-        name: core_images.convert_to_jpeg(image) for name, image in images.load_image_bytes(booklet.figures).items()
-    }
-
 
 TYPST_TEMPLATE = Path(__file__).parents[1] / "templates" / "library" / "paper" / "booklet.typ"
 POINTS_PER_PIXEL = 72 / 150
@@ -39,11 +23,6 @@ FORMATS = (("html", "HTML"), ("pdf", "PDF"), ("odt", "ODT"), ("epub", "EPUB"))
 class RenderedDocument:
     body: bytes
     content_type: str
-
-
-def _render_session_document(article: Article, name: str) -> RenderedDocument | None:
-    """Return None if `name` is not in FORMATS."""
-    return render_document(booklets.build_session_booklet(article), name) if name in RENDERERS else None
 
 
 def render_document(booklet: Booklet, name: str) -> RenderedDocument:
@@ -100,16 +79,3 @@ RENDERERS: dict[str, tuple[Callable[[Booklet], bytes], str]] = {
     "odt": (odt.render_odt, "application/vnd.oasis.opendocument.text"),
     "epub": (epub.render_epub, "application/epub+zip"),
 }
-
-
-@require_safe
-def download_session(request: HttpRequest, reference: str, name: str) -> HttpResponseBase:
-    """Download a session as HTML, PDF, ODT or EPUB."""
-    article = base.get_readable_article(request, reference)
-    document = _render_session_document(article, name) if article.variety == ArticleType.SESSION else None
-    if document is None:
-        raise Http404
-    response = HttpResponse(document.body, content_type=document.content_type)
-    if name != "html":
-        downloads.as_file(response, f"boucle-{reference.lower()}.{name}")
-    return layout.cache_if_anonymous(request, response)

@@ -5,8 +5,9 @@ import io
 from django.template.loader import render_to_string
 from ebooklib import epub as ebook
 
+from boucle.after.library.articles import images as articles_images
 from boucle.after.library.engine.booklet import Booklet, Chapter
-from boucle.after.library.publications import booklets, documents
+from boucle.after.library.publications import booklets
 from boucle.foundation.documents import engine as documents_engine
 
 STYLE = ebook.EpubItem(
@@ -25,7 +26,7 @@ def render_epub(booklet: Booklet) -> bytes:
     book.add_metadata("DC", "rights", booklet.licence)
     book.add_metadata("DC", "source", booklet.address)
     book.add_item(STYLE)
-    for name, content in documents.load_jpegs(booklet).items():
+    for name, content in articles_images.load_jpegs(booklet).items():
         book.add_item(ebook.EpubImage(uid=name, file_name=name, media_type="image/jpeg", content=content))
     first = _build_title_page(booklet)
     pages = [_build_chapter_page(booklet, chapter, number) for number, chapter in enumerate(booklet.chapters, 1)]

@@ -7,8 +7,8 @@ from typing import Any
 
 from odfdo import Document, Element, Frame, Header, Link, List, ListItem, Paragraph, Span, Style
 
+from boucle.after.library.articles import images
 from boucle.after.library.engine.booklet import Booklet, Figure
-from boucle.after.library.publications import documents
 from boucle.foundation.documents import engine as documents_engine
 
 INLINE_STYLES = {"strong": "Strong", "em": "Emphasis"}
@@ -38,7 +38,7 @@ def render_odt(booklet: Booklet) -> bytes:
 
 
 def _embed_images(document: Document, booklet: Booklet) -> dict[str, "EmbeddedImage"]:
-    files = documents.load_jpegs(booklet)
+    files = images.load_jpegs(booklet)
     return {
         figure.name: EmbeddedImage(figure, document.add_file(io.BytesIO(files[figure.file])))
         for figure in booklet.figures

@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, path
 
-from boucle.after.library.publications import documents
+from boucle.after.library.publications import views as publications_views
 from boucle.after.library.references import views as references_views
 from boucle.after.library.reports import views
 
@@ -14,5 +14,5 @@ patterns: list[URLPattern] = [
     path("t/<slug:slug>/library/references/", references_views.import_references, name="references"),
     path("t/<slug:slug>/library/references/<str:name>/", references_views.download_citations, name="all_references"),
     path("b/<str:reference>/cite/<str:name>/", references_views.download_citation, name="cite"),
-    path("b/<str:reference>/document/<str:name>/", documents.download_session, name="document"),
+    path("b/<str:reference>/document/<str:name>/", publications_views.download_session, name="document"),
 ]

@@ -1,7 +1,7 @@
 """Create and publish inventories, and edit their services and dependencies."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Any
 from uuid import UUID
 
@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.dominos import rules
 from boucle.before.dominos.enums import Confidence, Gate
+from boucle.before.dominos.inventory.library import Addition, list_rules, preview_rules
 from boucle.before.dominos.models import Challenge, Dependency, Inventory, Provenance, Service
 from boucle.before.dominos.models.provenance import Figure
 from boucle.before.dominos.queries import figures
@@ -267,3 +268,27 @@ def delete_dependency(*, dependency: Dependency, user: User) -> None:
     dependency.delete()
     _check_gates(service)
     bump_revision(inventory)
+
+
+@transaction.atomic
+def apply_rules(*, inventory: Inventory, user: User, codes: Collection[str]) -> int:
+    """Save what these rules would add and return the row count; idempotent."""
+    rules.check_manage(inventory, user)
+    chosen = [rule for rule in list_rules() if rule.code in codes]
+    additions = preview_rules(inventory, chosen)
+    for addition in additions:
+        _save_addition(addition, user)
+    if additions:
+        bump_revision(inventory)
+    return len(additions)
+
+
+def _save_addition(addition: Addition, user: User) -> None:
+    rule = addition.rule
+    dependency = addition.former or Dependency(service=addition.service, supplier=addition.supplier)
+    previous = figures.serialize_figures(dependency) if addition.former else None
+    for name in ("low", "likely", "high", "failure", "refill"):
+        setattr(dependency, name, getattr(rule, name))
+    dependency.by_rule = rule.code
+    dependency.save()
+    record_provenance(dependency, previous, FigureSource(_(rule.source), Confidence.ASSUMED, rule.dated_on), user)

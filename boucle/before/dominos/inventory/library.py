@@ -1,33 +1,18 @@
-"""Library of typical services and dependency rules: preview what its rules would add, then apply them."""
+"""Library of typical services and dependency rules, and a preview of what its rules would add."""
 
 import functools
 import json
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 from typing import Any
 
-from django.contrib import messages
-from django.db import transaction
-from django.http import HttpRequest, HttpResponseBase
-from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
-from django.views.decorators.http import require_http_methods
-
-from boucle.before.dominos import rules
-from boucle.before.dominos.enums import Confidence
-from boucle.before.dominos.inventory import access
-from boucle.before.dominos.inventory.actions import bump_revision, record_provenance
 from boucle.before.dominos.models import Dependency, Inventory, Service
-from boucle.before.dominos.queries import figures, formatting
-from boucle.before.dominos.queries.figures import FigureSource
-from boucle.foundation.accounts.models import User
 from boucle.foundation.core import tiles
 
 DATA_FILE = Path(__file__).resolve().parent.parent / "data" / "library.json"
 MAX_SUPPLIER_DISTANCE_M = 20_000  # no street is fed from further away
-MAX_ADDITIONS_SHOWN = 200
 
 
 @dataclass(frozen=True)
@@ -147,55 +132,3 @@ def _measure_distance(service: Service, other: Service) -> float | None:
     if service.lat is None or service.lon is None or other.lat is None or other.lon is None:
         return None
     return tiles.distance_metres(service.lat, service.lon, other.lat, other.lon)
-
-
-@transaction.atomic
-def apply_rules(*, inventory: Inventory, user: User, codes: Collection[str]) -> int:
-    """Save what these rules would add and return the row count; idempotent."""
-    rules.check_manage(inventory, user)
-    chosen = [rule for rule in list_rules() if rule.code in codes]
-    additions = preview_rules(inventory, chosen)
-    for addition in additions:
-        _save_addition(addition, user)
-    if additions:
-        bump_revision(inventory)
-    return len(additions)
-
-
-def _save_addition(addition: Addition, user: User) -> None:
-    rule = addition.rule
-    dependency = addition.former or Dependency(service=addition.service, supplier=addition.supplier)
-    previous = figures.serialize_figures(dependency) if addition.former else None
-    for name in ("low", "likely", "high", "failure", "refill"):
-        setattr(dependency, name, getattr(rule, name))
-    dependency.by_rule = rule.code
-    dependency.save()
-    record_provenance(dependency, previous, FigureSource(_(rule.source), Confidence.ASSUMED, rule.dated_on), user)
-
-
-@require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
-def library_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Preview (GET) or apply (POST) the library rules selected by `rule`."""
-    inventory, user = access.get_managed_inventory(request, slug)
-    rules = list_rules()
-    parameters = request.POST if request.method == "POST" else request.GET
-    codes = [code for code in parameters.getlist("rule") if code in {rule.code for rule in rules}]
-    if request.method == "POST":
-        count = apply_rules(inventory=inventory, user=user, codes=codes)
-        message = ngettext("%(count)s dependency is written.", "%(count)s dependencies are written.", count)
-        messages.success(request, message % {"count": formatting.format_number(count)})
-        return access.redirect_to("library", inventory)
-    additions = preview_rules(inventory, [rule for rule in rules if rule.code in codes])
-    kinds = set(inventory.services.values_list("kind", flat=True))
-    context = {
-        "rules": [
-            (rule, formatting.format_autonomy(rule.low, rule.likely, rule.high), rule.service in kinds)
-            for rule in rules
-        ],
-        "codes": codes,
-        "additions": additions[:MAX_ADDITIONS_SHOWN],
-        "count": len(additions),
-        "more": max(0, len(additions) - MAX_ADDITIONS_SHOWN),
-    }
-    return access.render_manage_page(request, inventory, "library", context)

@@ -6,7 +6,7 @@ from boucle.before.dominos.models import Attachment, Measure, Schedule
 from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import losses, results, simulation
 from boucle.before.plans.models import Section
-from boucle.before.plans.registry import Panel
+from boucle.foundation.lifecycle.registry import Panel
 
 TEMPLATE = "dominos/panel.html"
 

@@ -3,10 +3,11 @@
 from django.urls import path
 
 from boucle.before.dominos.challenges import views as challenges_views
-from boucle.before.dominos.files import imports
-from boucle.before.dominos.inventory import library, measures, schedules
+from boucle.before.dominos.files import views as files_views
 from boucle.before.dominos.inventory.views import manage
-from boucle.before.dominos.sections import attachments
+from boucle.before.dominos.measures import views as measures_views
+from boucle.before.dominos.schedules import views as schedules_views
+from boucle.before.dominos.sections import views as sections_views
 
 MANAGE_PREFIX = "dominos/<slug:slug>/keep"
 
@@ -21,17 +22,17 @@ patterns = [
     path(f"{MANAGE_PREFIX}/services/<path:code>/remove/", manage.delete_service, name="remove_service"),
     path(f"{MANAGE_PREFIX}/services/<path:code>/", manage.edit_service, name="edit_service"),
     path(f"{MANAGE_PREFIX}/need/<int:pk>/remove/", manage.delete_dependency, name="remove_need"),
-    path(f"{MANAGE_PREFIX}/import/", imports.upload_files, name="import"),
-    path(f"{MANAGE_PREFIX}/import/<str:token>/", imports.preview_import, name="import_check"),
-    path(f"{MANAGE_PREFIX}/library/", library.library_rules, name="library"),
-    path(f"{MANAGE_PREFIX}/schedules/", schedules.schedule_list, name="schedules"),
-    path(f"{MANAGE_PREFIX}/schedules/<slug:schedule>/", schedules.schedule_detail, name="schedule"),
-    path(f"{MANAGE_PREFIX}/schedules/<slug:schedule>/remove/", schedules.delete_schedule, name="remove_schedule"),
-    path(f"{MANAGE_PREFIX}/schedules/<slug:schedule>/compute/", schedules.recompute_schedule, name="compute"),
-    path(f"{MANAGE_PREFIX}/measures/", measures.measure_list, name="measures"),
-    path(f"{MANAGE_PREFIX}/measures/<int:pk>/remove/", measures.delete_measure, name="remove_measure"),
+    path(f"{MANAGE_PREFIX}/import/", files_views.upload_files, name="import"),
+    path(f"{MANAGE_PREFIX}/import/<str:token>/", files_views.preview_import, name="import_check"),
+    path(f"{MANAGE_PREFIX}/library/", manage.library_rules, name="library"),
+    path(f"{MANAGE_PREFIX}/schedules/", schedules_views.schedule_list, name="schedules"),
+    path(f"{MANAGE_PREFIX}/schedules/<slug:schedule>/", schedules_views.schedule_detail, name="schedule"),
+    path(f"{MANAGE_PREFIX}/schedules/<slug:schedule>/remove/", schedules_views.delete_schedule, name="remove_schedule"),
+    path(f"{MANAGE_PREFIX}/schedules/<slug:schedule>/compute/", schedules_views.recompute_schedule, name="compute"),
+    path(f"{MANAGE_PREFIX}/measures/", measures_views.measure_list, name="measures"),
+    path(f"{MANAGE_PREFIX}/measures/<int:pk>/remove/", measures_views.delete_measure, name="remove_measure"),
     path(f"{MANAGE_PREFIX}/challenges/", challenges_views.challenge_list, name="challenges"),
     path(f"{MANAGE_PREFIX}/challenges/<str:reference>/", challenges_views.answer_challenge, name="answer"),
-    path(f"{MANAGE_PREFIX}/join/<slug:schedule>/", attachments.attach_to_section, name="join"),
-    path(f"{MANAGE_PREFIX}/join/<slug:schedule>/<int:pk>/", attachments.attachment_detail, name="discuss"),
+    path(f"{MANAGE_PREFIX}/join/<slug:schedule>/", sections_views.attach_to_section, name="join"),
+    path(f"{MANAGE_PREFIX}/join/<slug:schedule>/<int:pk>/", sections_views.attachment_detail, name="discuss"),
 ]

@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext_lazy, npgettext_lazy, pgettext_lazy
 
-from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans.activation import queries
 from boucle.before.plans.models import Activation, Inject, Played, Recipient
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
@@ -118,7 +118,7 @@ def list_cues(activation: Activation, now: datetime) -> list[InjectCue]:
     played = {
         played_inject.inject_id: played_inject for played_inject in activation.played.select_related("inject", "by")
     }
-    injects = {inject.pk: inject for inject in scenarios.list_injects(activation.scenario)}
+    injects = {inject.pk: inject for inject in queries.list_injects(activation.scenario)}
     injects |= {played_inject.inject_id: played_inject.inject for played_inject in played.values()}
     cues = []
     for inject in sorted(injects.values(), key=lambda each: (each.minutes, each.pk)):

@@ -9,7 +9,7 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans.activation import queries
 from boucle.before.plans.activation.actions.activations import ALLOWED_NATURES, DEBRIEF_TEXT_FIELDS, get_debrief_version
 from boucle.before.plans.enums import DebriefFormat, Hazard
 from boucle.before.plans.models import Debrief, Inject, Measure, Plan, Scenario, Section
@@ -201,10 +201,10 @@ class ScenarioForm(forms.Form):
 
     def __init__(self, *args: Any, plan: Plan, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.offered = scenarios.list_measure_choices(plan)
+        self.offered = queries.list_measure_choices(plan)
         field = self.fields["measures"]
         assert isinstance(field, forms.ModelMultipleChoiceField)
-        field.queryset = Measure.objects.filter(scenarios.ACTIVE_MEASURES, section__plan=plan)
+        field.queryset = Measure.objects.filter(queries.ACTIVE_MEASURES, section__plan=plan)
         self.fields["name"].error_messages["required"] = _("Give the scenario a name: what happens, and where.")
 
     def chosen(self) -> set[str]:

@@ -1,26 +1,18 @@
-"""Load the four planning approaches, choose one for a plan, and save and summarise people's placements."""
+"""Load the four planning approaches, and summarise people's placements."""
 
 import json
 from collections import defaultdict
-from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import lru_cache
 from importlib import resources
 from typing import Any
 
-from django.db import transaction
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from boucle.before.plans import actions, rules
 from boucle.before.plans.approaches import engine
-from boucle.before.plans.models import Placement, Plan, Section
-from boucle.before.plans.models.placement import AXIS_LIMIT
-from boucle.before.plans.sections import actions as sections_actions
-from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids
-from boucle.foundation.core import text as core_text
-from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.before.plans.models import Placement, Plan
+from boucle.foundation.core import ids
 
 MIN_PARTICIPANTS = 5  # fewer could be identified
 CURRENT_PLAN_CODE = ""  # the plan as it is made today
@@ -103,44 +95,3 @@ def list_placed_subjects(plan: Plan) -> list[PlacedSubject]:
         summary = engine.summarise_points(points[code], MIN_PARTICIPANTS)
         placed_subjects.append(PlacedSubject(code, name, summary, points[code] if summary else []))
     return placed_subjects
-
-
-@transaction.atomic
-def choose_approach(*, plan: Plan, user: User, code: str, with_steps: bool = False) -> Section | None:
-    """Set the plan's approach. `with_steps` also creates, once, a draft section that lists its steps.
-
-    Raises for an unknown code.
-    """
-    rules.check_manage(plan, user)
-    chosen = find_approach(code)
-    if chosen is None:
-        raise NotAllowedError(_("Choose one of the four ways of planning."))
-    plan.model = chosen.code
-    plan.save(update_fields=["model"])
-    actions.invalidate_pages(plan)
-    title = core_text.clean_line(_("How this plan is made: %(way)s") % {"way": chosen.name})
-    if not with_steps or plan.sections.filter(contribution__title=title).exists():
-        return None
-    text = "\n".join(f"{number}. {step}" for number, step in enumerate(chosen.steps, start=1))
-    return sections_actions.add_section(plan=plan, user=user, title=title, text=text)
-
-
-@transaction.atomic
-def save_placements(*, plan: Plan, voice: str, points: Mapping[str, tuple[int, int] | None]) -> None:
-    """Save one person's placements by approach code ("" is the current plan); None deletes one.
-
-    Raises for an unknown code or a point outside the axes.
-    """
-    for code, point in points.items():
-        if code and find_approach(code) is None:
-            raise NotAllowedError(_("Choose one of the four ways of planning."))
-        placements = Placement.objects.filter(plan=plan, model=code, voice_hash=hash_participant(plan, voice))
-        if point is None:
-            placements.delete()
-        elif max(abs(point[0]), abs(point[1])) > AXIS_LIMIT:
-            raise NotAllowedError(_("A place on the axes goes from -100 to 100."))
-        else:
-            fields = {"x": point[0], "y": point[1], "day": clock.today()}
-            Placement.objects.update_or_create(
-                plan=plan, model=code, voice_hash=hash_participant(plan, voice), defaults=fields
-            )

@@ -16,7 +16,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.before.plans import rules, views
-from boucle.before.plans.approaches import charts, placements
+from boucle.before.plans.approaches import actions, charts, placements
 from boucle.before.plans.models import Plan
 from boucle.before.plans.models.placement import AXIS_LIMIT
 from boucle.foundation.core import page_cache
@@ -136,7 +136,7 @@ def _build_placement_form(plan: Plan, token: str, request: HttpRequest) -> Place
 
 def _handle_placements(request: HttpRequest, plan: Plan, form: PlacementForm, token: str) -> HttpResponseBase:
     try:
-        placements.save_placements(plan=plan, voice=token, points=form.points())
+        actions.save_placements(plan=plan, voice=token, points=form.points())
     except NotAllowedError as error:
         return page_cache.mark_private(
             _render_approaches(request, plan, form, message=str(error), status=INVALID_FORM_STATUS)
@@ -184,7 +184,7 @@ def choose_approach(request: HttpRequest, slug: str) -> HttpResponse:
     """Set a plan's planning approach, optionally creating a draft section from its steps."""
     plan, user = views.get_managed_plan(request, slug)
     try:
-        section = placements.choose_approach(
+        section = actions.choose_approach(
             plan=plan, user=user, code=request.POST.get("way", ""), with_steps=bool(request.POST.get("steps"))
         )
     except NotAllowedError as error:

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from icalendar import Alarm, Calendar, Event
 
 from boucle.before.plans import queries
-from boucle.before.plans.activation.actions import exercises
+from boucle.before.plans.activation import queries as activation_queries
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import checklists, engine
 from boucle.before.plans.law.engine import ClockState, DatedMilestone, Status
@@ -64,7 +64,7 @@ def list_legal_deadlines(plan: Plan, *, is_staff: bool = False) -> list[Deadline
     chosen = list(plan.regimes.all())
     if not chosen:
         return []
-    next_exercise = exercises.find_next_exercise(
+    next_exercise = activation_queries.find_next_exercise(
         exercise for exercise in plan.exercises.all() if is_staff or exercise.is_open
     )
     clocks = compute_deadlines(chosen, plan.milestones.all())
@@ -161,7 +161,7 @@ def _list_review_events(plan: Plan) -> Iterator[Event]:
 
 def _list_exercise_events(plan: Plan, *, is_staff: bool) -> Iterator[Event]:
     """Yield upcoming exercises; titles start with "EXERCISE" so that nobody takes one for a real event."""
-    for exercise in exercises.list_upcoming_exercises(plan, is_staff=is_staff):
+    for exercise in activation_queries.list_upcoming_exercises(plan, is_staff=is_staff):
         yield _build_event(
             uid=f"exercise-{plan.pk}-{exercise.pk}",
             on=exercise.on,

@@ -11,8 +11,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.before.plans import actions, queries, rules, views
-from boucle.before.plans.activation.actions import exercises
+from boucle.before.plans.activation import queries as activation_queries
 from boucle.before.plans.law import charts, checklists, coverage, deadlines, regimes
+from boucle.before.plans.law.actions import adoption
 from boucle.before.plans.law.engine import Verdict
 from boucle.before.plans.law.forms import ChecklistForm, MilestoneForm, PointsForm
 from boucle.before.plans.models import Plan, Section
@@ -69,7 +70,7 @@ def _build_deadline_context(plan: Plan, *, is_staff: bool) -> dict[str, Any]:
     return {
         "clocks": deadlines.list_legal_deadlines(plan, is_staff=is_staff),
         "milestones": plan.milestones.all(),
-        "exercises": exercises.list_upcoming_exercises(plan, is_staff=is_staff),
+        "exercises": activation_queries.list_upcoming_exercises(plan, is_staff=is_staff),
         "calendar_url": url,
     }
 
@@ -106,7 +107,7 @@ def choose_checklists(request: HttpRequest, slug: str) -> HttpResponseBase:
         if plan.regimes.filter(code=code).exists():
             return redirect("plans:law_version", plan.slug, code, since.isoformat())
         if form_actions.run_form_action(
-            form, lambda: checklists.adopt_checklist(plan=plan, user=user, code=code, version=since)
+            form, lambda: adoption.adopt_checklist(plan=plan, user=user, code=code, version=since)
         ):
             messages.success(request, _("The plan answers to the list %(code)s.") % {"code": code.upper()})
             return redirect("plans:law", plan.slug)
@@ -133,7 +134,9 @@ def compare_checklist_version(request: HttpRequest, slug: str, code: str, since:
             "day": checklists.format_date(day),
         }
         form_actions.run_with_message(
-            request, message, lambda: checklists.adopt_checklist(plan=plan, user=user, code=code, version=day)
+            request,
+            message,
+            lambda: adoption.adopt_checklist(plan=plan, user=user, code=code, version=day),
         )
         return redirect("plans:law", plan.slug)
     old, new = checklists.find_checklist(chosen.code, chosen.version), checklists.find_checklist(code, day)
@@ -147,7 +150,7 @@ def drop_checklist(request: HttpRequest, slug: str, code: str) -> HttpResponseBa
     """Stop following a checklist; the sections' tags are retained."""
     plan, user = _get_managed_plan(request, slug)
     message = _("The plan no longer answers to this list. What its sections answered is kept.")
-    form_actions.run_with_message(request, message, lambda: checklists.drop_checklist(plan=plan, user=user, code=code))
+    form_actions.run_with_message(request, message, lambda: adoption.drop_checklist(plan=plan, user=user, code=code))
     return redirect("plans:law_lists", plan.slug)
 
 
@@ -175,7 +178,7 @@ def delete_milestone(request: HttpRequest, slug: str, number: int) -> HttpRespon
     plan, user = _get_managed_plan(request, slug)
     message = _("The date is taken back.")
     form_actions.run_with_message(
-        request, message, lambda: checklists.remove_milestone(plan=plan, user=user, number=number)
+        request, message, lambda: adoption.remove_milestone(plan=plan, user=user, number=number)
     )
     return redirect("plans:law_dates", plan.slug)
 
@@ -195,7 +198,7 @@ def edit_section_points(request: HttpRequest, reference: str) -> HttpResponseBas
 
 def _save_points(section: Section, user: User, form: PointsForm) -> None:
     for code, answered in form.get_points().items():
-        checklists.tag_section(section=section, user=user, code=code, points=answered)
+        adoption.tag_section(section=section, user=user, code=code, points=answered)
 
 
 def _get_plan_or_404(slug: str) -> Plan:

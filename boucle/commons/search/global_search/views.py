@@ -1,4 +1,4 @@
-"""The global search page of a territory."""
+"""The global search page of a territory, and the form that saves a search."""
 
 import itertools
 from collections.abc import Iterable, Sequence
@@ -6,18 +6,20 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import render
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.utils import formats, timezone
+from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
-from django.views.decorators.http import require_safe
+from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.commons.opendata import exports
 from boucle.commons.search.counts import actions as counts_actions
 from boucle.commons.search.enums import DISTANCES_KM, Sort
 from boucle.commons.search.global_search import filters, histogram, results
+from boucle.commons.search.global_search.actions import save_search
+from boucle.commons.search.global_search.alerts import build_alert_filter, describe_search
 from boucle.commons.search.global_search.filters import GlobalFilter, list_phases
 from boucle.commons.search.global_search.histogram import MonthHistogram
 from boucle.commons.search.global_search.results import KindFacet, SearchResult
@@ -27,6 +29,9 @@ from boucle.foundation.core import page_cache
 from boucle.foundation.figures.engine.bars import BarChart, Series
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.messages import rules
+from boucle.foundation.messages.enums import Frequency
+from boucle.foundation.messages.forms import BaseSubscriptionForm
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.queries import situations
@@ -204,3 +209,52 @@ def _build_older_url(search_filter: GlobalFilter, months: MonthHistogram) -> str
     if not months.has_older:
         return ""
     return search_filter.to_query(au=(months.rows[0].first - timedelta(days=1)).isoformat(), apres="")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def follow_search(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Subscribe to a search by email.
+
+    The response does not reveal whether the address is known. Exercises cannot be followed.
+    """
+    place = layout.get_open_territory_or_404(slug)
+    requested, _warnings = filters.parse_global_filter(request.GET, place)
+    search_filter = build_alert_filter(requested)
+    if search_filter.situation is not None and search_filter.situation.nature not in PUBLIC_NATURES:
+        raise Http404
+    layout.set_nearest_page_context(request, place)
+    form = BaseSubscriptionForm(request.POST if request.method == "POST" else None)
+    if form.is_bound and form.is_valid():
+        if not rules.consume_rate_limit(request):
+            form.add_error(None, _("Too many requests came from your network this hour. Try again later."))
+        else:
+            _save_search_from_form(form, search_filter)
+            return redirect("messages:asked", slug=slug)
+    return page_cache.mark_private(_render_follow_form(request, form, search_filter, requested))
+
+
+def _render_follow_form(
+    request: HttpRequest, form: BaseSubscriptionForm, search_filter: GlobalFilter, requested: GlobalFilter
+) -> HttpResponse:
+    back = reverse("search:everywhere", args=[search_filter.territory.slug])
+    context = {
+        "form": form,
+        "asked": search_filter,
+        "what": describe_search(search_filter),
+        "has_dates": bool(requested.first or requested.last),
+        "back": back + (search_filter.to_query() if search_filter.is_narrowed else ""),
+        "feed": back + search_filter.to_query(format="atom"),
+    }
+    return render(request, "search/follow.html", context, status=422 if form.errors else 200)
+
+
+def _save_search_from_form(form: BaseSubscriptionForm, search_filter: GlobalFilter) -> None:
+    """Silently discard submissions that fill the honeypot."""
+    if form.cleaned_data["website"]:
+        return
+    save_search(
+        search_filter=search_filter,
+        email=form.cleaned_data["email"],
+        rhythm=Frequency(form.cleaned_data["rhythm"]),
+        language=(translation.get_language() or "fr")[:2],
+    )

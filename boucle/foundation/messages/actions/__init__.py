@@ -24,7 +24,7 @@ from boucle.foundation.messages.actions.subscriptions import (
     subscribe,
     unsubscribe,
 )
-from boucle.foundation.messages.actions.task_emails import build_task_context, notify_task_contact, notify_task_owner
+from boucle.foundation.messages.actions.task_emails import build_task_context, notify_task_contact
 
 __all__ = [
     "MailServerDownError",
@@ -43,7 +43,6 @@ __all__ = [
     "notify_author",
     "notify_decision",
     "notify_task_contact",
-    "notify_task_owner",
     "process_next_digest",
     "release_dead_claims",
     "remind_overdue_tasks",

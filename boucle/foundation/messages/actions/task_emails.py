@@ -17,7 +17,7 @@ from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 
-def notify_task_owner(task: Task, by: User | None, step: int) -> OutgoingEmail:
+def notify_task_owner(*, task: Task, step: int, **kwargs: Any) -> OutgoingEmail:
     """Notify the owner, once per assignment `step`, so that a later reassignment notifies again."""
     path = reverse("tasks:task", args=[task.uid])
     return _enqueue_task_email(task, f"given:{task.uid}:{step}", {"private_path": path}, user=task.owner)

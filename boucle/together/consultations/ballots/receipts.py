@@ -1,7 +1,6 @@
 """Receipts: hash commitments that prove a ballot was counted without revealing its content."""
 
 import hashlib
-import secrets
 from dataclasses import dataclass
 from typing import Any
 
@@ -25,16 +24,6 @@ def list_receipts(consultation: Consultation) -> list[RoundReceipts]:
     for number, receipt in ballots.values_list("round__number", "receipt"):
         by_round.setdefault(number, []).append(receipt)
     return [RoundReceipts(number, receipts) for number, receipts in by_round.items()]
-
-
-def seal_ballot(ballot: Ballot) -> None:
-    """Mark the ballot as submitted and recompute its receipt."""
-    ballot.is_sent = True
-    ballot.salt = ballot.salt or secrets.token_hex(16)
-    ballot.receipt = compute_receipt(
-        ballot.salt, {a.item.number: a.value for a in ballot.answers.select_related("item")}
-    )
-    ballot.save(update_fields=["is_sent", "salt", "receipt"])
 
 
 def compute_receipt(salt: str, answers: dict[int, Any]) -> str:

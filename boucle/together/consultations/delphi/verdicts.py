@@ -13,8 +13,7 @@ from boucle.together.consultations.engine import delphi_kinds, delphi_rounds, de
 from boucle.together.consultations.engine.delphi_rounds import ItemResult
 from boucle.together.consultations.engine.delphi_types import Rule, Verdict
 from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.models import Consultation, Item, Round
-from boucle.together.consultations.queries import lookups
+from boucle.together.consultations.models import Consultation, Item
 
 Ratings = list[float | None]
 DECISIVE_VERDICTS = (Verdict.AGREED, Verdict.REJECTED)
@@ -187,21 +186,3 @@ def _is_every_item_stable(consultation: Consultation) -> bool:
     judged = judge_items(queries.load_answers(consultation))
     last = max((judged_item.round for judged_item in judged), default=0)
     return bool(judged) and all(judged_item.is_stable for judged_item in judged if judged_item.round == last)
-
-
-def settle_round(*, consultation: Consultation, round: Round) -> list[Item]:  # noqa: A002  # the model's name
-    """Save the verdict and round of settled items, and clear them on items that are no longer settled.
-
-    Settled items are not proposed for the next round. Runs in the transaction that closes the round.
-    """
-    answers = queries.load_answers(consultation)
-    settled = []
-    for item in lookups.list_round_items(round):
-        if not answers.rows(item, round.number):
-            continue  # no answers: keep any earlier verdict
-        verdict = compute_verdict(answers, item, round.number)
-        is_settled = verdict is not None and delphi_verdict.is_settled(verdict, answers.rule)
-        item.verdict, item.settled_in = (str(verdict), round) if is_settled else ("", None)
-        item.save(update_fields=["verdict", "settled_in"])
-        settled += [item] if is_settled else []
-    return settled

@@ -1,20 +1,25 @@
-"""Submit statements, turn published ones into items, and record votes."""
+"""Submit statements, turn published ones into items, record votes and name groups."""
 
 import uuid
 
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Transition
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.ballots import validators
+from boucle.together.consultations.engine import group_matching
 from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.models import Consultation, Item, Participant, RoundItem, Statement, Vote
+from boucle.together.consultations.models import Consultation, GroupName, Item, Participant, RoundItem, Statement, Vote
+from boucle.together.consultations.models.group_names import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.setup.actions.consultation import create_item, lock_consultation
 
@@ -96,3 +101,50 @@ def cast_vote(*, participant: Participant, item: Item, value: object) -> Vote:
     return Vote.objects.create(
         consultation_id=participant.consultation_id, voice=participant, item=item, value=vote_value
     )
+
+
+@transaction.atomic
+def name_group(
+    *, consultation: Consultation, user: User, name: str, sentence: str = "", leans: group_matching.Leans
+) -> GroupName:
+    """Name the group with this profile, replacing any previous name.
+
+    Raise NotAllowedError if the name is empty or taken, or once the consultation is decided.
+    """
+    locked = lock_consultation(consultation)
+    rules.check_facilitate(locked, user)
+    rules.check_can_name_groups(locked)
+    name, sentence = core_text.clean_line(name), core_text.clean_line(sentence)
+    _check_group_name(name, sentence)
+    similar = [
+        group_name.pk
+        for group_name in locked.group_names.all()
+        if group_matching.compute_similarity(group_name.leans, leans) >= group_matching.MIN_SIMILARITY
+    ]
+    locked.group_names.filter(pk__in=similar).delete()
+    if locked.group_names.filter(name__iexact=name).exists():
+        raise NotAllowedError(_("Another group has this name already."))
+    created = GroupName.objects.create(
+        consultation=locked, name=name, sentence=sentence, leans=dict(leans), named_at=clock.now(), named_by=user
+    )
+    territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
+    return created
+
+
+def _check_group_name(name: str, sentence: str) -> None:
+    if not name:
+        raise NotAllowedError(_("Give the group a name."))
+    if len(name) > MAX_NAME_LENGTH:
+        raise NotAllowedError(_("Shorten the name: %(most)s signs at most.") % {"most": MAX_NAME_LENGTH})
+    if len(sentence) > MAX_SENTENCE_LENGTH:
+        raise NotAllowedError(_("Shorten the sentence: %(most)s signs at most.") % {"most": MAX_SENTENCE_LENGTH})
+
+
+@transaction.atomic
+def delete_group_name(*, consultation: Consultation, user: User, number: int) -> None:
+    """Delete a group's name. Idempotent."""
+    locked = lock_consultation(consultation)
+    rules.check_facilitate(locked, user)
+    rules.check_can_name_groups(locked)
+    locked.group_names.filter(pk=number).delete()
+    territories_actions.bump_revision(territory_id=locked.contribution.territory_id)

@@ -1,15 +1,10 @@
-"""Expected and actual attendance by role, and the venue."""
+"""Expected and actual attendance by role."""
 
 from collections import Counter
-from collections.abc import Sequence
 from dataclasses import dataclass
 
-from django.db import transaction
-
-from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.together.workshops.models import Workshop
-from boucle.together.workshops.steps.actions.workshop import lock_workshop
 
 MAX_ROLES, MAX_ROLE_LENGTH, MAX_PEOPLE = 20, 80, 600
 
@@ -55,19 +50,3 @@ def parse_roles(typed: str) -> list[tuple[str, int]]:
         if role:
             roles.append((role, min(int(number[:4] or 1), MAX_PEOPLE)))
     return roles[:MAX_ROLES]
-
-
-@transaction.atomic
-def set_venue(*, workshop: Workshop, user: User, where: str) -> Workshop:
-    locked = lock_workshop(workshop, user)
-    locked.where = text.clean_line(where)[:200]
-    locked.save(update_fields=["where"])
-    return locked
-
-
-@transaction.atomic
-def set_wanted_roles(*, workshop: Workshop, user: User, roles: Sequence[tuple[str, int]]) -> Workshop:
-    locked = lock_workshop(workshop, user)
-    locked.wanted = [list(role) for role in roles]
-    locked.save(update_fields=["wanted"])
-    return locked

@@ -17,7 +17,7 @@ from boucle.foundation.core import downloads
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops.enums import DateAnswer
 from boucle.together.workshops.forms import get_post_int
-from boucle.together.workshops.meeting import attendance, dates
+from boucle.together.workshops.meeting import actions, attendance, dates
 from boucle.together.workshops.models import ProposedDate, Workshop
 from boucle.together.workshops.people import cookies, emails
 from boucle.together.workshops.people.views import get_workshop_or_404
@@ -46,7 +46,8 @@ def prepare_meeting(request: HttpRequest, reference: str) -> HttpResponseBase:
         form_actions.run_with_message(request, _("It is saved."), lambda: action(request, workshop, user))
         return redirect(request.path)
     if form_actions.run_form_action(
-        form, lambda: dates.propose_date(workshop=workshop, user=user, starts_at=form.cleaned_data["starts_at"])
+        form,
+        lambda: actions.propose_date(workshop=workshop, user=user, starts_at=form.cleaned_data["starts_at"]),
     ):
         return redirect(request.path)
     context: dict[str, Any] = {
@@ -71,16 +72,16 @@ def _get_date_or_404(request: HttpRequest, workshop: Workshop, name: str) -> Pro
 
 
 ACTIONS_BY_BUTTON: dict[str, Callable[[HttpRequest, Workshop, User], object]] = {
-    "keep": lambda request, workshop, user: dates.choose_date(
+    "keep": lambda request, workshop, user: actions.choose_date(
         date=_get_date_or_404(request, workshop, "keep"), user=user
     ),
-    "withdraw": lambda request, workshop, user: dates.withdraw_date(
+    "withdraw": lambda request, workshop, user: actions.withdraw_date(
         date=_get_date_or_404(request, workshop, "withdraw"), user=user
     ),
-    "where": lambda request, workshop, user: attendance.set_venue(
+    "where": lambda request, workshop, user: actions.set_venue(
         workshop=workshop, user=user, where=request.POST["where"]
     ),
-    "wanted": lambda request, workshop, user: attendance.set_wanted_roles(
+    "wanted": lambda request, workshop, user: actions.set_wanted_roles(
         workshop=workshop, user=user, roles=attendance.parse_roles(request.POST["wanted"])
     ),
 }
@@ -102,7 +103,7 @@ def answer_dates(request: HttpRequest, code: str) -> HttpResponseBase:
         form_actions.run_with_message(
             request,
             text,
-            lambda: dates.save_availabilities(workshop=workshop, participant=participant, answers=answers),
+            lambda: actions.save_availabilities(workshop=workshop, participant=participant, answers=answers),
         )
     return redirect("workshops:take_part", workshop.code)
 

@@ -7,8 +7,6 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Column
-from boucle.together.workshops.models import Workshop
-from boucle.together.workshops.steps.actions import workshop
 
 COLUMNS = (
     Column("held_at", _("when people meet, UTC"), attrgetter("workshop.held_at")),
@@ -26,9 +24,3 @@ LABELS = {
 def get_content(contribution: Contribution) -> dict[str, Any]:
     """Return nothing: steps and cards are not part of revisions."""
     return {}
-
-
-def apply_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Create the Workshop row if it is missing."""
-    if not Workshop.objects.filter(pk=contribution.pk).exists():
-        Workshop.objects.create(contribution=contribution, code=workshop.generate_unique_code())

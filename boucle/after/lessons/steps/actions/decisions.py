@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.after.lessons.enums import Stage, Verdict
 from boucle.after.lessons.models import Decision, Lesson, Recommendation
 from boucle.after.lessons.steps.actions import stages
+from boucle.before.plans.activation.recipients import find_role_contacts
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
@@ -17,7 +18,6 @@ from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.tasks import actions as tasks_actions
-from boucle.foundation.tasks import registry
 from boucle.foundation.tasks.models import Task
 
 MAX_TEXT_LENGTH, MAX_BODY_LENGTH = 2000, 120
@@ -128,6 +128,6 @@ def _delegate_task(task: Task, email: str) -> None:
     given = (
         lifecycle_actions.save_contact(contribution=None, purpose=Purpose.DIRECTORY, details=details) if email else None
     )
-    for contact in [given] if given else registry.list_role_contacts(task.role, task.territory):
+    for contact in [given] if given else find_role_contacts(task.role, task.territory):
         tasks_actions.assign_to_contact(tasks=[task], contact=contact)
         messages_actions.notify_task_contact(task=task, contact=contact)

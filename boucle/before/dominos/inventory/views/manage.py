@@ -5,19 +5,24 @@ from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import render
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.before.dominos.enums import Kind
 from boucle.before.dominos.inventory import access, actions, forms, queries
+from boucle.before.dominos.inventory.actions import apply_rules
 from boucle.before.dominos.inventory.forms import InventoryForm
+from boucle.before.dominos.inventory.library import list_rules, preview_rules
 from boucle.before.dominos.inventory.views.public import list_black_start_deadlocks
 from boucle.before.dominos.models import Dependency, Inventory, Service
-from boucle.before.dominos.queries import figures
+from boucle.before.dominos.queries import figures, formatting
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
+
+MAX_ADDITIONS_SHOWN = 200
 
 PAGE_SIZE = 100
 
@@ -245,3 +250,31 @@ def delete_dependency(request: HttpRequest, slug: str, pk: int) -> HttpResponseB
         request, _("It is removed."), lambda: actions.delete_dependency(dependency=dependency, user=user)
     )
     return access.redirect_to("needs", inventory, dependency.service.code)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def library_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Preview (GET) or apply (POST) the library rules selected by `rule`."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    rules = list_rules()
+    parameters = request.POST if request.method == "POST" else request.GET
+    codes = [code for code in parameters.getlist("rule") if code in {rule.code for rule in rules}]
+    if request.method == "POST":
+        count = apply_rules(inventory=inventory, user=user, codes=codes)
+        message = ngettext("%(count)s dependency is written.", "%(count)s dependencies are written.", count)
+        messages.success(request, message % {"count": formatting.format_number(count)})
+        return access.redirect_to("library", inventory)
+    additions = preview_rules(inventory, [rule for rule in rules if rule.code in codes])
+    kinds = set(inventory.services.values_list("kind", flat=True))
+    context = {
+        "rules": [
+            (rule, formatting.format_autonomy(rule.low, rule.likely, rule.high), rule.service in kinds)
+            for rule in rules
+        ],
+        "codes": codes,
+        "additions": additions[:MAX_ADDITIONS_SHOWN],
+        "count": len(additions),
+        "more": max(0, len(additions) - MAX_ADDITIONS_SHOWN),
+    }
+    return access.render_manage_page(request, inventory, "library", context)

@@ -10,8 +10,8 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, rules
+from boucle.before.plans.activation import queries
 from boucle.before.plans.activation import rules as activation_rules
-from boucle.before.plans.activation.actions import scenarios
 from boucle.before.plans.activation.actions.alerts import alert_people
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Activation, Debrief, Inject, Measure, Recipient, Scenario
@@ -120,7 +120,7 @@ def activate_scenario(
     plan = scenario.plan
     rules.check_manage(plan, user)
     Scenario.objects.select_for_update(of=("self",)).get(pk=scenario.pk)  # serialises a double submission
-    result = scenarios.find_activation_by_key(form_key)
+    result = queries.find_activation_by_key(form_key)
     if result is not None:
         return result
     start = starts_at or clock.now()
@@ -143,7 +143,7 @@ def activate_scenario(
 
 
 def _require_measures(scenario: Scenario) -> list[Measure]:
-    measures = list(scenarios.list_active_measures(scenario))
+    measures = list(queries.list_active_measures(scenario))
     if not measures:
         raise NotAllowedError(_("This scenario holds no measure: choose what is to be done first."))
     return measures
@@ -155,7 +155,7 @@ def _create_activation(
     return Activation.objects.create(
         scenario=scenario,
         situation=situation,
-        revisions=scenarios.get_section_revisions(scenario.plan),
+        revisions=queries.get_section_revisions(scenario.plan),
         started_at=start,
         started_by=user,
         plays_alone=plays_alone and situation.nature == Nature.EXERCISE,

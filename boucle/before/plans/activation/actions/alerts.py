@@ -1,22 +1,17 @@
 """Notify the crisis staff and the people listed in a plan when it is activated."""
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import Q
 from django.urls import reverse
 from django.utils import formats, timezone, translation
 
-from boucle.before.plans.models import Activation, Measure, Person, Plan, Recipient, Reserve
-from boucle.foundation.accounts import queries as accounts_queries
-from boucle.foundation.accounts.enums import Right
-from boucle.foundation.accounts.models import Scope, User
+from boucle.before.plans.activation.recipients import list_crisis_staff, list_people
+from boucle.before.plans.models import Activation, Measure, Plan, Recipient
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.core.text import fold
-from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
@@ -25,91 +20,9 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories.models import Territory
 
-INACTIVE_STATES = (State.ARCHIVED, State.WITHDRAWN, State.REJECTED)
 MAX_TASKS_PER_EMAIL = 30
 MeasureTasks = Sequence[tuple[Measure, Task]]
-
-
-@dataclass(frozen=True)
-class ListedPerson:
-    """A directory or reserve entry, with the names by which measures can designate it."""
-
-    contact: Contact | None
-    function: str
-    names: frozenset[str]  # folded: function, organisation
-    disciplines: frozenset[str] = frozenset()
-    service_phone: str = ""
-    is_on_call_list: bool = False
-
-    @property
-    def email(self) -> str:
-        return self.contact.email.casefold() if self.contact else ""
-
-    def is_responsible_for(self, measure: Measure) -> bool:
-        """Match by role name or by discipline."""
-        return fold(measure.role) in self.names or measure.discipline in self.disciplines
-
-
-def count_emails(plan: Plan, by: User) -> int:
-    """Return how many emails an activation by this user would queue."""
-    addresses = {user.email.casefold() for user in _list_crisis_staff(plan)} | {
-        each.email for each in _list_people(plan)
-    }
-    return len(addresses - {"", by.email.casefold()})
-
-
-def _list_crisis_staff(plan: Plan) -> list[User]:
-    """Return section owners, and members who see all themes in one of the plan's own territories.
-
-    Members of enclosing territories are excluded.
-    """
-    scopes = Scope.objects.filter(
-        accounts_queries.match_right(Right.SEE), territory__in=plan.place_ids, theme__isnull=True
-    )
-    owned_sections = plan.sections.exclude(contribution__state__in=INACTIVE_STATES).exclude(keeper=None)
-    here = Q(pk__in=scopes.order_by().values("user")) | Q(pk__in=owned_sections.order_by().values("keeper"))
-    return list(User.objects.filter(here, is_active=True).order_by("pk"))
-
-
-def _list_people(plan: Plan) -> list[ListedPerson]:
-    """Merge entries by email address, in alert order; two queries."""
-    people: dict[str | int, ListedPerson] = {}
-    for index, person in enumerate([*_iter_directory_people(plan), *_iter_reserve_people(plan)]):
-        first = people.get(person.email, person)
-        people[person.email or index] = replace(
-            first, names=first.names | person.names, disciplines=first.disciplines | person.disciplines
-        )
-    return list(people.values())
-
-
-def find_role_contacts(role: str, territory: Territory) -> list[Contact]:
-    """Registered with tasks: return the contacts who fill a role in a territory's plans."""
-    people = (person for plan in Plan.objects.filter(territory=territory) for person in _list_people(plan))
-    return [person.contact for person in people if person.contact and person.email and fold(role) in person.names]
-
-
-def _iter_directory_people(plan: Plan) -> Iterator[ListedPerson]:
-    people = Person.objects.filter(section__plan=plan).exclude(section__contribution__state__in=INACTIVE_STATES)
-    for person in people.select_related("contact"):
-        yield ListedPerson(
-            person.contact,
-            person.function,
-            names=frozenset({fold(person.function), fold(person.organisation)} - {""}),
-            disciplines=frozenset({person.discipline} - {""}),
-            service_phone=person.public_phone,
-            is_on_call_list=person.rank is not None,
-        )
-
-
-def _iter_reserve_people(plan: Plan) -> Iterator[ListedPerson]:
-    """A reserve matches any word prefix of its name: “Réserve citoyenne”, “Réserve citoyenne de Trooz”."""
-    reserves = Reserve.objects.filter(section__plan=plan).exclude(section__contribution__state__in=INACTIVE_STATES)
-    for reserve in reserves.select_related("contact"):
-        words = fold(reserve.name).split(" ")
-        names = frozenset(" ".join(words[:size]) for size in range(1, len(words) + 1))
-        yield ListedPerson(reserve.contact, reserve.name, names)
 
 
 def _build_public_path(plan: Plan) -> str:
@@ -126,12 +39,12 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
         "pack_path": reverse("plans:papers", args=[plan.slug]),
     }
     members = {by.email.casefold(): Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)}
-    for user in _list_crisis_staff(plan):
+    for user in list_crisis_staff(plan):
         if user != by:
             email = _send_alert(activation, email_context, [task for _measure, task in measure_tasks], pages, user=user)
             members[user.email.casefold()] = Recipient(activation=activation, user=user, email=email)
     listed = []
-    for person in _list_people(plan):
+    for person in list_people(plan):
         own_tasks = [task for measure, task in measure_tasks if person.is_responsible_for(measure)]
         if not (person.email or own_tasks or person.is_on_call_list):
             continue

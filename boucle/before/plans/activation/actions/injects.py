@@ -5,15 +5,18 @@ from datetime import timedelta
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.activation import rules
-from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans import rules as plans_rules
+from boucle.before.plans.activation import engine, queries, rules
+from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.activation.actions.activations import lock_activation
-from boucle.before.plans.models import Activation, Inject, Played
+from boucle.before.plans.models import Activation, Inject, Played, Scenario
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
+
+MAX_INJECTS = 300
 
 MAX_OBSERVATION_LENGTH = 1000
 
@@ -78,8 +81,38 @@ def _play_activation_injects(activation: Activation) -> int:
     if locked.ended_at is not None:  # ended before the lock was taken
         return 0
     minutes = (clock.now() - locked.started_at) / timedelta(minutes=1)
-    due = scenarios.list_injects(locked.scenario).filter(minutes__lte=minutes)
+    due = queries.list_injects(locked.scenario).filter(minutes__lte=minutes)
     waiting = list(due.exclude(played__activation=locked))
     for inject in waiting:
         _deliver_inject(locked, inject, None)
     return len(waiting)
+
+
+@transaction.atomic
+def create_injects(*, scenario: Scenario, user: User, timed: list[tuple[int, engine.Event]]) -> int:
+    """Skip injects that exist with the same minute and title; return how many were created."""
+    plans_rules.check_manage(scenario.plan, user)
+    if not timed:
+        raise NotAllowedError(_("Nothing happened between these two moments: choose others."))
+    if len(timed) > MAX_INJECTS:
+        raise NotAllowedError(_("More than %(most)d events: choose a shorter part.") % {"most": MAX_INJECTS})
+    activations.lock_scenario(scenario)
+    existing = set(queries.list_injects(scenario).values_list("minutes", "title"))
+    new = []
+    for minute, event in timed:
+        title, rest = _split_title(event.title)
+        if (minute, title) not in existing:
+            text = "\n\n".join(filter(None, (rest, event.text)))
+            new.append(Inject(scenario=scenario, minutes=minute, title=title, text=text[:2000]))
+    Inject.objects.bulk_create(new)
+    return len(new)
+
+
+def _split_title(description: str) -> tuple[str, str]:
+    """Return (title, text); a long event is truncated in the title and repeated whole in the text."""
+    max_length = activations.INJECT_FIELD_LENGTHS["title"]
+    return (
+        (description, "")
+        if len(description) <= max_length
+        else (f"{description[: max_length - 1].rstrip()}…", description)
+    )

@@ -10,9 +10,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.before.plans import rules, views
-from boucle.before.plans.activation import board, charts
+from boucle.before.plans.activation import board, charts, queries
 from boucle.before.plans.activation import rules as activation_rules
-from boucle.before.plans.activation.actions import activations, scenarios
+from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.activation.forms import DebriefForm, EndActivationForm
 from boucle.before.plans.models import Activation, Plan, Scenario
 from boucle.foundation.accounts.views import current_user
@@ -97,7 +97,7 @@ def _build_static_board_context(request: HttpRequest, activation: Activation, is
         "runs": can_run,
         "conducts": can_run and activation.situation.nature == Nature.EXERCISE,
         "is_staff": is_staff,
-        "left": scenarios.get_scenario_history(activation.scenario, activation) if is_staff else None,
+        "left": queries.get_scenario_history(activation.scenario, activation) if is_staff else None,
     }
 
 
@@ -206,7 +206,7 @@ def get_plan_or_404(request: HttpRequest, slug: str, *, is_kept: bool = False) -
 
 
 def get_scenario_or_404(plan: Plan, number: int) -> Scenario:
-    scenario = scenarios.find_scenario(plan, number)
+    scenario = queries.find_scenario(plan, number)
     if scenario is None:
         raise Http404
     return scenario

@@ -4,7 +4,6 @@ from typing import Any, BinaryIO
 
 from django import forms
 from django.contrib import messages
-from django.db import transaction
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -12,17 +11,16 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods
 
-from boucle.before.plans import rules, views
+from boucle.before.plans import views
 from boucle.before.plans.activation import engine
-from boucle.before.plans.activation.actions import activations as activation_activations
-from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans.activation.actions.injects import create_injects
 from boucle.before.plans.activation.forms import MAX_EXERCISE_MINUTES
 from boucle.before.plans.activation.views import activations
-from boucle.before.plans.models import Inject, Scenario
+from boucle.before.plans.models import Scenario
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import text as core_text
+from boucle.foundation.core import text
 from boucle.foundation.files.cells import dates
 from boucle.foundation.files.engine.layout import normalize_header
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -37,7 +35,6 @@ HEADER_ALIASES = {
 }
 DEFAULT_MINUTES = 120
 MAX_UPLOAD_BYTES = 5_000_000
-MAX_INJECTS = 300
 
 
 class ChronologyForm(forms.Form):
@@ -122,11 +119,11 @@ def parse_events(file: BinaryIO, name: str) -> list[engine.Event]:
     order = dates.detect_date_order(row.cells.get(fields["day"], "") for row in rows)
     lines = []
     for row in rows:
-        cells = {field: core_text.clean_line(row.cells.get(column, "")) for field, column in fields.items()}
+        cells = {field: text.clean_line(row.cells.get(column, "")) for field, column in fields.items()}
         if not cells["what"]:
             continue
         day = dates.parse_date(cells["day"], order).value if cells["day"] else None
-        hour = core_text.fold(cells.get("hour", ""))
+        hour = text.fold(cells.get("hour", ""))
         lines.append((row.line, day, hour, cells["what"], _format_origin(cells)))
     return engine.build_events(lines)
 
@@ -138,34 +135,4 @@ def _format_origin(cells: dict[str, str]) -> str:
     source = cells.get("source", "")
     return "\n\n".join(
         filter(None, (description, _("According to: %(source)s") % {"source": source} if source else ""))
-    )
-
-
-@transaction.atomic
-def create_injects(*, scenario: Scenario, user: User, timed: list[tuple[int, engine.Event]]) -> int:
-    """Skip injects that exist with the same minute and title; return how many were created."""
-    rules.check_manage(scenario.plan, user)
-    if not timed:
-        raise NotAllowedError(_("Nothing happened between these two moments: choose others."))
-    if len(timed) > MAX_INJECTS:
-        raise NotAllowedError(_("More than %(most)d events: choose a shorter part.") % {"most": MAX_INJECTS})
-    activation_activations.lock_scenario(scenario)
-    existing = set(scenarios.list_injects(scenario).values_list("minutes", "title"))
-    new = []
-    for minute, event in timed:
-        title, rest = _split_title(event.title)
-        if (minute, title) not in existing:
-            text = "\n\n".join(filter(None, (rest, event.text)))
-            new.append(Inject(scenario=scenario, minutes=minute, title=title, text=text[:2000]))
-    Inject.objects.bulk_create(new)
-    return len(new)
-
-
-def _split_title(description: str) -> tuple[str, str]:
-    """Return (title, text); a long event is truncated in the title and repeated whole in the text."""
-    max_length = activation_activations.INJECT_FIELD_LENGTHS["title"]
-    return (
-        (description, "")
-        if len(description) <= max_length
-        else (f"{description[: max_length - 1].rstrip()}…", description)
     )

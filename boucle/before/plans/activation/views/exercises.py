@@ -15,16 +15,17 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.before.plans import views
+from boucle.before.plans.activation import queries
 from boucle.before.plans.activation.actions import exercises
 from boucle.before.plans.activation.actions.exercises import MAX_LESSONS
 from boucle.before.plans.activation.views import activations
 from boucle.before.plans.law import deadlines
 from boucle.before.plans.models import Exercise, Plan, Scenario
+from boucle.before.plans.registry import PastLesson
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle.registry import PastLesson
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
@@ -129,7 +130,7 @@ def create_lesson_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create an exercise from open lessons, with suggested defaults. `?lesson=` preselects one lesson."""
     plan = activations.get_plan_or_404(request, slug, is_kept=True)
     user, requested = current_user.get_member(request), _get_requested_lessons(request, plan)
-    newest = exercises.list_offered_lessons(plan)
+    newest = queries.list_offered_lessons(plan)
     offered = requested + [past_lesson for past_lesson in newest if past_lesson not in requested]
     form = LessonExerciseForm(
         form_actions.get_post_data(request),
@@ -149,8 +150,8 @@ def create_lesson_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
             _("The exercise is planned for %(day)s. Read its injects again: each comes from a lesson.")
             % {"day": date_format(created[0].on, "j F Y")},
         )
-        return redirect(exercises.get_exercise_url(created[0]) + "#injects")
-    context = {"plan": plan, "form": form, "offered": offered, "is_cut": len(newest) == exercises.MAX_OFFERED_LESSONS}
+        return redirect(queries.get_exercise_url(created[0]) + "#injects")
+    context = {"plan": plan, "form": form, "offered": offered, "is_cut": len(newest) == queries.MAX_OFFERED_LESSONS}
     return activations.render_activation_page(request, "rehearse", context, status=form_actions.get_form_status(form))
 
 
@@ -159,7 +160,7 @@ def _get_requested_lessons(request: HttpRequest, plan: Plan) -> list[PastLesson]
     contribution = (
         lifecycle_queries.find_by_reference(request.GET.get("lesson", "")) if request.GET.get("lesson") else None
     )
-    return exercises.list_offered_lessons(plan, among=[contribution.pk]) if contribution is not None else []
+    return queries.list_offered_lessons(plan, among=[contribution.pk]) if contribution is not None else []
 
 
 def _get_exercise_initial(plan: Plan, requested: list[PastLesson], newest: list[PastLesson]) -> dict[str, Any]:
@@ -167,8 +168,8 @@ def _get_exercise_initial(plan: Plan, requested: list[PastLesson], newest: list[
     title = requested[0].title if requested else _("What we have learnt")
     full_title = (_("Put to the test: %(title)s") % {"title": title})[:MAX_TITLE_LENGTH]
     return {
-        "title": exercises.build_unique_title(plan, full_title),
-        "on": exercises.suggest_date(),
+        "title": queries.build_unique_title(plan, full_title),
+        "on": queries.suggest_date(),
         "lessons": [str(past_lesson.contribution) for past_lesson in requested or newest],
         "form_key": uuid4(),
     }
@@ -181,7 +182,7 @@ def choose_exercise_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     place = territories_queries.find_by_slug(slug)
     if place is None:
         raise Http404
-    managed = exercises.list_managed_plans(place, request.user)
+    managed = queries.list_managed_plans(place, request.user)
     query = f"?{request.GET.urlencode()}" if request.GET else ""
     if len(managed) == 1:
         return redirect(reverse("plans:exercise_rehearse", args=[managed[0].slug]) + query)

@@ -10,8 +10,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.before.plans import rules, views
+from boucle.before.plans.activation import queries, recipients
 from boucle.before.plans.activation.actions import activations as activation_activations
-from boucle.before.plans.activation.actions import alerts, exercises, scenarios
+from boucle.before.plans.activation.actions import scenarios
 from boucle.before.plans.activation.forms import (
     ActivateForm,
     InjectForm,
@@ -34,14 +35,14 @@ MAX_LENGTHS = {"title": 160, "text": 2000, "expected": 500}
 def scenario_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a plan's scenarios with its running and past activations."""
     plan = activations.get_plan_or_404(request, slug)
-    used = list(scenarios.list_activations(plan))
+    used = list(queries.list_activations(plan))
     context = {
         "plan": plan,
-        "scenarios": scenarios.list_scenarios(plan),
+        "scenarios": queries.list_scenarios(plan),
         "running": [activation for activation in used if activation.ended_at is None],
         "ended": [activation for activation in used if activation.ended_at is not None],
-        "exercises": exercises.list_upcoming_exercises(plan, is_staff=True),
-        "overdue": exercises.list_overdue_exercises(plan),
+        "exercises": queries.list_upcoming_exercises(plan, is_staff=True),
+        "overdue": queries.list_overdue_exercises(plan),
         "keeps": rules.can_manage(plan, request.user),
     }
     return activations.render_activation_page(request, "scenarios", context)
@@ -54,13 +55,13 @@ def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpRespons
     plan = activations.get_plan_or_404(request, slug)
     scenario = activations.get_scenario_or_404(plan, number)
     can_manage = rules.can_manage(plan, request.user)
-    past_uses = scenarios.get_scenario_history(scenario)
+    past_uses = queries.get_scenario_history(scenario)
     context = {
         "plan": plan,
         "scenario": scenario,
         "keeps": can_manage,
         "sections": _group_measures_by_section(scenario),
-        "injects": list(scenarios.list_injects(scenario)) if can_manage else [],
+        "injects": list(queries.list_injects(scenario)) if can_manage else [],
         "left": past_uses,
         "to_play": [past_lesson for past_lesson in past_uses.learnt if past_lesson.is_open] if can_manage else [],
     }
@@ -69,7 +70,7 @@ def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpRespons
 
 def _group_measures_by_section(scenario: Scenario) -> list[tuple[Any, list[Any]]]:
     groups: dict[int, tuple[Any, list[Any]]] = {}
-    for measure in scenarios.list_active_measures(scenario):
+    for measure in queries.list_active_measures(scenario):
         groups.setdefault(measure.section_id, (measure.section, []))[1].append(measure)
     return list(groups.values())
 
@@ -126,10 +127,10 @@ def confirm_activation(request: HttpRequest, slug: str, number: int) -> HttpResp
         "plan": plan,
         "scenario": scenario,
         "form": form,
-        "measures": list(scenarios.list_active_measures(scenario)),
-        "has_injects": scenarios.list_injects(scenario).exists(),
-        "left": scenarios.get_scenario_history(scenario),
-        "letters": alerts.count_emails(plan, current_user.get_member(request)),
+        "measures": list(queries.list_active_measures(scenario)),
+        "has_injects": queries.list_injects(scenario).exists(),
+        "left": queries.get_scenario_history(scenario),
+        "letters": recipients.count_emails(plan, current_user.get_member(request)),
     }
     return activations.render_activation_page(request, "activate", context, status=form_actions.get_form_status(form))
 
@@ -149,7 +150,7 @@ def _start_activation(request: HttpRequest, scenario: Scenario, data: dict[str, 
 
 def _get_inject_or_404(plan: Plan, number: int, inject: int) -> tuple[Scenario, Inject]:
     scenario = activations.get_scenario_or_404(plan, number)
-    row = scenarios.list_injects(scenario).select_related("scenario__plan").filter(pk=inject).first()
+    row = queries.list_injects(scenario).select_related("scenario__plan").filter(pk=inject).first()
     if row is None:
         raise Http404
     return scenario, row

@@ -15,7 +15,6 @@ from boucle.before.plans.sections import summary, tree
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle import registry as lifecycle_registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.views import layout
 
@@ -84,7 +83,7 @@ def _build_section_context(request: HttpRequest, section: Section, *, is_staff: 
         "measures": summary.list_measures(section),
         "notes": notes_queries.list_public_notes(section),
         "taken": notes_queries.list_notes_accepted_into(section),
-        "learnt": (learnt := lifecycle_registry.list_past_lessons(lifecycle_registry.LessonQuery([section.pk]))),
+        "learnt": (learnt := registry.list_past_lessons(registry.LessonQuery([section.pk]))),
         "linked": summary.list_linked_contributions(section, besides={past_lesson.address for past_lesson in learnt}),
         "is_public": section.plan.is_open and section.contribution.is_public,
         "entries": access.get_visible_entries(section=section, reader=request.user),

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.activation.actions.alerts import find_role_contacts
+from boucle.before.plans.activation.recipients import find_role_contacts
 from boucle.during.watch.enums import Priority, Urgency
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Signal

@@ -1,5 +1,6 @@
 """Admit participants, save their answers and submit ballots, which stay editable until the close."""
 
+import secrets
 from contextlib import suppress
 from typing import Any, NoReturn
 
@@ -9,8 +10,9 @@ from django.utils.translation import gettext as _
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
-from boucle.together.consultations.ballots import codes, receipts, validators
+from boucle.together.consultations.ballots import codes, validators
 from boucle.together.consultations.ballots.actions import attendance, participants
+from boucle.together.consultations.ballots.receipts import compute_receipt
 from boucle.together.consultations.consent import rules as consent_rules
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import (
@@ -128,7 +130,7 @@ def save_answer(
     answer = _upsert_answer(ballot, item, value=checked, reason=reason, may_quote=may_quote)
     if ballot.is_sent:
         _validate_ballot(participant.consultation, ballot)
-        receipts.seal_ballot(ballot)
+        seal_ballot(ballot)
     return answer
 
 
@@ -151,7 +153,7 @@ def save_option_answers(*, participant: Participant, values: dict[Item, Any]) ->
         _upsert_answer(ballot, item, value=value)
     _validate_ballot(participant.consultation, ballot)
     if ballot.is_sent:
-        receipts.seal_ballot(ballot)
+        seal_ballot(ballot)
     return ballot
 
 
@@ -196,7 +198,7 @@ def submit_ballot(*, participant: Participant, code: str) -> Ballot:
         raise NotAllowedError(_("Your sheet is empty: answer one question at least."))
     _validate_ballot(participant.consultation, ballot)
     attendance.record_attendance(round_, code, is_again=bool(ballot.receipt))
-    receipts.seal_ballot(ballot)
+    seal_ballot(ballot)
     return ballot
 
 
@@ -212,3 +214,13 @@ def _validate_ballot(consultation: Consultation, ballot: Ballot) -> None:
     """Check the constraints on a whole ballot: total dots and total cost."""
     if consultation.method == Method.BUDGET:
         validators.check_option_totals(consultation, list(ballot.answers.select_related("item")))
+
+
+def seal_ballot(ballot: Ballot) -> None:
+    """Mark the ballot as submitted and recompute its receipt."""
+    ballot.is_sent = True
+    ballot.salt = ballot.salt or secrets.token_hex(16)
+    ballot.receipt = compute_receipt(
+        ballot.salt, {a.item.number: a.value for a in ballot.answers.select_related("item")}
+    )
+    ballot.save(update_fields=["is_sent", "salt", "receipt"])

@@ -12,7 +12,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation, GroupName
-from boucle.together.consultations.opinions import charts, group_names, labels, maps
+from boucle.together.consultations.opinions import actions, charts, forms, group_names, labels, maps
 from boucle.together.consultations.queries import public
 from boucle.together.consultations.results import access
 from boucle.together.consultations.views.facilitate import layout
@@ -25,7 +25,7 @@ class NamedGroup:
     portrait: charts.GroupProfile
     size: str
     given: GroupName | None
-    form: group_names.GroupNameForm
+    form: forms.GroupNameForm
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -33,9 +33,7 @@ class NamedGroup:
 def group_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List and name the opinion groups. Names that no longer match a group are listed too."""
     consultation, user = _get_opinion_consultation_or_404(request, reference)
-    bound_form = (
-        group_names.GroupNameForm(request.POST, consultation=consultation) if request.method == "POST" else None
-    )
+    bound_form = forms.GroupNameForm(request.POST, consultation=consultation) if request.method == "POST" else None
     if bound_form is not None and form_actions.run_form_action(
         bound_form, lambda: _name_group_from_form(consultation, user, bound_form)
     ):
@@ -51,15 +49,15 @@ def _get_opinion_consultation_or_404(request: HttpRequest, reference: str) -> tu
     return consultation, user
 
 
-def _name_group_from_form(consultation: Consultation, user: User, form: group_names.GroupNameForm) -> None:
+def _name_group_from_form(consultation: Consultation, user: User, form: forms.GroupNameForm) -> None:
     data = form.cleaned_data
-    group_names.name_group(
+    actions.name_group(
         consultation=consultation, user=user, name=data["name"], sentence=data["sentence"], leans=data["seen"]
     )
 
 
 def _render_groups(
-    request: HttpRequest, consultation: Consultation, bound_form: group_names.GroupNameForm | None
+    request: HttpRequest, consultation: Consultation, bound_form: forms.GroupNameForm | None
 ) -> HttpResponse:
     opinion_map = _find_visible_map(consultation)
     names = (
@@ -96,7 +94,7 @@ def _list_named_groups(
     consultation: Consultation,
     opinion_map: maps.OpinionMap,
     names: group_names.GroupNames,
-    bound_form: group_names.GroupNameForm | None,
+    bound_form: forms.GroupNameForm | None,
 ) -> list[NamedGroup]:
     items = {item.number: item for item in consultation.items.all()}
     portraits = charts.draw_group_profiles(group_names.add_names(opinion_map, names), items)
@@ -115,11 +113,11 @@ def _list_named_groups(
 
 def _build_name_form(
     consultation: Consultation, letter: str, leans: Any, group_name: GroupName | None
-) -> group_names.GroupNameForm:
-    initial = {"letter": letter, "seen": group_names.sign_leans(consultation, leans)}
+) -> forms.GroupNameForm:
+    initial = {"letter": letter, "seen": forms.sign_leans(consultation, leans)}
     if group_name is not None:
         initial |= {"name": group_name.name, "sentence": group_name.sentence}
-    return group_names.GroupNameForm(initial=initial, consultation=consultation, auto_id=f"id_{letter}_%s")
+    return forms.GroupNameForm(initial=initial, consultation=consultation, auto_id=f"id_{letter}_%s")
 
 
 @require_POST
@@ -129,6 +127,8 @@ def delete_group_name(request: HttpRequest, reference: str, number: int) -> Http
     consultation, user = _get_opinion_consultation_or_404(request, reference)
     message = _("The name is taken back.")
     form_actions.run_with_message(
-        request, message, lambda: group_names.delete_group_name(consultation=consultation, user=user, number=number)
+        request,
+        message,
+        lambda: actions.delete_group_name(consultation=consultation, user=user, number=number),
     )
     return layout.redirect_to_route("groups", consultation)

@@ -18,7 +18,9 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.ballots.actions import attendance
-from boucle.together.consultations.delphi import verdicts
+from boucle.together.consultations.delphi import queries
+from boucle.together.consultations.delphi.verdicts import compute_verdict
+from boucle.together.consultations.engine import delphi_verdict
 from boucle.together.consultations.enums import Access, Method, Stage
 from boucle.together.consultations.models import Consultation, Item, Round, RoundItem
 from boucle.together.consultations.panel import emails
@@ -143,7 +145,7 @@ def close_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noq
     consultation.stage = Stage.BETWEEN
     consultation.save(update_fields=["stage"])
     if consultation.method == Method.DELPHI:
-        verdicts.settle_round(consultation=consultation, round=round)
+        settle_round(consultation=consultation, round=round)
     attendance.anonymize_attendance(round)
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
     return round
@@ -184,3 +186,21 @@ def _try_transition(action: object, round_: Round) -> int:
     except (NotAllowedError, lifecycle_rules.ForbiddenError):
         return 0  # another worker was faster, or the facilitator must act: the page says why
     return 1
+
+
+def settle_round(*, consultation: Consultation, round: Round) -> list[Item]:  # noqa: A002  # the model's name
+    """Save the verdict and round of settled items, and clear them on items that are no longer settled.
+
+    Settled items are not proposed for the next round. Runs in the transaction that closes the round.
+    """
+    answers = queries.load_answers(consultation)
+    settled = []
+    for item in lookups.list_round_items(round):
+        if not answers.rows(item, round.number):
+            continue  # no answers: keep any earlier verdict
+        verdict = compute_verdict(answers, item, round.number)
+        is_settled = verdict is not None and delphi_verdict.is_settled(verdict, answers.rule)
+        item.verdict, item.settled_in = (str(verdict), round) if is_settled else ("", None)
+        item.save(update_fields=["verdict", "settled_in"])
+        settled += [item] if is_settled else []
+    return settled

@@ -17,6 +17,7 @@ from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Origin, State
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.messages import actions as messages_actions
@@ -264,3 +265,9 @@ def _broadcast_step(workshop: Workshop) -> None:
     """Make open pages reload the step, and invalidate cached pages."""
     live_actions.broadcast(workshop.channel, step=workshop.step)
     territories_actions.bump_revision(territory_id=workshop.contribution.territory_id)
+
+
+def apply_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Create the Workshop row if it is missing."""
+    if not Workshop.objects.filter(pk=contribution.pk).exists():
+        Workshop.objects.create(contribution=contribution, code=generate_unique_code())

@@ -1,11 +1,9 @@
-"""Attach a run to a plan section, and turn its risks and measures into notes, sections or plan measures."""
+"""Pages to attach a run to a plan section, and to adopt its risks and measures."""
 
 from typing import Any
-from uuid import UUID, uuid5
 
 from django.conf import settings
 from django.contrib import messages
-from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import render
 from django.urls import reverse
@@ -13,29 +11,26 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from boucle.before.dominos.inventory import access
-from boucle.before.dominos.models import Attachment, Inventory, Measure, Schedule
-from boucle.before.dominos.queries import formatting
+from boucle.before.dominos.models import Attachment, Inventory, Schedule
 from boucle.before.dominos.runs import losses
+from boucle.before.dominos.sections.actions import (
+    attach_run,
+    build_note_key,
+    copy_measure_to_plan,
+    create_risk_note,
+    create_risk_section,
+    detach_run,
+)
 from boucle.before.dominos.sections.panel import AttachedRun, SecondaryRisk, build_attached_run
 from boucle.before.plans import rules
-from boucle.before.plans.actions import invalidate_pages
-from boucle.before.plans.enums import Speaker
-from boucle.before.plans.models import Measure as PlanMeasure
 from boucle.before.plans.models import Note, Plan, Section
-from boucle.before.plans.notes import actions as notes_actions
-from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections import tree
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories import queries as territories_queries
 
-NOTE_KEY_NAMESPACE = UUID("0198c7a2-5e0f-7c31-9d54-6a1b2f8e4d70")
 MAX_SECTIONS = 300
 ACTIVE_STATES = (State.PROPOSED, State.PUBLISHED)
 
@@ -103,7 +98,7 @@ def attachment_detail(request: HttpRequest, slug: str, schedule: str, pk: int) -
     rules.check_write(attachment.section, user)
     if request.method == "POST":
         if "detach" in request.POST:
-            _detach_run(attachment=attachment, user=user)
+            detach_run(attachment=attachment, user=user)
             messages.success(request, _("The section no longer shows this run."))
             return access.redirect_to("join", inventory, row.slug)
         _handle_adoption(request, attachment, user)
@@ -131,7 +126,7 @@ def _list_risk_notes(attachment: Attachment, run: AttachedRun) -> list[tuple[Any
     """Return (risk, its existing notes, sections without such a note) for each risk."""
     public_sections = _list_readable_sections(attachment.section.plan)
     keys = {
-        _build_note_key(attachment, section, risk.name): (risk.name, section.pk)
+        build_note_key(attachment, section, risk.name): (risk.name, section.pk)
         for risk in run.risks
         for section, _label in public_sections
     }
@@ -172,10 +167,10 @@ def _handle_adoption(request: HttpRequest, attachment: Attachment, user: User) -
             _add_risk_note(request, attachment, user, request.POST["note"])
         elif measure is not None:
             role = request.POST.get("role", "").strip() or _("crisis coordination")
-            _copy_measure_to_plan(section=attachment.section, measure=measure, user=user, role=role)
+            copy_measure_to_plan(section=attachment.section, measure=measure, user=user, role=role)
             messages.success(request, _("It is a measure of the section."))
         elif risk in {secondary_risk.name for secondary_risk in build_attached_run(attachment).risks}:
-            _create_risk_section(section=attachment.section, user=user, risk=risk)
+            create_risk_section(section=attachment.section, user=user, risk=risk)
             messages.success(request, _("It is a section in draft, below this one."))
     except NotAllowedError as error:
         messages.error(request, str(error))
@@ -189,7 +184,7 @@ def _add_risk_note(request: HttpRequest, attachment: Attachment, user: User, nam
     if risk is None or section is None:
         raise NotAllowedError(_("Choose the section that the note is for."))
     note_text = _format_risk_note(attachment, run, risk)
-    created = _create_risk_note(attachment=attachment, section=section, user=user, risk=name, text=note_text)
+    created = create_risk_note(attachment=attachment, section=section, user=user, risk=name, text=note_text)
     is_public = created.state == State.PUBLISHED
     messages.success(
         request,
@@ -211,74 +206,3 @@ def _format_risk_note(attachment: Attachment, run: AttachedRun, risk: SecondaryR
 
 def _parse_id(text: str) -> int:
     return int(text) if text.isascii() and text.isdigit() and len(text) < 10 else 0
-
-
-@transaction.atomic
-def attach_run(*, schedule: Schedule, section: Section, user: User) -> Attachment:
-    """Idempotent. Raises NotAllowedError if the inventory is unpublished, since the section is public."""
-    rules.check_write(section, user)
-    if not schedule.inventory.is_open:
-        raise NotAllowedError(_("Open the inventory to the public first: the section shows its figures to everybody."))
-    created, _new = Attachment.objects.get_or_create(
-        schedule=schedule, section=section, defaults={"attached_at": clock.now()}
-    )
-    invalidate_pages(section.plan)
-    return created
-
-
-@transaction.atomic
-def _detach_run(*, attachment: Attachment, user: User) -> None:
-    rules.check_write(attachment.section, user)
-    section = attachment.section
-    attachment.delete()
-    invalidate_pages(section.plan)
-
-
-@transaction.atomic
-def _copy_measure_to_plan(*, section: Section, measure: Measure, user: User, role: str) -> PlanMeasure:
-    """Returns the section's existing measure of that title, if any."""
-    rules.check_write(section, user)
-    existing = section.measures.filter(title=measure.name[:160]).first()
-    if existing is not None:
-        return existing
-    return sections_actions.add_measure(
-        section=section, user=user, title=measure.name, role=role, moment=formatting.format_availability(measure)[:60]
-    )
-
-
-@transaction.atomic
-def _create_risk_note(*, attachment: Attachment, section: Section, user: User, risk: str, text: str) -> Contribution:
-    """Add a secondary risk as a note on a section; idempotent.
-
-    It is published at once if the user manages the plan, else moderated. Raises NotAllowedError if the section is not
-    public or belongs to another plan.
-    """
-    rules.check_write(attachment.section, user)
-    if section.plan_id != attachment.section.plan_id:
-        raise NotAllowedError(_("This section is of another plan."))
-    by = lifecycle_rules.Principal(user=user)
-    created = notes_actions.submit_note(
-        section=section, text=text, speaker=Speaker.SERVICE, by=by, form_key=_build_note_key(attachment, section, risk)
-    )
-    if created.is_new and rules.can_manage(section.plan, user):
-        return lifecycle_actions.publish(contribution=created.contribution, by=by)
-    return created.contribution
-
-
-def _build_note_key(attachment: Attachment, section: Section, risk: str) -> UUID:
-    """Deterministic form key: one note per run, section and risk."""
-    return uuid5(
-        NOTE_KEY_NAMESPACE, f"{attachment.schedule.inventory.slug}/{attachment.schedule.slug}/{section.pk}/{risk}"
-    )
-
-
-@transaction.atomic
-def _create_risk_section(*, section: Section, user: User, risk: str) -> Section:
-    """Add a secondary risk as a draft subsection, for the plan's staff to write."""
-    rules.check_manage(section.plan, user)
-    existing = section.children.filter(contribution__title=risk[:120]).first()
-    if existing is not None:
-        return existing
-    return sections_actions.add_section(
-        plan=section.plan, user=user, title=risk[:120], parent=section, hazard=section.hazard
-    )

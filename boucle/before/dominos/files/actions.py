@@ -1,0 +1,114 @@
+"""Save the services, dependencies and cuts of imported files."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Q
+
+from boucle.before.dominos import rules
+from boucle.before.dominos.files.parsed_rows import ParsedFiles
+from boucle.before.dominos.inventory.actions import bump_revision, record_provenance
+from boucle.before.dominos.models import Cut, Dependency, Inventory, Service
+from boucle.before.dominos.queries import figures
+from boucle.before.dominos.queries.figures import FigureSource
+from boucle.before.dominos.schedules.actions import create_schedule
+from boucle.foundation.accounts.models import User
+
+SERVICE_FIELDS = (
+    "name", "kind", "network", "place", "lat", "lon", "tile", "people", "vulnerability", "tranche", "restart",
+    "is_vital", "is_open", "by_rule",
+)  # fmt: skip
+DEPENDENCY_FIELDS = ("gate", "need", "low", "likely", "high", "failure", "refill", "by_rule")
+BATCH_SIZE = 500
+
+
+@dataclass
+class ImportCounts:
+    new_services: int = 0
+    changed_services: int = 0
+    new_needs: int = 0
+    changed_needs: int = 0
+    new_cuts: int = 0
+
+
+@transaction.atomic
+def import_files(*, inventory: Inventory, user: User, parsed: ParsedFiles) -> ImportCounts:
+    """Save the parsed rows; importing the same files again changes nothing."""
+    rules.check_manage(inventory, user)
+    counts = ImportCounts()
+    _import_services(parsed, user, counts)
+    _import_dependencies(inventory, parsed, user, counts)
+    _import_cuts(inventory, parsed, user, counts)
+    if any(vars(counts).values()):
+        bump_revision(inventory)
+    return counts
+
+
+def _import_services(parsed: ParsedFiles, user: User, counts: ImportCounts) -> None:
+    new = [service for service in parsed.services if service.pk is None]
+    changed = [service for service in parsed.services if service.pk is not None and service.code in parsed.former]
+    Service.objects.bulk_create(new, batch_size=BATCH_SIZE)
+    Service.objects.bulk_update(changed, SERVICE_FIELDS, batch_size=BATCH_SIZE)
+    counts.new_services, counts.changed_services = len(new), len(changed)
+    for service in [*new, *changed]:
+        record_provenance(service, parsed.former.get(service.code), _get_service_source(parsed, service.code), user)
+
+
+def _import_dependencies(inventory: Inventory, parsed: ParsedFiles, user: User, counts: ImportCounts) -> None:
+    ids = dict(inventory.services.values_list("code", "pk"))
+    existing = {
+        _get_dependency_key(dependency): dependency
+        for dependency in Dependency.objects.filter(service__inventory=inventory)
+    }
+    new: list[tuple[Dependency, FigureSource]] = []
+    changed: list[tuple[Dependency, FigureSource, dict[str, str]]] = []
+    for new_dependency in parsed.needs:
+        dependency = Dependency(
+            service_id=ids[new_dependency.service], supplier_id=ids[new_dependency.supplier], **new_dependency.fields
+        )
+        former = existing.get(_get_dependency_key(dependency))
+        if former is None:
+            new.append((dependency, new_dependency.source))
+        elif any(getattr(former, name) != getattr(dependency, name) for name in DEPENDENCY_FIELDS):
+            changed.append((former, new_dependency.source, figures.serialize_figures(former)))
+            for name in DEPENDENCY_FIELDS:
+                setattr(former, name, getattr(dependency, name))
+    Dependency.objects.bulk_create([dependency for dependency, _source in new], batch_size=BATCH_SIZE)
+    Dependency.objects.bulk_update(
+        [dependency for dependency, _source, _previous in changed], DEPENDENCY_FIELDS, batch_size=BATCH_SIZE
+    )
+    counts.new_needs, counts.changed_needs = len(new), len(changed)
+    for dependency, source in new:
+        record_provenance(dependency, None, source, user)
+    for dependency, source, previous in changed:
+        record_provenance(dependency, previous, source, user)
+
+
+def _import_cuts(inventory: Inventory, parsed: ParsedFiles, user: User, counts: ImportCounts) -> None:
+    ids = dict(inventory.services.values_list("code", "pk"))
+    for new_schedule in parsed.schedules:
+        named = (
+            Q(pk=new_schedule.pk) if new_schedule.pk else Q(name=new_schedule.name, day=new_schedule.day)
+        )  # a concurrent import may have created it
+        schedule = inventory.schedules.filter(named).first() or create_schedule(
+            inventory=inventory, user=user, name=new_schedule.name, day=new_schedule.day, season=new_schedule.season
+        )
+        existing = set(schedule.cuts.values_list("tranche", "service__code", "start", "end"))
+        new = [
+            cut for cut in new_schedule.cuts if (cut.tranche, cut.service or None, cut.start, cut.end) not in existing
+        ]
+        Cut.objects.bulk_create(
+            (Cut(schedule=schedule, tranche=cut.tranche, service_id=ids.get(cut.service), start=cut.start, end=cut.end)
+             for cut in new),
+            batch_size=BATCH_SIZE,
+        )  # fmt: skip
+        counts.new_cuts += len(new)
+
+
+def _get_dependency_key(dependency: Dependency) -> tuple[Any, ...]:
+    return (dependency.service_id, dependency.supplier_id, dependency.group)
+
+
+def _get_service_source(parsed: ParsedFiles, code: str) -> FigureSource:
+    return parsed.sources.get(code) or FigureSource(parsed.source)

@@ -1,0 +1,37 @@
+"""Upload form for an inventory's files."""
+
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+ACCEPTED_EXTENSIONS = ".xlsx,.xls,.ods,.csv,.tsv,.txt"
+MAX_UPLOAD_BYTES = 20 * 1024 * 1024
+
+
+class UploadForm(forms.Form):
+    services = forms.FileField(
+        label=gettext_lazy("Services: spreadsheet, CSV or GeoJSON"),
+        required=False,
+        widget=forms.ClearableFileInput(attrs={"accept": f"{ACCEPTED_EXTENSIONS},.json,.geojson"}),
+    )
+    needs = forms.FileField(
+        label=gettext_lazy("Dependencies: spreadsheet or CSV"),
+        required=False,
+        widget=forms.ClearableFileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
+    )
+    cuts = forms.FileField(
+        label=gettext_lazy("Schedules of cuts: spreadsheet or CSV"),
+        required=False,
+        widget=forms.ClearableFileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
+    )
+
+    def clean(self) -> dict[str, Any]:
+        cleaned: dict[str, Any] = super().clean() or self.cleaned_data
+        files = [file for name in ("services", "needs", "cuts") if (file := cleaned.get(name))]
+        if not files and not self.errors:
+            raise forms.ValidationError(_("Choose at least one file."))
+        if sum(item.size for item in files) > MAX_UPLOAD_BYTES:
+            raise forms.ValidationError(_("These files weigh more than 20 MB: cut them in several."))
+        return cleaned

@@ -1,0 +1,62 @@
+"""Pages of an inventory's mitigation measures."""
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.before.dominos.inventory import access
+from boucle.before.dominos.measures.actions import MeasureChange, remove_measure, save_measure
+from boucle.before.dominos.measures.forms import MeasureForm
+from boucle.before.dominos.models import Inventory, Measure
+from boucle.before.dominos.queries import formatting
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def measure_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List an inventory's measures and add one."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    form = MeasureForm(form_actions.get_post_data(request), inventory=inventory)
+    if form_actions.run_form_action(form, lambda: _add_change(inventory, user, form)):
+        messages.success(request, _("It is saved."))
+        return access.redirect_to("measures", inventory)
+    measures = inventory.measures.prefetch_related("parts__service", "parts__supplier")
+    rows = [
+        (measure, [(part, formatting.format_start(part.start)) for part in measure.parts.all()]) for measure in measures
+    ]
+    return access.render_manage_page(
+        request, inventory, "measures", {"rows": rows, "form": form}, status=form_actions.get_form_status(form)
+    )
+
+
+def _add_change(inventory: Inventory, user: User, form: MeasureForm) -> None:
+    """Reusing a name adds a change to the existing measure."""
+    cleaned = form.cleaned_data
+    former = Measure.objects.filter(inventory=inventory, name=cleaned["name"]).first()
+    parts = list(former.parts.select_related("service", "supplier")) if former else []
+    changes = [MeasureChange(part.service, part.change, part.value, part.supplier, part.start) for part in parts]
+    service, supplier = form.services[cleaned["service"]], form.services.get(cleaned["supplier"])
+    changes.append(MeasureChange(service, cleaned["change"], cleaned["number"], supplier, cleaned["start"] or 0))
+    save_measure(
+        inventory=inventory,
+        user=user,
+        name=cleaned["name"],
+        changes=changes,
+        cost=cleaned["cost"],
+        delay=cleaned["delay"],
+    )
+
+
+@require_POST
+@access.require_sign_in
+def delete_measure(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
+    """Delete a measure."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    measure = inventory.measures.filter(pk=pk).first()
+    if measure is None:
+        raise Http404
+    form_actions.run_with_message(request, _("It is removed."), lambda: remove_measure(measure=measure, user=user))
+    return access.redirect_to("measures", inventory)

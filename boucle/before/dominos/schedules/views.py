@@ -1,0 +1,100 @@
+"""Pages of an inventory's outage schedules."""
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.before.dominos.inventory import access, queries
+from boucle.before.dominos.models import Inventory, Schedule
+from boucle.before.dominos.queries import formatting
+from boucle.before.dominos.runs import actions as runs_actions
+from boucle.before.dominos.runs import results
+from boucle.before.dominos.schedules.actions import add_cut, add_rotation, create_schedule, remove_schedule
+from boucle.before.dominos.schedules.forms import ComputeForm, CutForm, RotationForm, ScheduleForm
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def schedule_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List an inventory's schedules, and create one by hand or several from a rotation."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    is_rotation = "rotation" in request.POST
+    form_data = form_actions.get_post_data(request)
+    schedule_form = ScheduleForm(None if is_rotation else form_data)
+    rotation_form = RotationForm(form_data if is_rotation else None, initial={"country": inventory.territory.country})
+    if form_actions.run_form_action(
+        rotation_form, lambda: add_rotation(inventory=inventory, user=user, **rotation_form.cleaned_data)
+    ):
+        messages.success(request, _("The schedules are written."))
+        return access.redirect_to("schedules", inventory)
+    created: list[Schedule] = []
+    if form_actions.run_form_action(
+        schedule_form,
+        lambda: created.append(create_schedule(inventory=inventory, user=user, **schedule_form.cleaned_data)),
+    ):
+        return access.redirect_to("schedule", inventory, created[0].slug)
+    context = {"rows": list(queries.list_schedules(inventory)), "one": schedule_form, "many": rotation_form}
+    status = form_actions.STATUS_INVALID if form_data is not None else 200
+    return access.render_manage_page(request, inventory, "schedules", context, status=status)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@access.require_sign_in
+def schedule_detail(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
+    """Show a schedule's cuts and add one."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    opened = access.get_schedule_or_404(inventory, schedule)
+    form = CutForm(form_actions.get_post_data(request), inventory=inventory)
+    if form_actions.run_form_action(form, lambda: _add_cut_from_form(inventory, opened, user, form)):
+        messages.success(request, _("The cut is added."))
+        return access.redirect_to("schedule", inventory, opened.slug)
+    context = {
+        "schedule": opened,
+        "form": form,
+        "cuts": [
+            (cut, formatting.format_clock(cut.start), formatting.format_clock(cut.end)) for cut in opened.cuts.all()
+        ],
+        "compute": ComputeForm(),
+        "computed": results.find_results(opened, is_whole=False),
+    }
+    return access.render_manage_page(request, inventory, "schedule", context, status=form_actions.get_form_status(form))
+
+
+def _add_cut_from_form(inventory: Inventory, schedule: Schedule, user: User, form: CutForm) -> None:
+    what, _colon, name = form.cleaned_data["what"].partition(":")
+    service = queries.find_service(inventory, name, is_whole=True) if what == "s" else None
+    tranche = name if what == "t" else ""
+    times = {"start": form.cleaned_data["start"], "end": form.cleaned_data["end"]}
+    add_cut(schedule=schedule, user=user, tranche=tranche, service=service, **times)
+
+
+@require_POST
+@access.require_sign_in
+def delete_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
+    """Delete a schedule."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    opened = access.get_schedule_or_404(inventory, schedule)
+    form_actions.run_with_message(request, _("It is removed."), lambda: remove_schedule(schedule=opened, user=user))
+    return access.redirect_to("schedules", inventory)
+
+
+@require_POST
+@access.require_sign_in
+def recompute_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
+    """Queue a computation with another seed or number of draws. `whole=1` includes private services."""
+    inventory, user = access.get_managed_inventory(request, slug)
+    opened = access.get_schedule_or_404(inventory, schedule)
+    form = ComputeForm(request.POST)
+    if not form.is_valid():
+        messages.error(request, " ".join(str(error) for errors in form.errors.values() for error in errors))
+        return access.redirect_to("schedule", inventory, opened.slug)
+    is_whole = request.POST.get("whole") == "1"
+    form_actions.run_with_message(
+        request,
+        _("The worker computes it. The page shows how far it is."),
+        lambda: runs_actions.queue_computation(schedule=opened, user=user, is_whole=is_whole, **form.cleaned_data),
+    )
+    return access.redirect_to("run_whole" if is_whole else "run", inventory, opened.slug)

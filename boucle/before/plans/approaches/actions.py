@@ -1,0 +1,57 @@
+"""Choose a plan's approach, and save people's placements."""
+
+from collections.abc import Mapping
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.before.plans import actions, rules
+from boucle.before.plans.approaches.placements import find_approach, hash_participant
+from boucle.before.plans.models import Placement, Plan, Section
+from boucle.before.plans.models.placement import AXIS_LIMIT
+from boucle.before.plans.sections import actions as sections_actions
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+
+@transaction.atomic
+def choose_approach(*, plan: Plan, user: User, code: str, with_steps: bool = False) -> Section | None:
+    """Set the plan's approach. `with_steps` also creates, once, a draft section that lists its steps.
+
+    Raises for an unknown code.
+    """
+    rules.check_manage(plan, user)
+    chosen = find_approach(code)
+    if chosen is None:
+        raise NotAllowedError(_("Choose one of the four ways of planning."))
+    plan.model = chosen.code
+    plan.save(update_fields=["model"])
+    actions.invalidate_pages(plan)
+    title = core_text.clean_line(_("How this plan is made: %(way)s") % {"way": chosen.name})
+    if not with_steps or plan.sections.filter(contribution__title=title).exists():
+        return None
+    text = "\n".join(f"{number}. {step}" for number, step in enumerate(chosen.steps, start=1))
+    return sections_actions.add_section(plan=plan, user=user, title=title, text=text)
+
+
+@transaction.atomic
+def save_placements(*, plan: Plan, voice: str, points: Mapping[str, tuple[int, int] | None]) -> None:
+    """Save one person's placements by approach code ("" is the current plan); None deletes one.
+
+    Raises for an unknown code or a point outside the axes.
+    """
+    for code, point in points.items():
+        if code and find_approach(code) is None:
+            raise NotAllowedError(_("Choose one of the four ways of planning."))
+        placements = Placement.objects.filter(plan=plan, model=code, voice_hash=hash_participant(plan, voice))
+        if point is None:
+            placements.delete()
+        elif max(abs(point[0]), abs(point[1])) > AXIS_LIMIT:
+            raise NotAllowedError(_("A place on the axes goes from -100 to 100."))
+        else:
+            fields = {"x": point[0], "y": point[1], "day": clock.today()}
+            Placement.objects.update_or_create(
+                plan=plan, model=code, voice_hash=hash_participant(plan, voice), defaults=fields
+            )

@@ -1,0 +1,28 @@
+"""Store emails in the demo mailbox."""
+
+from collections.abc import Sequence
+
+from django.core.mail import EmailMessage, EmailMultiAlternatives
+
+from boucle.foundation.core import clock
+from boucle.foundation.messages.models import MailboxMail
+
+
+def _get_html_body(mail: EmailMessage) -> str:
+    if not isinstance(mail, EmailMultiAlternatives):
+        return ""
+    return next((str(content) for content, kind in mail.alternatives if kind == "text/html"), "")
+
+
+def save_to_mailbox(email_messages: Sequence[EmailMessage]) -> None:
+    MailboxMail.objects.bulk_create(
+        MailboxMail(
+            recipient=recipient,
+            subject=str(mail.subject),
+            text=str(mail.body),
+            html=_get_html_body(mail),
+            sent_at=clock.now(),
+        )
+        for mail in email_messages
+        for recipient in mail.recipients()
+    )

@@ -1,0 +1,45 @@
+"""Form to name an opinion group."""
+
+from typing import Any
+
+from django import forms
+from django.core import signing
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
+
+from boucle.together.consultations.engine.group_matching import Leans
+from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.models.group_names import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH
+
+
+class GroupNameForm(forms.Form):
+    """Name a group; `seen` is the signed profile of the group shown, since the map may change before submission."""
+
+    letter = forms.CharField(widget=forms.HiddenInput)
+    seen = forms.CharField(widget=forms.HiddenInput)
+    name = forms.CharField(
+        label=pgettext_lazy("group", "Name"),
+        help_text=gettext_lazy("What its people would say of themselves."),
+        max_length=MAX_NAME_LENGTH,
+    )
+    sentence = forms.CharField(label=gettext_lazy("In one sentence"), max_length=MAX_SENTENCE_LENGTH, required=False)
+
+    def __init__(self, *args: Any, consultation: Consultation, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.consultation = consultation
+
+    def clean_seen(self) -> Leans:
+        try:
+            leans: Leans = signing.loads(self.cleaned_data["seen"], salt=_get_signing_salt(self.consultation))
+        except signing.BadSignature as error:
+            raise ValidationError(_("Open this page again: it no longer says which group you saw.")) from error
+        return leans
+
+
+def sign_leans(consultation: Consultation, leans: Leans) -> str:
+    return signing.dumps(dict(leans), salt=_get_signing_salt(consultation), compress=True)
+
+
+def _get_signing_salt(consultation: Consultation) -> str:
+    return f"group-name:{consultation.pk}"
