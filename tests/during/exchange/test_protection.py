@@ -238,3 +238,24 @@ def test_a_requester_is_emailed_once_when_the_deadline_passes_without_a_voluntee
         jobs.process_matches()
     [email] = OutgoingEmail.objects.filter(context__event="overdue")
     assert "échéance est passée" in email.once["words"]
+
+
+def test_former_requesters_are_warned_once_when_a_volunteer_is_suspended(place: Territory) -> None:
+    helper, _ = exchange_factories.offer(place)
+    need, _ = exchange_factories.need(place, email="")
+    exchange_factories.agreed(need, helper)
+    workflow.close_need(need, Stage.MET)
+    volunteers_actions.suspend_pending_review(offer=helper)
+    volunteers_actions.suspend(offer=helper, user=None, reason="Vol")
+    [warning] = [item for item in exchange_factories.items("callback", unattended=True) if item.is_urgent]
+    assert need.contribution.reference in warning.url
+    volunteers_actions.reinstate(offer=helper)
+    assert not any(item.is_urgent for item in exchange_factories.items("callback"))
+
+
+def test_a_proposal_ends_when_the_level_it_announced_is_lowered(place: Territory) -> None:
+    helper, user = exchange_factories.offer(place)[0], accounts.coordinator(place)
+    volunteers_actions.set_trust(offer=helper, user=user, trust=TrustLevel.REACHED)
+    workflow.propose_match(need=exchange_factories.need(place, email="")[0], offer=helper, user=user)
+    volunteers_actions.set_trust(offer=helper, user=user, trust=TrustLevel.NEW)
+    assert Match.objects.get().ended_at and exchange_factories.items("callback") == []

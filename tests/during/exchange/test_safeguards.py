@@ -138,3 +138,21 @@ def test_a_suspended_volunteer_who_signs_up_again_is_promised_nothing(place: Ter
     with clock.freeze(clock.now() + timedelta(minutes=1)):
         page = read(client, path, **hidden, themes="manger", means="foot", people=1, phone="0400000008", is_adult="on")
     assert "solliciterons" not in page and "aucune demande" in page
+
+
+def test_a_number_is_a_code_unless_its_context_explains_it() -> None:
+    codes = [
+        "Pour entrer c'est le 1947, puis la porte du fond",
+        "En bas il faut 2580 et pousser fort",
+        "À gauche : dix-neuf quarante-sept",
+        "Je ne ferme jamais, entrez sans sonner",
+        "C'est toujours ouvert",
+    ]
+    others = [
+        "Née en 1941",
+        "3 rue Haute, 4870 Trooz",
+        "1500 kg de bois avant le 12/01/2027",
+        "J'ai quatre-vingt-cinq ans",
+        "Mon numéro : 0470 12 34 56",
+    ]
+    assert [text for text in codes + others if access.find_access_detail(fold(text))] == codes

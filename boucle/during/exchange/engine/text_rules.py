@@ -29,10 +29,12 @@ _HINTS = {
         r"\b(?:comprimes?|cachets?|gelules?|pilules?|pilulier|piqures?|injections?|seringues?|collyre|gouttes)\b",
         r"\b(?:pommade|inhalateur|patchs?|traitements?|antibio\w*|anticoagulants?|pills?|inhaler)\b|\d ?(?:mg|ui)\b",
         r"\b(?:kardegic|levothyrox|doliprane|dafalgan|paracetamol|ventoline|morphine|tramadol|eliquis|xarelto)\b",
+        r"\b(?:previscan|lasilix|coumadine|sintrom|plavix|lantus|lexomil|xanax|tahor|asaflow|l.thyroxine|aspirine)\b",
         r"\b\w+(?:pril|sartan|olol|statine|azepam|azole|cilline|formine)\b(?<!\bapril)",
     ),
     "home": (
-        r"\b(?:chez (?:moi|elle|lui|nous)|a domicile|(?:vi[st]|habite) seule?|my home|lives? alone)\b",
+        r"\b(?:chez (?:moi|elle|lui|nous)|a domicile)\b",
+        r"\b(?:(?:vi[st]|habite|suis|est) (?:toute? )?seule?|my home|lives? alone)\b",
         r"\b(?:cuisine|chambre|salon|salle de bains?|toilettes|wc|cave|grenier|frigo|placards?|kitchen|\w+room)\b",
         r"\bdans (?:l.|(?:mon|ma|son|sa|notre|le|la) )(?:appart\w*|maison|logement)\b",
     ),

@@ -17,11 +17,21 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 @transaction.atomic
 def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
-    """Record a volunteer's verification level, and end the matches that require a higher one."""
+    """Record a volunteer's verification level, and end the matches that require a higher one.
+
+    A lower level also ends proposals: the requester was asked to accept somebody better verified.
+    """
+    is_lowered = trust < offer.trust
     offer.trust, offer.trusted_at, offer.trusted_by = trust, clock.now(), user
     offer.save(update_fields=["trust", "trusted_at", "trusted_by"])
     for match in offer.matches.filter(standing__in=ACTIVE_STATUSES):
-        workflow.end_if_untrusted(workflow.lock_match(match))
+        locked = workflow.lock_match(match)
+        if workflow.end_if_untrusted(locked) or not is_lowered:
+            continue
+        if locked.standing == MatchStatus.ASKED:
+            workflow.end_match(locked, _("verification level too low"))
+        else:
+            update_need(locked.need, attention_at=clock.now())
     return offer
 
 
@@ -32,6 +42,7 @@ def suspend_pending_review(*, offer: Offer) -> None:
     others = list(_select_running(offers).filter(is_reported=False, offer__suspended_at=None))
     offers.filter(suspended_at=None).update(suspended_at=clock.now())
     _block_contacts(offers)
+    _warn_former_requesters(offers)
     for match in map(workflow.lock_match, others):
         if match.standing == MatchStatus.ASKED:
             workflow.end_match(match, _("volunteer suspended"))
@@ -50,6 +61,7 @@ def suspend(*, offer: Offer, user: User | None, reason: str) -> None:
     offers = select_offers_by_same_author(offer)
     offers.update(suspended_at=clock.now(), suspended_by=user, suspension_reason=reason)
     _block_contacts(offers)
+    _warn_former_requesters(offers)
     for match in _select_running(offers):
         workflow.end_match(workflow.lock_match(match), _("volunteer suspended"))
 
@@ -73,6 +85,8 @@ def reinstate(*, offer: Offer) -> None:
     paused = list(_select_running(offers).filter(is_reported=False).exclude(offer__suspended_at=None))
     offers.update(suspended_at=None, suspended_by=None, suspension_reason="")
     SuspendedContact.objects.filter(digest__in=[digest for each in offers for digest in _list_digests(each)]).delete()
+    for match in _select_former(offers):
+        notifications.lift_warnings(match)
     for match in paused:
         resume_match(workflow.lock_match(match))
 
@@ -103,6 +117,17 @@ def select_offers_by_same_author(offer: Offer) -> QuerySet[Offer]:
 
 def _select_running(offers: QuerySet[Offer]) -> QuerySet[Match]:
     return Match.objects.filter(offer__in=offers, standing__in=ACTIVE_STATUSES).order_by("need")
+
+
+def _select_former(offers: QuerySet[Offer]) -> QuerySet[Match]:
+    """Matches that are over, in which the volunteer learnt an address."""
+    return Match.objects.filter(offer__in=offers, agreed_at__isnull=False).exclude(standing__in=ACTIVE_STATUSES)
+
+
+def _warn_former_requesters(offers: QuerySet[Offer]) -> None:
+    """Those who reported the volunteer know already."""
+    for match in _select_former(offers).filter(~Q(reported_by_helper=False)).order_by("need"):
+        notifications.warn_former_requester(match)
 
 
 def _has_open_report(offers: QuerySet[Offer]) -> bool:

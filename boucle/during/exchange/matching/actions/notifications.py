@@ -58,6 +58,15 @@ def request_new_consent(match: Match) -> None:
         notify_match(match, Event.CHANGED, to_helper=False, mark=mark)
 
 
+def warn_former_requester(match: Match) -> None:
+    """The volunteer of a match that is over has been suspended, and knows where the requester lives."""
+    if match.notifications.filter(event=Event.PAUSED, is_for_helper=False, is_obsolete=False).exists():
+        return
+    with translation.override(match.need.contribution.language):
+        text = _("A volunteer who was given your address is now suspended. Do not let them in, and change any code.")
+    notify_match(match, Event.PAUSED, to_helper=False, mark=clock.now().isoformat(), text=text)
+
+
 def notify_overdue(need: Need) -> None:
     """By email or SMS only: staff are already reminded of an overdue need, and call its author from there."""
     row = need.contribution
@@ -163,9 +172,11 @@ def _notify(need: Need, match: Match | None, recipient: Contribution, event: Eve
     if contact is None or not (contact.email or contact.phone) or Notification.objects.filter(key=key).exists():
         return
     is_for_helper = recipient.kind == "offer"
-    if event in FINAL_EVENTS:
+    # A warning about a former volunteer supersedes nothing: another match may be under way.
+    is_about_past = event == Event.PAUSED and match is not None and match.ended_at is not None
+    if event in FINAL_EVENTS and not is_about_past:
         dismiss(need, for_helper=is_for_helper)
-    elif event != Event.NOTE:
+    elif event != Event.NOTE and not is_about_past:
         dismiss(need, for_helper=is_for_helper, events=(Event.ENDED, Event.OVER, event))
     can_receive = contact.email or (
         has_sms_gateway() and identity.is_mobile(contact.phone, recipient.territory.country)
@@ -178,7 +189,7 @@ def _notify(need: Need, match: Match | None, recipient: Contribution, event: Eve
         is_for_helper=is_for_helper,
         event=event,
         text=text,
-        letter=_send(recipient, event, key, words=text) if can_receive else None,
+        letter=_send(recipient, "warning" if is_about_past else event, key, words=text) if can_receive else None,
         created_at=clock.now(),
         due_at=clock.now(),
         unanswered=0 if is_for_helper else _count_unanswered(need),
