@@ -263,13 +263,15 @@ def _report_results(site: Site) -> list[str]:
     unacknowledged = len(clients.threads) - len(clients.acknowledged)
     delays = sorted(mail.arrived[who][0] - when for who, when in clients.acknowledged.items() if who in mail.arrived)
     print(
-        f"fiches: {len(clients.acknowledged)} acknowledged, {lost} lost, {duplicates} doubled, {unacknowledged} never answered\n"
+        f"fiches: {len(clients.acknowledged)} acknowledged, {lost} lost, {duplicates} doubled,"
+        f" {unacknowledged} never answered\n"
         f"letters: {unsent} lost, {twice} came twice after {site.kills} kills, {more} more often; "
         f"half within {delays[len(delays) // 2]:.1f} s, the last after {delays[-1]:.0f} s\n"
         + "\n".join(f"longest write while {fault}: {most:.1f} s" for fault, most in clients.longest.items())
     )
     failures = {
-        "fiches lost": lost, "fiches doubled": duplicates, "fiches never acknowledged": unacknowledged, "letters lost": unsent,
+        "fiches lost": lost, "fiches doubled": duplicates,
+        "fiches never acknowledged": unacknowledged, "letters lost": unsent,
         "letters twice": max(0, twice - MAX_EMAILS_IN_FLIGHT * site.kills), "letters three times": more,
         "writes that waited for something else than the database": clients.slow.total(),
     }  # fmt: skip

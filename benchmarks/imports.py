@@ -60,7 +60,8 @@ def main() -> None:
         held = held and last >= MIN_FINAL_RATE * first and measured.memory < MAX_MEMORY_MIB and ratio >= MIN_RATIO
         held = held and measured.read <= allowed
         print(
-            f"{file_format:5} read in {measured.read:.1f} s (≤ {allowed:.0f}); {first:.0f} rows/s at first, {last:.0f} at last"
+            f"{file_format:5} read in {measured.read:.1f} s (≤ {allowed:.0f});"
+            f" {first:.0f} rows/s at first, {last:.0f} at last"
             f" (≥ ×{MIN_FINAL_RATE}); memory +{measured.memory:.0f} MiB (< {MAX_MEMORY_MIB:.0f}); ratio {ratio:.3f}"
             f" (≥ {MIN_RATIO:.3f})",
             flush=True,
@@ -141,7 +142,8 @@ def _generate_rows(first: int, number: int) -> Iterator[Sequence[str]]:
         )
         yield (
             f"{title} {index}", f"{ground.PHRASES[index % len(ground.PHRASES)]} {organisation}.", title,
-            f"{1 + index % 90} rue Haute", postal_code, commune, f"04 72 {index % 100:02} 00 00", "lundi au vendredi 9h-12h",
+            f"{1 + index % 90} rue Haute", postal_code, commune, f"04 72 {index % 100:02} 00 00",
+            "lundi au vendredi 9h-12h",
         )  # fmt: skip
 
 

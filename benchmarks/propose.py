@@ -90,7 +90,8 @@ def _count_rows() -> list[int]:
 def _report_results(ours: float, baseline: float, failures: int) -> None:
     ratio = ours / baseline
     print(
-        f"propose, {WRITERS} writers  {ours:7.1f}/s  raw, durable {baseline:7.0f}/s  ratio {ratio:.3f} (floor {MIN_RATIO:.3f})"
+        f"propose, {WRITERS} writers  {ours:7.1f}/s  raw, durable {baseline:7.0f}/s"
+        f"  ratio {ratio:.3f} (floor {MIN_RATIO:.3f})"
         f"  {failures} failed, none lost of {ROUNDS * PROPOSED}"
     )
     if ratio < MIN_RATIO or failures:

@@ -31,7 +31,8 @@ def main() -> None:
             ranks = [_find_rank(finder(territory, change(pair["question"])), ids[pair["id"]]) for pair in pairs]
             position = {n: sum(found is not None and found < n for found in ranks) / len(pairs) for n in (1, 5, 10)}
             print(
-                f"{name:16} recall@1 {position[1]:.2f}  recall@5 {position[5]:.2f}  recall@10 {position[10]:.2f}  of {len(pairs)}"
+                f"{name:16} recall@1 {position[1]:.2f}  recall@5 {position[5]:.2f}"
+                f"  recall@10 {position[10]:.2f}  of {len(pairs)}"
             )
             if name == "as written" and position[5] < MIN_RECALL:
                 raise SystemExit(f"recall@5 is under {MIN_RECALL}")

@@ -200,7 +200,8 @@ def _cast_votes(
 def _report_results(ours: float, baseline: float, maps: int) -> None:
     ratio = ours / baseline
     print(
-        f"votes, {WRITERS} writers  {ours:7.1f}/s  raw, durable {baseline:7.0f}/s  ratio {ratio:.3f} (floor {MIN_RATIO:.3f})"
+        f"votes, {WRITERS} writers  {ours:7.1f}/s  raw, durable {baseline:7.0f}/s"
+        f"  ratio {ratio:.3f} (floor {MIN_RATIO:.3f})"
         f"  none lost of {ROUNDS * VOTES_PER_ROUND}, {maps} maps computed meanwhile"
     )
     if ratio < MIN_RATIO:

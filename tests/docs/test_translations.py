@@ -49,7 +49,7 @@ def test_no_message_has_two_different_french_texts() -> None:
 
 def room(path: Path) -> str:
     """The package that a file belongs to: the folder that holds its catalogue."""
-    folder = next(each for each in (path, *path.parents) if (each / "locale").is_dir())
+    folder = next((each for each in (path, *path.parents) if (each / "locale").is_dir()), path.parent)
     return str(folder.relative_to(ROOT))
 
 

@@ -17,7 +17,7 @@ from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.running.backups import staging
 from boucle.foundation.running.models import Heartbeat
-from boucle.foundation.running.queries import diagnostics
+from boucle.foundation.running.queries import diagnostics, email_diagnostics
 from config.translations import insert_no_break_spaces
 from tests.factories import addresses, territories
 
@@ -50,7 +50,7 @@ def test_every_finding_that_is_not_ok_says_what_to_do() -> None:
 def test_a_mail_server_that_does_not_answer_is_a_problem(settings: pytest.FixtureRequest, closed_port: int) -> None:
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"  # type: ignore[attr-defined]
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port  # type: ignore[attr-defined]
-    assert diagnostics.diagnose_mail().level == "problem"
+    assert email_diagnostics.diagnose_mail().level == "problem"
 
 
 def test_health_says_when_no_worker_is_there(client: Client) -> None:
@@ -62,13 +62,13 @@ def test_health_says_when_no_worker_is_there(client: Client) -> None:
 
 
 def test_letters_that_cannot_leave_are_said_with_what_to_do() -> None:
-    assert diagnostics.diagnose_email_queue().level == "ok"
+    assert email_diagnostics.diagnose_email_queue().level == "ok"
     contact = Contact.objects.create(
         purpose="sender", email="a@b.example", keep_until=clock.today(), consent_at=clock.now()
     )
     messages_actions.enqueue_email(template="receipt", contact=contact, dedupe="one")
     OutgoingEmail.objects.update(trouble=ErrorType.SERVER, error="SMTPDataError 554")
-    found = diagnostics.diagnose_email_queue()
+    found = email_diagnostics.diagnose_email_queue()
     assert (found.level, "boucle undelivered" in found.mend) == ("problem", True)
     assert "SMTPDataError 554" in found.what
 

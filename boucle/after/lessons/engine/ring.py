@@ -98,7 +98,7 @@ def _draw_return_arrow(svg: Element, last: int) -> None:
         svg,
         "path",
         "l-loop",
-        d=f"M{_format_point(start, RADIUS)}A{_format_radii(RADIUS)} 0 0 1 {_format_point(START_ANGLE + 360 - 12, RADIUS)}",
+        d=f"M{_format_point(start, RADIUS)}A{_format_radii(RADIUS)} 0 0 1 {_format_point(START_ANGLE + 348, RADIUS)}",
         **{"stroke-dasharray": "5 5"},
     )
     shapes.add_element(svg, "path", "f-loop", d="M214 65l-14-4 3 13z")

@@ -52,7 +52,8 @@ def _render_analysis(lesson: Lesson) -> Iterator[str]:
 
 
 def _render_decision(decision: Decision) -> str:
-    text = f"**{capfirst(decision.get_verdict_display())}**, {documents_engine.escape_markdown(decision.body)}, {_format_date(decision.on)}."
+    body = documents_engine.escape_markdown(decision.body)
+    text = f"**{capfirst(decision.get_verdict_display())}**, {body}, {_format_date(decision.on)}."
     reason = f"**{_('Reason:')}** {documents_engine.escape_markdown(decision.reason)}"
     return _render_section(_("Decision"), [text, documents_engine.escape_markdown(decision.words), reason])
 

@@ -141,9 +141,8 @@ def _parse_service_row(
         for name, value in fields.items():
             setattr(service, name, value)
     if cell.get("address") and service.lat is None and not _geocode_service(service, inventory.territory, cell):
-        file_contents.problems.append(
-            ("services", Problem(line, UNRESOLVED_ADDRESS, {"value": cell["address"]}, is_kept=True))
-        )
+        problem = Problem(line, UNRESOLVED_ADDRESS, {"value": cell["address"]}, is_kept=True)
+        file_contents.problems.append(("services", problem))
     if service.is_open and service.must_be_private:
         service.is_open = False
         file_contents.problems.append(("services", Problem(line, FORCED_PRIVATE, {"id": code}, is_kept=True)))

@@ -225,9 +225,8 @@ def build_tornado_chart(run: Run, rows: Sequence[dict[str, Any]]) -> Figure | No
         )
         for row in rows[:MAX_BARS]
     ]
-    count = ngettext("%(count)s family", "%(count)s families", len(rows)) % {
-        "count": formatting.format_number(len(rows))
-    }
+    count = ngettext("%(count)s family", "%(count)s families", len(rows))
+    count %= {"count": formatting.format_number(len(rows))}
     return Figure(
         key="tornado",
         headline=_("Know this autonomy better first: %(name)s") % {"name": _format_family(rows[0])},

@@ -111,7 +111,8 @@ def _fetch_matches(
         where.add(backend.OLDER, below)
     columns, tables = ("0, 0", backend.FROM_INDEX_ONLY) if is_alone else (COLUMNS, backend.FROM)
     max_rows = MAX_FILTERED_ROWS if search_filter.extras else limit
-    sql = f"SELECT {backend.ID}, {columns} FROM {tables} WHERE {where.sql} ORDER BY {backend.NEWEST_FIRST} LIMIT {max_rows + 1}"
+    sql = f"SELECT {backend.ID}, {columns} FROM {tables} WHERE {where.sql}"
+    sql += f" ORDER BY {backend.NEWEST_FIRST} LIMIT {max_rows + 1}"
     if search_filter.extras:
         inner = sql.replace(backend.ID, "s.contribution_id", 1)
         sql, where.parameters = conditions.add_extras_column(

@@ -78,8 +78,9 @@ def _count_months(base_filter: GlobalFilter, starts: Sequence[date]) -> list[int
     bounds = [conditions.to_milliseconds(start_of_day(first)) for first in [*starts, _next_month_start(starts[-1])]]
     values = ",".join(f"({first},{last})" for first, last in itertools.pairwise(bounds))
     where = conditions.match_index_key(base_filter).join(conditions.match_age(base_filter))
-    subquery = f"SELECT 1 FROM search_shelf s WHERE {where.sql} AND s.rank >= m.first AND s.rank < m.last LIMIT {COUNT_LIMIT + 1}"
-    sql = f"WITH m(first, last) AS (VALUES {values}) SELECT (SELECT count(*) FROM ({subquery}) capped) FROM m ORDER BY m.first"
+    subquery = f"SELECT 1 FROM search_shelf s WHERE {where.sql} AND s.rank >= m.first AND s.rank < m.last"
+    count = f"SELECT count(*) FROM ({subquery} LIMIT {COUNT_LIMIT + 1}) capped"
+    sql = f"WITH m(first, last) AS (VALUES {values}) SELECT ({count}) FROM m ORDER BY m.first"
     return [int(number) for (number,) in fetch_rows(sql, where.parameters)]
 
 

@@ -59,9 +59,8 @@ def _build_context(search_filter: filters.Filter, warnings: list[str], params: Q
     page = pagination.get_page(search_filter)
     numbered = pagination.number_page(page, params)
     view = search_filter.view or "liste"
-    map_drawing = (
-        static_map.build_list_map(page, listing.MAP_LABELS, numbered.first) if page.rows and view != "tableau" else None
-    )
+    has_map = page.rows and view != "tableau"
+    map_drawing = static_map.build_list_map(page, listing.MAP_LABELS, numbered.first) if has_map else None
     return {
         "asked": search_filter,
         "page": page,

@@ -96,11 +96,7 @@ def serve(
     event: threading.Event,
     application: str = "config.wsgi:application",
 ) -> None:
-    """Serve until stopped.
-
-    Granian respawns a dead process, but exits if one dies twice within seconds; it is then restarted, up to
-    `MAX_FAILURES` times in a row.
-    """
+    """Serve until stopped. Granian exits if a process dies twice within seconds: restart it, `MAX_FAILURES` times."""
     failures, connections = 0, reserve_connections()
     while True:
         server = WebServer(

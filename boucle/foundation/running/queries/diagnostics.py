@@ -3,13 +3,11 @@
 import shutil
 import sys
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
 from datetime import datetime, timedelta
 from importlib import metadata
 from importlib.util import find_spec
 from pathlib import Path
 from pkgutil import iter_modules
-from threading import Thread
 
 from django.apps import apps
 from django.conf import settings
@@ -18,19 +16,17 @@ from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
 from django.utils import formats, timezone
-from django.utils.translation import get_language, ngettext, override
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy as lazy
 
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope
 from boucle.foundation.core import clock
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.models import Delivery
-from boucle.foundation.messages import queries as messages_queries
-from boucle.foundation.messages.enums import ErrorType
-from boucle.foundation.running.backups import archive, retention
-from boucle.foundation.running.queries import failures, health, mail_server
+from boucle.foundation.running.backups import retention
+from boucle.foundation.running.queries import failures, health
+from boucle.foundation.running.queries.email_diagnostics import diagnose_email_queue, diagnose_mail
+from boucle.foundation.running.queries.findings import Finding
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.basemap.tile_source import get_tile_config
@@ -38,28 +34,7 @@ from boucle.foundation.territories.models import Territory
 
 MAX_LISTED_NAMES = 5  # per finding
 MIN_FREE_BYTES = 512 * 1024 * 1024
-MAIL_TIMEOUT_SECONDS = 4
 MAX_BACKUP_AGE_HOURS = 30
-EMAIL_REMEDIES = {
-    ErrorType.CONNECTION: lazy(
-        "Check the mail server, its password and BOUCLE_MAIL_FROM: they leave by themselves then."
-    ),
-    ErrorType.SERVER: lazy(
-        "Run: boucle letter EMAIL, which shows what the mail server answers. Once it is mended:"
-        " boucle undelivered --again"
-    ),
-    ErrorType.MESSAGE: lazy("Run: boucle undelivered, and tell the makers of Boucle what it says."),
-    ErrorType.MAILBOX: lazy("Run: boucle undelivered, which names the fiches; then: boucle undelivered --drop"),
-}
-
-
-@dataclass(frozen=True)
-class Finding:
-    """`level` is ok, advice or problem; `mend` is the remedy, empty when ok."""
-
-    level: str
-    what: str
-    mend: str = ""
 
 
 def run_diagnostics() -> Iterator[Finding]:
@@ -98,14 +73,6 @@ def run_diagnostics() -> Iterator[Finding]:
             checks += [_diagnose_basemap]
     for check in checks:
         yield check()
-
-
-def format_settings_hint(remedy: str) -> str:
-    """Return where settings are stored if the remedy names one, else ""."""
-    if "BOUCLE_" not in remedy and "DATABASE_URL" not in remedy:
-        return ""
-    file = {"file": settings.DATA / archive.SETTINGS_FILE}
-    return _("Settings are lines NAME=value of %(file)s. Start the site again after a change.") % file
 
 
 def _diagnose_versions() -> Finding:
@@ -224,34 +191,6 @@ def _diagnose_translations() -> Finding:
             "problem", _("%(count)d translations are not compiled") % {"count": len(missing)}, _("Run: make install")
         )
     return Finding("ok", _("The translations are compiled"))
-
-
-def diagnose_mail() -> Finding:
-    """Use a thread to bound the wait whatever the network does, since a page calls this."""
-    if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):
-        return Finding("ok", _("Mail stays on this machine"))
-    findings: list[Finding] = []
-    language = get_language()
-
-    def ask() -> None:
-        with override(language):
-            findings.append(_probe_mail_server())
-
-    thread = Thread(target=ask, daemon=True)
-    thread.start()
-    thread.join(MAIL_TIMEOUT_SECONDS)
-    where = {"where": f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"}
-    silent = _("The mail server %(where)s does not answer") % where
-    return findings[0] if findings else Finding("problem", silent, _("Set BOUCLE_SMTP_HOST and BOUCLE_SMTP_PORT."))
-
-
-def _probe_mail_server() -> Finding:
-    try:
-        with mail_server.smtp_session(timeout=MAIL_TIMEOUT_SECONDS) as server:
-            mail_server.check_sender(server)
-    except mail_server.MailServerError as error:
-        return Finding("problem", error.what, error.mend)
-    return Finding("ok", _("The mail server answers"))
 
 
 def _diagnose_data_folder() -> Finding:
@@ -383,23 +322,6 @@ def diagnose_clock() -> Finding:
 
 def format_datetime(timestamp: datetime) -> str:
     return formats.date_format(timezone.localtime(timestamp), "SHORT_DATETIME_FORMAT")
-
-
-def diagnose_email_queue() -> Finding:
-    """Report the most general type of failure first."""
-    found = messages_queries.count_failures_by_type()
-    for error_type, remedy in EMAIL_REMEDIES.items():
-        if error_type in found:
-            count, error = found[error_type]
-            level = "advice" if error_type == ErrorType.MAILBOX else "problem"
-            what = {"count": count, "why": ErrorType(error_type).label, "error": error}
-            message = ngettext(
-                "%(count)d letter has not left: %(why)s (%(error)s)",
-                "%(count)d letters have not left: %(why)s (%(error)s)",
-                count,
-            )
-            return Finding(level, message % what, str(remedy))
-    return Finding("ok", _("Every letter leaves"))
 
 
 def _diagnose_outbox() -> Finding:

@@ -61,7 +61,8 @@ def list_communes(
     return _fetch_all(
         "SELECT p.territory_id, p.folded, p.postal_code FROM territories_postalname p"
         " JOIN territories_territory t ON t.id = p.territory_id"
-        f" WHERE (p.folded IN ({_build_placeholders(folded)}) OR p.postal_code IN ({_build_placeholders(postal_codes)}))"
+        f" WHERE (p.folded IN ({_build_placeholders(folded)})"
+        f" OR p.postal_code IN ({_build_placeholders(postal_codes)}))"
         f" AND t.level = 'commune'{condition}",
         [*folded, *postal_codes, *values],
     )

@@ -28,7 +28,8 @@ def render_svg(zoom: int, shown: dict[Kind, TileGeometry], names: Sequence[Label
     """`corner` is the tile's origin in world units."""
     paths = {kind: build_path_data(geometry, kind in SURFACES) for kind, geometry in sorted(shown.items())}
     parts = [
-        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {TILE_SIZE} {TILE_SIZE}"><style>{stylesheet.build_tile_css(zoom)}</style>',
+        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {TILE_SIZE} {TILE_SIZE}">'
+        f"<style>{stylesheet.build_tile_css(zoom)}</style>",
         f'<path class="l" d="M0 0h{TILE_SIZE}v{TILE_SIZE}H0z"/>',
     ]
     roads = {kind: data for kind, data in paths.items() if kind in ROADS}
@@ -46,7 +47,8 @@ def render_hatched_svg(zoom: int) -> str:
     step = TILE_SIZE // 16
     lines = "".join(f"M{x} {TILE_SIZE}L{x + TILE_SIZE} 0" for x in range(-TILE_SIZE, TILE_SIZE, step))
     return (
-        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {TILE_SIZE} {TILE_SIZE}"><style>{stylesheet.build_tile_css(zoom)}</style>'
+        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {TILE_SIZE} {TILE_SIZE}">'
+        f"<style>{stylesheet.build_tile_css(zoom)}</style>"
         f'<path class="l" d="M0 0h{TILE_SIZE}v{TILE_SIZE}H0z"/><path class="u" d="{lines}"/></svg>'
     )
 

@@ -100,20 +100,11 @@ def add_task(
     stages.check_can_add_task(locked)
     if due_at is None:
         raise NotAllowedError(_("Say by when: an action without a date waits for ever."))
-    created = tasks_actions.create_task(
-        territory=locked.contribution.territory,
-        draft=tasks_actions.TaskDraft(
-            title=title,
-            role=role,
-            owner=owner,
-            due_at=due_at,
-            detail=detail,
-            means=means,
-            origin=locked.contribution,
-            form_key=form_key,
-        ),
-        by=user,
+    origin = locked.contribution
+    draft = tasks_actions.TaskDraft(
+        title=title, role=role, owner=owner, due_at=due_at, detail=detail, means=means, origin=origin, form_key=form_key
     )
+    created = tasks_actions.create_task(territory=origin.territory, draft=draft, by=user)
     if owner is None and not created.entrusted.exists():
         _delegate_task(created, email)
     if locked.stage == Stage.DECIDED:

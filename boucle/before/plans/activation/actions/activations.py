@@ -112,10 +112,7 @@ def activate_scenario(
     """Atomically open the situation, create a task per measure, record section revisions and send the alerts.
 
     Tasks are due relative to `starts_at` (default: now). With `plays_alone`, an exercise's injects play automatically.
-    Idempotent on `form_key`.
-
-    Raises ForbiddenError for non-managers, NotAllowedError without measures or with an invalid nature or start, and
-    ValidationError for the situation's fields.
+    Idempotent on `form_key`. Raises NotAllowedError without measures or with an invalid nature or start.
     """
     plan = scenario.plan
     rules.check_manage(plan, user)

@@ -87,12 +87,8 @@ def _build_sitrep(report: SituationReport) -> SitRep:
         "actionPlan": sections.load_texts(report)["decided"].text or None,
         "nextContact": _format_datetime(report.next_at) if report.next_at else None,
     }
-    return SitRep(
-        status,
-        {name: value for name, value in fields.items() if value},
-        _serialize_sections(report),
-        _serialize_figures(report),
-    )
+    filled = {name: value for name, value in fields.items() if value}
+    return SitRep(status, filled, _serialize_sections(report), _serialize_figures(report))
 
 
 def _get_distribution_status(report: SituationReport) -> CapStatus:

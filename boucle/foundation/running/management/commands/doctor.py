@@ -10,6 +10,7 @@ from django.core.management.base import BaseCommand
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.running.queries import diagnostics
+from boucle.foundation.running.queries import findings as running_findings
 
 LEVEL_LABELS = {"ok": "ok", "advice": _("advice"), "problem": _("PROBLEM")}
 
@@ -30,7 +31,7 @@ class Command(BaseCommand):
             for finding in findings:
                 remedy = f" → {finding.mend}" if finding.mend else ""
                 self.stdout.write(f"{LEVEL_LABELS[finding.level]!s:<{width}} {finding.what}{remedy}")
-            hint = diagnostics.format_settings_hint(" ".join(finding.mend for finding in findings))
+            hint = running_findings.format_settings_hint(" ".join(finding.mend for finding in findings))
             if hint:
                 self.stdout.write(f"\n{hint}")
         if any(finding.level == "problem" for finding in findings):

@@ -8,7 +8,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.core.validators import validate_email
 
 from boucle.foundation.running.actions import mail_check
-from boucle.foundation.running.queries import diagnostics, mail_server
+from boucle.foundation.running.queries import findings, mail_server
 
 
 class Command(BaseCommand):
@@ -25,5 +25,5 @@ class Command(BaseCommand):
         except ValidationError as error:
             raise CommandError(" ".join(error.messages)) from None
         except mail_server.MailServerError as refusal:
-            hint = diagnostics.format_settings_hint(refusal.mend)
+            hint = findings.format_settings_hint(refusal.mend)
             raise CommandError(f"{refusal.what}. {refusal.mend}\n{hint}".strip()) from None

@@ -1,0 +1,71 @@
+"""The checks of `boucle doctor` on the mail server and the email queue."""
+
+from threading import Thread
+
+from django.conf import settings
+from django.utils.translation import get_language, ngettext, override
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy as lazy
+
+from boucle.foundation.messages import queries as messages_queries
+from boucle.foundation.messages.enums import ErrorType
+from boucle.foundation.running.queries import mail_server
+from boucle.foundation.running.queries.findings import Finding
+
+MAIL_TIMEOUT_SECONDS = 4
+EMAIL_REMEDIES = {
+    ErrorType.CONNECTION: lazy(
+        "Check the mail server, its password and BOUCLE_MAIL_FROM: they leave by themselves then."
+    ),
+    ErrorType.SERVER: lazy(
+        "Run: boucle letter EMAIL, which shows what the mail server answers. Once it is mended:"
+        " boucle undelivered --again"
+    ),
+    ErrorType.MESSAGE: lazy("Run: boucle undelivered, and tell the makers of Boucle what it says."),
+    ErrorType.MAILBOX: lazy("Run: boucle undelivered, which names the fiches; then: boucle undelivered --drop"),
+}
+
+
+def diagnose_mail() -> Finding:
+    """Use a thread to bound the wait whatever the network does, since a page calls this."""
+    if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):
+        return Finding("ok", _("Mail stays on this machine"))
+    findings: list[Finding] = []
+    language = get_language()
+
+    def ask() -> None:
+        with override(language):
+            findings.append(_probe_mail_server())
+
+    thread = Thread(target=ask, daemon=True)
+    thread.start()
+    thread.join(MAIL_TIMEOUT_SECONDS)
+    where = {"where": f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"}
+    silent = _("The mail server %(where)s does not answer") % where
+    return findings[0] if findings else Finding("problem", silent, _("Set BOUCLE_SMTP_HOST and BOUCLE_SMTP_PORT."))
+
+
+def _probe_mail_server() -> Finding:
+    try:
+        with mail_server.smtp_session(timeout=MAIL_TIMEOUT_SECONDS) as server:
+            mail_server.check_sender(server)
+    except mail_server.MailServerError as error:
+        return Finding("problem", error.what, error.mend)
+    return Finding("ok", _("The mail server answers"))
+
+
+def diagnose_email_queue() -> Finding:
+    """Report the most general type of failure first."""
+    found = messages_queries.count_failures_by_type()
+    for error_type, remedy in EMAIL_REMEDIES.items():
+        if error_type in found:
+            count, error = found[error_type]
+            level = "advice" if error_type == ErrorType.MAILBOX else "problem"
+            what = {"count": count, "why": ErrorType(error_type).label, "error": error}
+            message = ngettext(
+                "%(count)d letter has not left: %(why)s (%(error)s)",
+                "%(count)d letters have not left: %(why)s (%(error)s)",
+                count,
+            )
+            return Finding(level, message % what, str(remedy))
+    return Finding("ok", _("Every letter leaves"))
