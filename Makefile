@@ -56,4 +56,4 @@ translations:
 
 # The pictures of the README and of the docs, from the demo's story.
 screenshots: install
-	@BOUCLE_SCREENSHOTS=1 $(BIN)/python -m pytest -q tests/journeys/test_screenshots.py tests/journeys/test_map_pictures.py
+	@BOUCLE_SCREENSHOTS=1 $(BIN)/python -m pytest -q tests/journeys/test_screenshots.py tests/journeys/test_map_screenshots.py

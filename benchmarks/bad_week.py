@@ -26,7 +26,7 @@ from urllib.parse import urlsplit
 
 from benchmarks.bad_week_mail import MailServer
 from tests import postgresql
-from tests.journeys import serving
+from tests.journeys import servers
 from tests.journeys.test_kill import connected, propose
 
 FAULT_SECONDS = float(os.environ.get("BENCH_SECONDS", "25"))
@@ -103,7 +103,7 @@ class Site:
     environment: dict[str, str]
     mail: MailServer
     clients: Clients
-    server: serving.Server
+    server: servers.Server
     kills: int = 0  # of a worker
 
     def list_pids(self) -> list[int]:
@@ -152,7 +152,7 @@ def _kill_web_then_all(site: Site, seconds: float) -> None:
     with site.mark_fault("everything is killed", is_database_ill=True):
         site.kills += 1
         site.server.kill()
-        site.server = serving.start(site.environment, "--workers", "2")
+        site.server = servers.start(site.environment, "--workers", "2")
         site.clients.address = site.server.address
 
 
@@ -195,8 +195,8 @@ def _skew_clock(site: Site, seconds: float) -> None:
 def _run_backup(site: Site, seconds: float) -> None:
     """Make and verify a backup while clients write."""
     with site.mark_fault("a copy is made"), tempfile.TemporaryDirectory() as name:
-        serving.run(site.environment, "backup", f"{name}/copy.tar.gz")
-        serving.run(site.environment, "backup", f"{name}/copy.tar.gz", "--prove")
+        servers.run(site.environment, "backup", f"{name}/copy.tar.gz")
+        servers.run(site.environment, "backup", f"{name}/copy.tar.gz", "--prove")
 
 
 FAULTS: tuple[Callable[[Site, float], None], ...] = (
@@ -223,7 +223,7 @@ def run_faults(
     """Inject the faults into a prepared installation, print the results and return the failures."""
     with MailServer() as mail:
         environment = {**environment, **mail.settings}
-        server = serving.start(environment, "--workers", "2")
+        server = servers.start(environment, "--workers", "2")
         clients = Clients(key, server.address)
         site = Site(environment, mail, clients, server)
         writing = threading.Thread(target=clients.write_until_stopped)
@@ -280,8 +280,8 @@ def _report_results(site: Site) -> list[str]:
 
 def _prepare_site(environment: dict[str, str]) -> str:
     """Set up a small commune and return an API key that may write."""
-    serving.run(environment, "migrate", "--verbosity", "0")
-    return serving.small_commune(environment)
+    servers.run(environment, "migrate", "--verbosity", "0")
+    return servers.small_commune(environment)
 
 
 def main() -> None:

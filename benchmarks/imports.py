@@ -125,7 +125,7 @@ def _start_import(file: BinaryIO, territory: Any, name: str = "list") -> Any:
 def _build_file(file_format: str, number: int, first: int = 0) -> bytes:
     rows = itertools.chain([HEADER], _generate_rows(first, number))
     if file_format == "xlsx":
-        from tests.foundation.files.sheets import write_xlsx
+        from tests.foundation.files.workbooks import write_xlsx
 
         return write_xlsx({"Fiches": list(rows)})
     text = io.StringIO()

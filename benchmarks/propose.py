@@ -19,7 +19,7 @@ import orjson
 
 from benchmarks import ground, raw, web
 from tests import postgresql
-from tests.journeys import serving
+from tests.journeys import servers
 
 MIN_RATIO = 1 / 20
 WRITERS = 16
@@ -41,7 +41,7 @@ def main() -> None:
 
 def measure() -> None:
     key = _prepare_database()
-    server = serving.start(dict(os.environ), "--workers", "2", "--without-worker")
+    server = servers.start(dict(os.environ), "--workers", "2", "--without-worker")
     try:
         _compare(int(server.address.rsplit(":", 1)[1]), _generate_requests(key))
     finally:

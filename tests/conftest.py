@@ -1,4 +1,4 @@
-"""What every test may use: folders of the run, three standing characters, a real browser."""
+"""Fixtures and hooks for the whole suite: databases, demo data and a real browser."""
 
 import gc
 import os
@@ -23,10 +23,10 @@ from pytest_django.live_server_helper import LiveServer
 
 from tests import engines, scenes, statements
 
-# Playwright runs an event loop in the test's thread; Django would take a database call for a mistake.
+# Playwright runs an event loop in the test's thread, where Django would reject database calls.
 os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "true"
 
-# A busy machine is no defect: no example is timed. A push tries the same examples each time, `make test-all` new ones.
+# No deadline, as the machine may be busy. A push reuses the same examples; `make test-all` draws new ones.
 hypothesis_settings.register_profile(
     "ours", deadline=None, suppress_health_check=[HealthCheck.too_slow], derandomize=not os.environ.get("ALL")
 )
@@ -45,11 +45,11 @@ CHROMIUM = [
 ]
 
 
-# What asks for one of these reads or writes the database.
+# A test that requests one of these uses the database.
 DATABASE_FIXTURES = frozenset({"db", "transactional_db", "live_server"})
 
 
-# Real files beside the project, which a user's machine does not have.
+# Real data files next to the project, absent from a user's machine.
 SHARED = Path(__file__).resolve().parents[2] / "shared"
 LACKING = pytest.mark.skip(reason="the folder of shared data is not beside the project")
 
@@ -58,39 +58,40 @@ STAGE = scenes.Stage()
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Marks what drives a browser, and what reads or writes the database: the rest is the same on any engine."""
+    """Mark the tests that use a browser or the database; the others do not depend on the engine."""
     for item in items:
         if item.get_closest_marker("shared") is not None and not SHARED.exists():
             item.add_marker(LACKING)
         fixtures = set(getattr(item, "fixturenames", ()))
         if "browser" in fixtures:
             item.add_marker(pytest.mark.browser)
-        is_about_looks = item.get_closest_marker("look") is not None  # the same pages from the same rows
+        is_about_looks = item.get_closest_marker("look") is not None  # same pages on both engines
         if not is_about_looks and (item.get_closest_marker("django_db") or fixtures & DATABASE_FIXTURES):
             item.add_marker(pytest.mark.database)
-            if engines.is_about_the_engine(item.nodeid.partition("::")[0], getattr(item, "originalname", item.name)):
+            if engines.is_engine_specific(item.nodeid.partition("::")[0], getattr(item, "originalname", item.name)):
                 item.add_marker(pytest.mark.engine)
 
 
-@pytest.hookimpl(tryfirst=True)  # before a worker of xdist tells its order
+@pytest.hookimpl(tryfirst=True)  # before an xdist worker reports its order
 def pytest_collection_finish(session: pytest.Session) -> None:
-    """Tests are shuffled by then, and brought into the order of their scenes.
+    """Group the shuffled tests by scene and freeze the loaded modules.
 
-    Every module of the suite is loaded and stays: looking through them again for garbage took a twelfth of a run."""
-    session.items[:] = scenes.in_order(session.items)
+    Scanning them again for garbage took a twelfth of a run.
+    """
+    session.items[:] = scenes.sort_by_scene(session.items)
     gc.collect()
     gc.freeze()
     gc.set_threshold(50_000, 20, 50)
 
 
 def pytest_unconfigure() -> None:
-    """The files of this run, see `config.settings_test`."""
+    """Delete this run's data folder; see `config.settings_test`."""
     shutil.rmtree(os.environ["BOUCLE_DATA"], ignore_errors=True)
 
 
 @pytest.fixture
 def closed_port() -> Iterator[int]:
-    """A port of this machine where nobody answers: the test holds it, and does not listen."""
+    """A local port that refuses connections: bound, but not listening."""
     with socket.socket() as held:
         held.bind(("127.0.0.1", 0))
         yield int(held.getsockname()[1])
@@ -100,11 +101,11 @@ def closed_port() -> Iterator[int]:
 def django_db_setup(
     request: pytest.FixtureRequest, django_test_environment: None, django_db_blocker: DjangoDbBlocker
 ) -> Iterator[None]:
-    """A copy of the migrated database for this process, in place of migrations at each run."""
+    """Give this process a copy of the migrated database instead of migrating at each run."""
     from tests import databases
 
     with django_db_blocker.unblock():
-        databases.use(databases.make_copy(worker_of(request.config)))
+        databases.switch_database(databases.clone_database(get_worker_id(request.config)))
     yield
     with django_db_blocker.unblock():
         STAGE.clear()
@@ -115,62 +116,64 @@ def django_db_setup(
 def standing_scenes(
     request: pytest.FixtureRequest, django_db_setup: None, django_db_blocker: DjangoDbBlocker
 ) -> dict[str, Any]:
-    """What the scenes of this test made, see `tests.scenes`."""
+    """The objects created by this test's scenes; see `tests.scenes`."""
     marker = request.node.get_closest_marker("django_db")
     has_own_transactions = bool({"live_server", "transactional_db"} & set(request.fixturenames)) or (
         marker is not None and bool(marker.kwargs.get("transaction"))
     )
     with django_db_blocker.unblock():
-        return STAGE.show(scenes.wanted(request.node), is_kept=not has_own_transactions)
+        return STAGE.show(scenes.get_scene_builders(request.node), is_kept=not has_own_transactions)
 
 
 @pytest.fixture
 def _django_db_helper(
     request: pytest.FixtureRequest, standing_scenes: dict[str, Any], _django_db_helper: None
 ) -> Iterator[None]:
-    """Scenes are made before pytest-django opens the transaction of the test; what it asks from then on is counted."""
+    """Build scenes before pytest-django opens the test's transaction, then count the test's queries."""
     counter = statements.Counter()
     with connection.execute_wrapper(counter):
         yield
-    refusal = statements.refusal(request.node.nodeid, counter.count)
-    is_of_real_files = request.node.get_closest_marker("shared") is not None  # as long as they are; never in CI
-    is_whole_story = os.environ.get("BOUCLE_SCREENSHOTS") == "1"  # told anew for its pictures
+    refusal = statements.get_limit_error(request.node.nodeid, counter.count)
+    is_of_real_files = request.node.get_closest_marker("shared") is not None  # of any size; never in CI
+    is_whole_story = os.environ.get("BOUCLE_SCREENSHOTS") == "1"  # seeded again for screenshots
     if refusal and not is_of_real_files and not is_whole_story:
         pytest.fail(refusal, pytrace=False)
 
 
 @pytest.fixture(scope="module")
 def demo(request: pytest.FixtureRequest, django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator[None]:
-    """The tests of a module read the demo, told whole; what one of them writes is undone, as without it."""
-    yield from demo_of(request.config, django_db_blocker)
+    """The full demo database, shared by a module's tests; each test's writes are rolled back."""
+    yield from use_demo_database(request.config, django_db_blocker)
 
 
 @pytest.fixture
 def own_demo(
     request: pytest.FixtureRequest, transactional_db: None, django_db_blocker: DjangoDbBlocker
 ) -> Iterator[None]:
-    """The same for one test whose transactions are real: a copy of its own."""
-    yield from demo_of(request.config, django_db_blocker)
+    """A private copy of the demo database, for a test with real transactions."""
+    yield from use_demo_database(request.config, django_db_blocker)
 
 
-def demo_of(config: pytest.Config, blocker: DjangoDbBlocker) -> Iterator[None]:
+def use_demo_database(config: pytest.Config, blocker: DjangoDbBlocker) -> Iterator[None]:
     from tests import databases
 
     with blocker.unblock():
-        STAGE.clear()  # its rows stand in a transaction of the database that is left
-        with databases.demo(worker_of(config)):
+        STAGE.clear()  # its rows are in a transaction on the previous database
+        with databases.demo(get_worker_id(config)):
             yield
             STAGE.clear()
 
 
-def worker_of(config: pytest.Config) -> str:
+def get_worker_id(config: pytest.Config) -> str:
     return str(getattr(config, "workerinput", {}).get("workerid", "alone"))
 
 
 @pytest.fixture(scope="session", autouse=True)
 def emptied_tables() -> Iterator[None]:
-    """After a test with real transactions. Django's `flush` empties all tables and writes their names anew, which
-    takes ten times as long, and triggers that keep histories refuse it."""
+    """Empty the tables after a test with real transactions.
+
+    Django's `flush` takes ten times as long, and the append-only triggers reject it.
+    """
     from django.test import TransactionTestCase
 
     from tests import databases
@@ -193,10 +196,11 @@ def browser() -> Iterator[Browser]:
         chromium.close()
 
 
-def watch(page: Page, problems: list[str]) -> None:
-    """Notes what no page of ours may do: break its security policy, err, leave the machine, miss a file.
+def record_page_problems(page: Page, problems: list[str]) -> None:
+    """Record CSP violations, script errors, external requests and missing files.
 
-    A page may itself be a refusal (404, 403, 422): the browser's own line about that is not a problem."""
+    A page may itself be an error (404, 403, 422): the browser's console line about that is ignored.
+    """
 
     def on_console(message: ConsoleMessage) -> None:
         if message.type == "error" and not message.text.startswith("Failed to load resource"):
@@ -218,11 +222,11 @@ def watch(page: Page, problems: list[str]) -> None:
 
 
 @contextmanager
-def opened(browser: Browser, server: LiveServer, **options: Any) -> Iterator[Page]:
+def open_page(browser: Browser, server: LiveServer, **options: Any) -> Iterator[Page]:
     problems: list[str] = []
     context = browser.new_context(base_url=server.url, locale="fr-FR", **options)
     context.set_default_timeout(10_000)
-    context.on("page", lambda page: watch(page, problems))
+    context.on("page", lambda page: record_page_problems(page, problems))
     yield context.new_page()
     context.close()
     assert problems == []
@@ -230,29 +234,31 @@ def opened(browser: Browser, server: LiveServer, **options: Any) -> Iterator[Pag
 
 @pytest.fixture
 def page(browser: Browser, live_server: LiveServer) -> Iterator[Page]:
-    """A fresh window on the live server: `page.goto("/")`. It fails the test if a page errs, see `watch`."""
-    with opened(browser, live_server) as window:
+    """A new page on the live server: `page.goto("/")`. Any problem on the page fails the test."""
+    with open_page(browser, live_server) as window:
         yield window
 
 
 @pytest.fixture
 def page_without_scripts(browser: Browser, live_server: LiveServer) -> Iterator[Page]:
     """The same, with JavaScript off."""
-    with opened(browser, live_server, java_script_enabled=False) as window:
+    with open_page(browser, live_server, java_script_enabled=False) as window:
         yield window
 
 
 @pytest.fixture(autouse=True)
 def french() -> Iterator[None]:
-    """A page read in English leaves its language on the thread: each test begins in French, as a visitor does."""
+    """Start each test in French: a request in English leaves its language active on the thread."""
     with translation.override(settings.LANGUAGE_CODE):
         yield
 
 
 @pytest.fixture(autouse=True)
 def forgotten_sendings(request: pytest.FixtureRequest) -> None:
-    """What other tests sent from this machine is not held against this one: after ten, forms ask for a proof. Counts in
-    a table are undone with the test that wrote them, but for a browser's."""
+    """Reset the throttling counters: after ten submissions, forms ask for an anti-robot proof.
+
+    Counters in the database are rolled back with their test, except in browser tests.
+    """
     from django.core.cache import cache, caches
     from django.core.cache.backends.filebased import FileBasedCache
 
@@ -265,7 +271,7 @@ def forgotten_sendings(request: pytest.FixtureRequest) -> None:
 
 @pytest.fixture(autouse=True)
 def forgotten_counts() -> None:
-    """Pages that other tests read are counted for territories that are gone: no count of theirs is written here."""
+    """Drop the visit counts that other tests buffered for territories that no longer exist."""
     from boucle.foundation.core import counters
 
     counters.counts.clear()
@@ -273,7 +279,7 @@ def forgotten_counts() -> None:
 
 @pytest.fixture(autouse=True)
 def forgotten_places() -> None:
-    """Each test makes its own territories and events, under the numbers of those before."""
+    """Clear in-process caches: each test's territories and events reuse the ids of earlier tests."""
     from boucle.after.lessons.queries import facts
     from boucle.commons.search.fulltext import vocabulary
     from boucle.during.watch.board import views as board_views

@@ -1,8 +1,8 @@
-"""Databases made once and copied for whoever tests: a migrated one, and one where the demo is told.
+"""Template databases, built once and copied for each worker: one migrated, one with the demo data.
 
-Making the first takes 12 seconds of a processor, the second a minute. What is made is kept in `var/tests` (a file for
-SQLite; for PostgreSQL a data folder, see `tests.postgresql`, and a dump), under a name made of all that decides what is
-in it: another migration, another file.
+The first takes 12 CPU seconds to build, the second a minute. They are cached in `var/tests` (a file for SQLite; for
+PostgreSQL a data folder, see `tests.postgresql`, and a dump) under a hash of their inputs, so a new migration gives a
+new file.
 """
 
 import fcntl
@@ -22,9 +22,9 @@ from django.utils import timezone, translation
 
 ROOT = Path(__file__).resolve().parents[1]
 KEPT = ROOT / "var" / "tests"
-BRANCHES = 6  # that may have migrations of their own
+BRANCHES = 6  # each may have its own migrations
 MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/running/actions/schema.py")
-# All that tells the demo.
+# Files that determine the demo data.
 TELLING = (
     "boucle/**/*.py",
     "boucle/**/data/**/*.*",
@@ -36,7 +36,7 @@ TELLING = (
 
 @cache
 def fingerprint(patterns: tuple[str, ...] = MIGRATIONS) -> str:
-    """Of our migrations, and of the libraries that have tables of their own; or of other files."""
+    """Hash the matching files (our migrations by default) and the libraries that have their own tables."""
     digest = hashlib.sha256((ROOT / "requirements.lock").read_bytes())
     for path in sorted({path for pattern in patterns for path in ROOT.glob(pattern)}):
         digest.update(str(path.relative_to(ROOT)).encode())
@@ -44,57 +44,57 @@ def fingerprint(patterns: tuple[str, ...] = MIGRATIONS) -> str:
     return digest.hexdigest()[:16]
 
 
-def least_used(kept: Iterable[Path]) -> list[Path]:
-    """What is removed: several branches that are worked on side by side keep theirs."""
+def list_stale_templates(kept: Iterable[Path]) -> list[Path]:
+    """List the least recently used templates, sparing enough for several active branches."""
     return sorted(kept, key=lambda path: path.stat().st_mtime)[:-BRANCHES]
 
 
 @contextmanager
 def locked(name: str) -> Iterator[None]:
-    """One process makes what is missing; the others wait for it."""
+    """Hold a file lock: one process builds what is missing while the others wait."""
     KEPT.mkdir(parents=True, exist_ok=True)
     with (KEPT / f"{name}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield
 
 
-def make_copy(worker: str) -> str:
-    """Gives the name of a migrated database that is this worker's own, on the engine in use."""
-    return copy_file(worker) if connection.vendor == "sqlite" else copy_on_server(worker)
+def clone_database(worker: str) -> str:
+    """Return the name of a migrated database private to this worker, on the current engine."""
+    return clone_sqlite(worker) if connection.vendor == "sqlite" else clone_postgresql(worker)
 
 
-def copy_file(worker: str) -> str:
+def clone_sqlite(worker: str) -> str:
     copy = Path(connection.settings_dict["TEST"]["NAME"]).with_name(f"test-{worker}.sqlite3")
-    shutil.copyfile(kept_file(), copy)
+    shutil.copyfile(ensure_sqlite_template(), copy)
     return str(copy)
 
 
-def kept_file() -> Path:
-    """The migrated SQLite file."""
+def ensure_sqlite_template() -> Path:
+    """Return the migrated SQLite file, building it if needed."""
     kept = KEPT / f"sqlite-{fingerprint()}.sqlite3"
     with locked(kept.stem):
         if not kept.exists():
             unfinished = KEPT / f"unfinished-{kept.name}"
-            for rest in KEPT.glob(f"{unfinished.name}*"):  # of a run that was stopped
+            for rest in KEPT.glob(f"{unfinished.name}*"):  # left by an interrupted run
                 rest.unlink()
             migrate(str(unfinished))
             unfinished.rename(kept)
         kept.touch()
-        for old in least_used(KEPT.glob("sqlite-*.sqlite3")):
+        for old in list_stale_templates(KEPT.glob("sqlite-*.sqlite3")):
             old.unlink()
     return kept
 
 
-def copy_on_server(worker: str) -> str:
+def clone_postgresql(worker: str) -> str:
     copy = f"test_{worker}"
     with locked("postgresql-template"), connection.creation._nodb_cursor() as cursor:
         cursor.execute(f"DROP DATABASE IF EXISTS {copy}")
-        cursor.execute(f"CREATE DATABASE {copy} TEMPLATE {kept_on_server(cursor)}")
+        cursor.execute(f"CREATE DATABASE {copy} TEMPLATE {ensure_postgresql_template(cursor)}")
     return copy
 
 
-def kept_on_server(cursor: CursorWrapper) -> str:
-    """The name of the migrated database on the server in use."""
+def ensure_postgresql_template(cursor: CursorWrapper) -> str:
+    """Return the name of the migrated database on the current server, building it if needed."""
     kept = f"migrated_{fingerprint()}"
     cursor.execute("SELECT 1 FROM pg_database WHERE datname = %s", [kept])
     if cursor.fetchone() is None:
@@ -105,64 +105,64 @@ def kept_on_server(cursor: CursorWrapper) -> str:
 
 @contextmanager
 def demo(worker: str) -> Iterator[None]:
-    """Tests inside read and write a copy of the demo that is theirs alone."""
+    """Switch to a private copy of the demo database."""
     original, name = connection.settings_dict["NAME"], f"demo_{worker}"
     if connection.vendor == "sqlite":
         name = str(Path(original).with_name(f"{name}.sqlite3"))
         with locked("demo-sqlite"):
-            shutil.copyfile(kept_demo("sqlite3"), name)
+            shutil.copyfile(get_demo_path("sqlite3"), name)
     else:
-        copy_demo_on_server(name)
-    use(name)
+        clone_postgresql_demo(name)
+    switch_database(name)
     try:
         yield
     finally:
-        use(original)
+        switch_database(original)
 
 
-def kept_demo(extension: str) -> Path:
-    """The file of today's demo: its dates count from the day on which it is told. Its lock is held by the caller."""
+def get_demo_path(extension: str) -> Path:
+    """Return the file of today's demo, whose dates are relative to the day of seeding. The caller holds its lock."""
     name = f"demo-{timezone.localdate()}-{fingerprint(TELLING)}.{extension}"
     kept = KEPT / name
     if not kept.exists():
         unfinished = KEPT / f"unfinished-{name}"
-        (tell_file if extension == "sqlite3" else tell_on_server)(unfinished)
+        (seed_sqlite_demo if extension == "sqlite3" else seed_postgresql_demo)(unfinished)
         unfinished.rename(kept)
     kept.touch()
-    for old in least_used(KEPT.glob(f"demo-*.{extension}")):
+    for old in list_stale_templates(KEPT.glob(f"demo-*.{extension}")):
         old.unlink()
     return kept
 
 
-def tell_file(path: Path) -> None:
-    shutil.copyfile(kept_file(), path)
-    tell(str(path))
+def seed_sqlite_demo(path: Path) -> None:
+    shutil.copyfile(ensure_sqlite_template(), path)
+    seed_demo_database(str(path))
 
 
-def copy_demo_on_server(copy: str) -> None:
-    """From the demo of this server, which comes from the dump that is kept."""
+def clone_postgresql_demo(copy: str) -> None:
+    """Clone this server's demo database, itself restored from the cached dump."""
     told = f"told_{fingerprint(TELLING)}"
     with locked("demo-postgresql"), connection.creation._nodb_cursor() as cursor:
         cursor.execute("SELECT 1 FROM pg_database WHERE datname = %s", [told])
         if cursor.fetchone() is None:
-            dump = kept_demo("dump")
+            dump = get_demo_path("dump")
             cursor.execute(f"CREATE DATABASE {told}")
-            on_server("pg_restore", "--no-owner", "--dbname", told, str(dump))
+            run_postgresql_tool("pg_restore", "--no-owner", "--dbname", told, str(dump))
         cursor.execute(f"DROP DATABASE IF EXISTS {copy} WITH (FORCE)")
         cursor.execute(f"CREATE DATABASE {copy} TEMPLATE {told}")
 
 
-def tell_on_server(path: Path) -> None:
+def seed_postgresql_demo(path: Path) -> None:
     with connection.creation._nodb_cursor() as cursor:
         cursor.execute("DROP DATABASE IF EXISTS telling WITH (FORCE)")
-        cursor.execute(f"CREATE DATABASE telling TEMPLATE {kept_on_server(cursor)}")
-        tell("telling")
-        on_server("pg_dump", "--format=custom", "--compress=1", "--file", str(path), "telling")
+        cursor.execute(f"CREATE DATABASE telling TEMPLATE {ensure_postgresql_template(cursor)}")
+        seed_demo_database("telling")
+        run_postgresql_tool("pg_dump", "--format=custom", "--compress=1", "--file", str(path), "telling")
         cursor.execute("DROP DATABASE telling")
 
 
-def on_server(program: str, *arguments: str) -> None:
-    """Runs a program of PostgreSQL on the server in use."""
+def run_postgresql_tool(program: str, *arguments: str) -> None:
+    """Run a PostgreSQL client program against the current server."""
     from tests import postgresql
 
     settings = connection.settings_dict
@@ -173,49 +173,49 @@ def on_server(program: str, *arguments: str) -> None:
     subprocess.run(command, env={**os.environ, **given, **password}, check=True)
 
 
-def tell(name: str) -> None:
+def seed_demo_database(name: str) -> None:
     from config import translations
     from tests.factories import demo as demo_factories
 
     original, watching = connection.settings_dict["NAME"], connection.execute_wrappers
-    use(name)
-    connection.execute_wrappers = []  # no test is held to what the story asks
+    switch_database(name)
+    connection.execute_wrappers = []  # seeding does not count towards a test's query limit
     try:
         translations.compile_all()
         with translation.override("fr"):
-            demo_factories.whole()
+            demo_factories.seed_full_demo()
     finally:
         connection.execute_wrappers = watching
-        use(original)
+        switch_database(original)
 
 
 def migrate(name: str) -> None:
-    """By every migration, also where a script would do: so that each is tried."""
+    """Run every migration, even where the schema script would do, so that each is tested."""
     from django.core.management.sql import emit_post_migrate_signal
     from django.db.migrations.executor import MigrationExecutor
 
     from boucle.foundation.running.actions.schema import run_migrations
 
     original = connection.settings_dict["NAME"]
-    use(name)
+    switch_database(name)
     try:
         executor = MigrationExecutor(connection)
         run_migrations(executor, executor.loader.graph.nodes)
         emit_post_migrate_signal(verbosity=0, interactive=False, db=connection.alias)
     finally:
-        use(original)
+        switch_database(original)
 
 
 def empty_tables() -> None:
-    """Deletes every row of ours; triggers that keep histories do not refuse it."""
-    tables = tables_of_models()
+    """Delete all our rows, bypassing the append-only triggers."""
+    tables = list_model_tables()
     asked = " UNION ALL ".join(f"SELECT '{table}' WHERE EXISTS (SELECT 1 FROM \"{table}\")" for table in tables)
     with connection.cursor() as cursor, connection.constraint_checks_disabled():
         cursor.execute(asked)
         filled = [table for (table,) in cursor.fetchall()]
         if connection.vendor == "postgresql":
-            cursor.execute("SET session_replication_role = replica")  # neither triggers nor foreign keys
-        triggers = triggers_of(cursor, filled)
+            cursor.execute("SET session_replication_role = replica")  # disables triggers and foreign keys
+        triggers = list_triggers(cursor, filled)
         for name, _ in triggers:
             cursor.execute(f'DROP TRIGGER "{name}"')
         for table in filled:
@@ -227,21 +227,21 @@ def empty_tables() -> None:
 
 
 @cache
-def tables_of_models() -> tuple[str, ...]:
-    """But those of Django that say which models there are."""
+def list_model_tables() -> tuple[str, ...]:
+    """List model tables, except Django's content types and permissions."""
     known = connection.introspection.django_table_names(only_existing=False, include_views=False)
     return tuple(sorted(set(known) - {"django_content_type", "auth_permission"}))
 
 
-def triggers_of(cursor: CursorWrapper, tables: list[str]) -> list[tuple[str, str]]:
-    """Name and SQL of those that refuse, on SQLite."""
+def list_triggers(cursor: CursorWrapper, tables: list[str]) -> list[tuple[str, str]]:
+    """List the name and SQL of the SQLite triggers on these tables."""
     if connection.vendor != "sqlite":
         return []
     cursor.execute("SELECT tbl_name, name, sql FROM sqlite_master WHERE type = 'trigger' AND sql LIKE '%RAISE(ABORT%'")
     return [(name, sql) for table, name, sql in cursor.fetchall() if table in tables]
 
 
-def use(name: str) -> None:
+def switch_database(name: str) -> None:
     connection.close()
     connection.settings_dict["NAME"] = name
 
@@ -250,7 +250,7 @@ if __name__ == "__main__":
     os.environ.update(DJANGO_SETTINGS_MODULE="config.settings_test", BOUCLE_DATA=str(KEPT))
     django.setup()
     if connection.vendor == "sqlite":
-        kept_file()
+        ensure_sqlite_template()
     else:
-        with connection.creation._nodb_cursor() as on_server:
-            kept_on_server(on_server)
+        with connection.creation._nodb_cursor() as run_postgresql_tool:
+            ensure_postgresql_template(run_postgresql_tool)

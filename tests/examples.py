@@ -1,9 +1,8 @@
-"""Tries the examples of docs/how-to/administer.md: `python -m tests.examples`.
+"""Check the examples of docs/how-to/administer.md: `python -m tests.examples`.
 
-nginx and Caddy are started as the page configures them, on other ports, before a server that says what reached it.
-The unit goes through systemd's own check. The container is built, makes a site, serves it, and is replaced by another.
-What this machine has no program for is named, and the script ends with 1. Words after the command go to `podman build`,
-for a network that needs some: `python -m tests.examples --network host`.
+nginx and Caddy are started with the documented configuration, on other ports, in front of an echo server. The unit is
+verified by systemd. The container is built, creates a site, serves it and is replaced by another. Missing programs are
+listed and the exit status is 1. Extra arguments go to `podman build`: `python -m tests.examples --network host`.
 """
 
 import json
@@ -28,7 +27,7 @@ SELF_SIGNED = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-day
 
 
 class Echo(BaseHTTPRequestHandler):
-    """Stands in for Boucle: answers with the headers that reach it."""
+    """Stand-in for Boucle that responds with the request headers."""
 
     def do_GET(self) -> None:
         self.send_response(200)
@@ -39,8 +38,8 @@ class Echo(BaseHTTPRequestHandler):
         """Nothing is logged."""
 
 
-def example(path: str) -> str:
-    """The block of the page whose first line names this file."""
+def read_example(path: str) -> str:
+    """Return the code block whose first line names this file."""
     found = re.search(rf"```\w*\n# {re.escape(path)}\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.S)
     assert found is not None, path
     return found[1]
@@ -52,10 +51,10 @@ def free_port() -> int:
 
 
 def check_proxy(command: list[str], port: int) -> None:
-    """Starts a proxy and asks through it, as a visitor who forges an address."""
+    """Start a proxy and send it a request with a forged client IP."""
     proxy = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     try:
-        seen = answer(port)
+        seen = fetch_echoed_headers(port)
     finally:
         proxy.terminate()
         said = proxy.communicate()[0]
@@ -66,10 +65,10 @@ def check_proxy(command: list[str], port: int) -> None:
     assert seen["x-forwarded-for"].rsplit(",", 1)[-1].strip() == "127.0.0.1", seen
 
 
-def answer(port: int) -> dict[str, str] | None:
-    """What reached the server behind the proxy; None when nothing did within ten seconds."""
+def fetch_echoed_headers(port: int) -> dict[str, str] | None:
+    """Return the headers that reached the upstream server, or None after ten seconds."""
     context = ssl.create_default_context()
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE  # a certificate of the moment
+    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE  # a throwaway certificate
     for _ in range(50):
         with suppress(OSError):
             connection = HTTPConnection(NAME)
@@ -91,7 +90,7 @@ def try_nginx(folder: Path, upstream: int) -> None:
         check=True,
         capture_output=True,
     )
-    server = example("/etc/nginx/conf.d/boucle.conf")
+    server = read_example("/etc/nginx/conf.d/boucle.conf")
     server = server.replace("listen 80;", f"listen 127.0.0.1:{plain};").replace(
         "listen 443", f"listen 127.0.0.1:{encrypted}"
     )
@@ -112,20 +111,22 @@ def try_caddy(folder: Path, upstream: int) -> None:
     options += "skip_install_trust\nlocal_certs\n"
     options += f"storage file_system {folder}/caddy\n}}\n"
     file = folder / "Caddyfile"
-    file.write_text(options + example("/etc/caddy/Caddyfile").replace("127.0.0.1:8000", f"127.0.0.1:{upstream}"))
+    file.write_text(options + read_example("/etc/caddy/Caddyfile").replace("127.0.0.1:8000", f"127.0.0.1:{upstream}"))
     check_proxy(["caddy", "run", "--config", str(file), "--adapter", "caddyfile"], encrypted)
 
 
 def try_unit(folder: Path, upstream: int) -> None:
     unit = folder / "boucle.service"
-    unit.write_text(example("/etc/systemd/system/boucle.service").replace("/opt/boucle/bin/boucle", sys.executable))
+    unit.write_text(
+        read_example("/etc/systemd/system/boucle.service").replace("/opt/boucle/bin/boucle", sys.executable)
+    )
     done = subprocess.run(["systemd-analyze", "verify", str(unit)], capture_output=True, text=True, check=False)
     said = [line for line in done.stderr.splitlines() if "boucle.service" in line]
     assert done.returncode == 0 and not said, done.stderr
 
 
 def try_container(folder: Path, upstream: int) -> None:
-    """Types the commands of the page, with names and a port of their own."""
+    """Run the documented commands with their own names and port."""
     name, port = f"boucle-{folder.name.lower()}", free_port()
     commands = re.search(r"```sh\n(podman build .*?)```", PAGE.read_text(encoding="utf-8"), re.S)
     assert commands is not None
@@ -142,7 +143,7 @@ def try_container(folder: Path, upstream: int) -> None:
         assert f"https://{NAME}/account/link/" in run(make)
         for _ in ("first", "after an upgrade"):
             run(serve)
-            assert "Limoges" in read_page(port)
+            assert "Limoges" in fetch_home_page(port)
             doctor = subprocess.run(["podman", "exec", name, "boucle", "doctor"], text=True, capture_output=True)
             assert f"https://{NAME}" in doctor.stdout, doctor.stderr
             run(f"podman rm -f {name}")
@@ -151,8 +152,8 @@ def try_container(folder: Path, upstream: int) -> None:
             subprocess.run(["podman", *what, name], capture_output=True, check=False)
 
 
-def read_page(port: int) -> str:
-    """The first page, as the web server in front asks for it; it may take a minute to be there."""
+def fetch_home_page(port: int) -> str:
+    """Fetch the home page as the reverse proxy would, waiting up to a minute."""
     for _ in range(120):
         with suppress(OSError):
             connection = HTTPConnection("127.0.0.1", port, timeout=20)

@@ -1,14 +1,11 @@
-"""Rows that several tests of a module start from, made once.
+"""Scenes: fixtures whose rows are created once and shared by several tests of a module.
 
-    @scenes.scene
-    def place() -> Territory:
-        return library.place()
+Decorate a function with `@scenes.scene`. Tests request it like any fixture and get a copy of its result. The rows are
+created in an outer transaction before the first test that needs them, and each test is rolled back to that point; other
+tests do not see them. Tests are grouped by scene, so each is built once. A scene may take other scenes as arguments.
 
-Tests ask for `place` like any fixture, and get a copy of the object. The rows are made in a transaction of their own
-before the first test that wants them; each test is rolled back to them; a test that wants another scene, or none, does
-not see them. Tests stand in the order of their scenes, so each is made once. A scene may take others as arguments.
-What a scene may not hold: a clock that was moved, or files. A test with transactions of its own (a live server,
-threads) has its scenes made for it alone.
+A scene cannot hold a moved clock or files. A test with real transactions (live server, threads) gets its scenes built
+for it alone.
 """
 
 import copy
@@ -27,7 +24,7 @@ MAKER = "makes_scene"
 
 
 def scene(make: Callable[..., Made]) -> Any:
-    """Turns a function that makes rows into a fixture whose rows are made once."""
+    """Turn a function that creates rows into a fixture whose rows are created once."""
 
     def give(db: None, standing_scenes: dict[str, Any], **others: Any) -> Any:
         return copy.deepcopy(standing_scenes[make.__name__])
@@ -43,20 +40,20 @@ def as_keywords(signature: inspect.Signature) -> list[inspect.Parameter]:
     return [each.replace(kind=inspect.Parameter.KEYWORD_ONLY) for each in signature.parameters.values()]
 
 
-def wanted(test: pytest.Item) -> dict[str, Callable[..., Any]]:
-    """What makes each scene that a test stands in, by name."""
+def get_scene_builders(test: pytest.Item) -> dict[str, Callable[..., Any]]:
+    """Return the builder of each scene that a test uses, by name."""
     fixtures: dict[str, Any] = test._fixtureinfo.name2fixturedefs  # type: ignore[attr-defined]
     makers = {name: getattr(found[-1].func, MAKER, None) for name, found in sorted(fixtures.items())}
     return {name: make for name, make in makers.items() if make is not None}
 
 
-def in_order(tests: list[pytest.Item]) -> list[pytest.Item]:
-    """Those of a module that want the same scenes follow one another; those that want none come first."""
+def sort_by_scene(tests: list[pytest.Item]) -> list[pytest.Item]:
+    """Group each module's tests by scene, those without any first."""
     modules = groupby(tests, key=lambda test: test.nodeid.partition("::")[0])
-    return [test for _, group in modules for test in sorted(group, key=lambda test: tuple(wanted(test)))]
+    return [test for _, group in modules for test in sorted(group, key=lambda test: tuple(get_scene_builders(test)))]
 
 
-def make_all(makers: dict[str, Callable[..., Any]]) -> dict[str, Any]:
+def build_scenes(makers: dict[str, Callable[..., Any]]) -> dict[str, Any]:
     made: dict[str, Any] = {}
 
     def make(name: str) -> Any:
@@ -91,7 +88,7 @@ class Stage:
                 self.around.__enter__()
                 self.makers = makers
             with translation.override(settings.LANGUAGE_CODE):
-                self.made = make_all(makers)
+                self.made = build_scenes(makers)
         return self.made
 
     def clear(self) -> None:
@@ -100,6 +97,6 @@ class Stage:
             self.around.__exit__(None, None, None)
         elif (
             self.around is not None
-        ):  # the browser has begun since: its event loop gives this thread another connection
+        ):  # the browser has started since: its event loop gives this thread another connection
             self.connection.connection.close()
         self.makers, self.made, self.around = {}, {}, None

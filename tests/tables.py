@@ -1,4 +1,4 @@
-"""Writes the script that makes an empty database: `python -m tests.tables`, after each new migration."""
+"""Regenerate the schema script for new databases: `python -m tests.tables`, after each new migration."""
 
 import os
 import sqlite3
@@ -6,11 +6,11 @@ from contextlib import closing
 
 
 def describe_tables() -> str:
-    """What the migrations make on SQLite."""
+    """Return the SQLite schema that the migrations produce."""
     from boucle.foundation.running.actions.schema import build_schema_script
     from tests import databases
 
-    with closing(sqlite3.connect(databases.kept_file())) as migrated:
+    with closing(sqlite3.connect(databases.ensure_sqlite_template())) as migrated:
         return build_schema_script(migrated)
 
 

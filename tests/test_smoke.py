@@ -1,4 +1,4 @@
-def test_the_house_stands(db: None) -> None:
+def test_the_test_database_starts_empty(db: None) -> None:
     from boucle.foundation.lifecycle.models import Contribution
 
     assert Contribution.objects.count() == 0

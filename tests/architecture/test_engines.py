@@ -3,7 +3,7 @@
 from tests import engines
 
 
-def test_each_package_with_sql_of_its_own_names_the_tests_that_run_it() -> None:
+def test_each_package_with_raw_sql_lists_the_tests_that_run_it() -> None:
     written = {
         "/".join(path.relative_to(engines.ROOT).parts[:3])
         for path in (engines.ROOT / "boucle").rglob("*.py")
@@ -12,6 +12,6 @@ def test_each_package_with_sql_of_its_own_names_the_tests_that_run_it() -> None:
     assert written == set(engines.SQL_OF_OUR_OWN)
 
 
-def test_the_tests_named_for_the_engines_are_there() -> None:
-    named = [path for paths in engines.SQL_OF_OUR_OWN.values() for path in paths] + list(engines.STORIES)
+def test_the_listed_engine_tests_exist() -> None:
+    named = [path for paths in engines.SQL_OF_OUR_OWN.values() for path in paths] + list(engines.END_TO_END)
     assert [path for path in named if not (engines.ROOT / path).exists()] == []

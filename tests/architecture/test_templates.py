@@ -1,11 +1,11 @@
-"""Templates: all used, none with inline script or style, none with lines that nobody can read."""
+"""Templates: all used, no inline script or style, no overlong lines."""
 
 import re
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 TEMPLATES = sorted((ROOT / "boucle").rglob("templates/**/*.html"))
-LONGEST_LINE = 160
+MAX_LINE_LENGTH = 160
 SOURCES = [
     path.read_text(encoding="utf-8")
     for pattern in ("*.py", "templates/**/*.html", "templates/**/*.txt")
@@ -27,23 +27,25 @@ def test_every_template_is_used() -> None:
     unused = [
         short(path)
         for path in TEMPLATES
-        if short(path) not in everything and not is_found_by_convention(short(path)) and not built(short(path))
+        if short(path) not in everything
+        and not is_found_by_convention(short(path))
+        and not is_built_dynamically(short(path))
     ]
     assert unused == []
 
 
-def built(name: str) -> bool:
-    """Names made by a prefix and a variable: the folder is named in code."""
+def is_built_dynamically(name: str) -> bool:
+    """Whether the name is built from a prefix and a variable, with the folder named in code."""
     folder = name.rsplit("/", 1)[0] + "/"
     return any(f'"{folder}' in source and "{" in source for source in SOURCES if folder in source)
 
 
-def test_no_line_of_a_template_is_longer_than_can_be_read() -> None:
+def test_no_template_line_is_too_long() -> None:
     long = [
         f"{short(path)}:{number}"
         for path in TEMPLATES
         for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
-        if len(line) > LONGEST_LINE
+        if len(line) > MAX_LINE_LENGTH
     ]
     assert long == []
 
@@ -59,12 +61,14 @@ def test_no_template_has_an_inline_script() -> None:
     assert [short(path) for path in TEMPLATES if script.search(path.read_text(encoding="utf-8"))] == []
 
 
-def test_no_template_fetches_anything_from_elsewhere() -> None:
+def test_no_template_loads_external_resources() -> None:
     outside = re.compile(r"""<(script|img|link|iframe|source)[^>]*\b(src|href)=["'](https?:)?//""")
     assert [short(path) for path in TEMPLATES if outside.search(path.read_text(encoding="utf-8"))] == []
 
 
-def test_no_page_hides_where_its_forms_come_from() -> None:
-    """With `no-referrer`, browsers post `Origin: null`, which is refused. No address leaves the site all the same: see
-    SECURE_REFERRER_POLICY."""
+def test_no_page_sets_the_no_referrer_policy() -> None:
+    """With `no-referrer`, browsers post `Origin: null`, which is rejected.
+
+    URLs still do not leak to other sites: see SECURE_REFERRER_POLICY.
+    """
     assert [source[:200] for source in SOURCES if "no-referrer" in source or 'name="referrer"' in source] == []

@@ -1,4 +1,4 @@
-"""The `boucle` command: what it prints when it refuses."""
+"""The `boucle` command: its error output."""
 
 import os
 import subprocess
@@ -15,31 +15,31 @@ from config.translations import insert_no_break_spaces
 
 @pytest.fixture(autouse=True)
 def surroundings(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Those of Django's own commands, which the program lessens, come back after each test; the suite's log stays."""
+    """Restore the Django command attributes that the CLI overrides, and preserve the suite's logging."""
     monkeypatch.setattr("django.setup", lambda: None)
     monkeypatch.setattr(BaseCommand, "requires_system_checks", BaseCommand.requires_system_checks)
 
 
-def refusal(monkeypatch: pytest.MonkeyPatch, *arguments: str) -> int | str | None:
+def get_exit_code(monkeypatch: pytest.MonkeyPatch, *arguments: str) -> int | str | None:
     monkeypatch.setattr("sys.argv", ["boucle", *arguments])
     with pytest.raises(SystemExit) as end:
         cli.main()
     return end.value.code
 
 
-def test_a_refusal_is_the_sentence_alone(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
-    assert refusal(monkeypatch, "letter", "nobody") == 1
+def test_an_error_prints_only_its_message(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+    assert get_exit_code(monkeypatch, "letter", "nobody") == 1
     assert capsys.readouterr().err == "Saisissez une adresse de courriel valide.\n"
 
 
-def test_django_s_own_words_go_through(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+def test_django_errors_are_passed_through(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
     monkeypatch.setattr("sys.argv", ["boucle", "help", "--commands"])
     cli.main()
     assert "undelivered" in capsys.readouterr().out.splitlines()
 
 
-def test_a_setting_that_is_no_number_is_named(tmp_path: Path) -> None:
-    """Settings that cannot be read have no language yet."""
+def test_a_non_numeric_setting_is_reported_by_name(tmp_path: Path) -> None:
+    """No language is active yet when settings fail to load."""
     given = {**os.environ, "BOUCLE_DATA": str(tmp_path), "BOUCLE_SMTP_PORT": "abc", "DJANGO_SETTINGS_MODULE": ""}
     del given["DJANGO_SETTINGS_MODULE"]
     ended = subprocess.run([sys.executable, "-m", "config.cli", "doctor"], env=given, capture_output=True, text=True)
@@ -49,7 +49,7 @@ def test_a_setting_that_is_no_number_is_named(tmp_path: Path) -> None:
     )
 
 
-def test_a_terminal_without_some_signs_is_told_the_rest(tmp_path: Path) -> None:
+def test_a_terminal_that_lacks_some_characters_prints_the_rest(tmp_path: Path) -> None:
     given = {**os.environ, "BOUCLE_DATA": str(tmp_path), "PYTHONIOENCODING": "ascii"}
     ended = subprocess.run([sys.executable, "-m", "config.cli", "letter", "nobody"], env=given, capture_output=True)
     assert (ended.returncode, ended.stderr) == (1, b"Saisissez une adresse de courriel valide.\n")
@@ -62,7 +62,7 @@ def test_files_of_another_account_are_named(monkeypatch: pytest.MonkeyPatch) -> 
         raise PermissionError(13, "Permission denied", "/var/lib/boucle/boucle.env")
 
     monkeypatch.setattr(cli, "run_command", run)
-    assert str(refusal(monkeypatch, "doctor")).startswith("Ce compte n’a pas accès à /var/lib/boucle/boucle.env")
+    assert str(get_exit_code(monkeypatch, "doctor")).startswith("Ce compte n’a pas accès à /var/lib/boucle/boucle.env")
 
 
 def test_the_version_is_that_of_boucle(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
@@ -72,9 +72,9 @@ def test_the_version_is_that_of_boucle(monkeypatch: pytest.MonkeyPatch, capsys: 
 
 
 @pytest.mark.parametrize(("typed", "meant"), [("backpu", "boucle backup"), ("sauvegarde", "boucle help")])
-def test_a_command_that_does_not_exist_leads_to_one_that_does(
+def test_an_unknown_command_suggests_an_existing_one(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], typed: str, meant: str
 ) -> None:
-    assert refusal(monkeypatch, typed) == 1
+    assert get_exit_code(monkeypatch, typed) == 1
     said = capsys.readouterr().err
     assert insert_no_break_spaces(f"La commande « {typed} » n’existe pas.") in said and said.endswith(f"{meant}\n")

@@ -1,4 +1,4 @@
-"""Where data live, who may read them, and what settings become."""
+"""The data folder, its permissions, and settings parsing."""
 
 import os
 import sqlite3
@@ -18,7 +18,7 @@ def no_setting(monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.delenv(name)
 
 
-def rights(path: Path) -> int:
+def get_file_mode(path: Path) -> int:
     return path.stat().st_mode & 0o777
 
 
@@ -28,7 +28,7 @@ def test_a_checkout_keeps_its_data_in_var(monkeypatch: pytest.MonkeyPatch, tmp_p
     assert environment.prepare_data_dir() == tmp_path / "var"
 
 
-def test_a_package_keeps_its_data_where_the_system_puts_them(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+def test_an_installed_package_uses_the_system_data_folder(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     packages, home, service = tmp_path / "site-packages", tmp_path / "home", tmp_path / "service"
     monkeypatch.setattr(environment, "ROOT", packages)
     monkeypatch.setattr(environment, "SYSTEM_DATA_DIR", service)
@@ -36,7 +36,7 @@ def test_a_package_keeps_its_data_where_the_system_puts_them(monkeypatch: pytest
     monkeypatch.setattr("os.geteuid", lambda: 1000)
     monkeypatch.setenv("HOME", str(home))
     assert environment.prepare_data_dir() == home / ".local/share/boucle"
-    assert rights(home / ".local/share/boucle") == 0o700
+    assert get_file_mode(home / ".local/share/boucle") == 0o700
     service.mkdir()  # made for the account that runs the service
     assert environment.prepare_data_dir() == service
     (packages / "var").mkdir(parents=True)
@@ -48,20 +48,20 @@ def test_the_database_and_its_journals_are_closed_to_others(tmp_path: Path) -> N
     old = tmp_path / "boucle.sqlite3"
     old.touch(mode=0o644)
     environment.configure_database(tmp_path)
-    assert rights(old) == 0o600
+    assert get_file_mode(old) == 0o600
     old.chmod(0o664)  # a group that may write was let in on purpose
     environment.configure_database(tmp_path)
-    assert rights(old) == 0o660
+    assert get_file_mode(old) == 0o660
     old.unlink()
     name = environment.configure_database(tmp_path)["NAME"]
     with sqlite3.connect(name) as connection:
         connection.execute("PRAGMA journal_mode=WAL")
         connection.execute("CREATE TABLE one (two)")
-        assert {rights(path) for path in tmp_path.iterdir()} == {0o600}
+        assert {get_file_mode(path) for path in tmp_path.iterdir()} == {0o600}
     connection.close()
 
 
-def test_all_processes_of_a_first_start_have_one_key(tmp_path: Path) -> None:
+def test_all_processes_of_a_first_start_share_one_secret_key(tmp_path: Path) -> None:
     for start in range(30):
         folder = tmp_path / str(start)
         folder.mkdir()
@@ -69,10 +69,10 @@ def test_all_processes_of_a_first_start_have_one_key(tmp_path: Path) -> None:
             keys = set(pool.map(environment.load_secret_key, [folder] * 8))
         assert len(keys) == 1
         assert len(keys.pop()) > 50
-        assert [rights(path) for path in folder.iterdir()] == [0o600]
+        assert [get_file_mode(path) for path in folder.iterdir()] == [0o600]
 
 
-def test_settings_kept_beside_the_data_are_read_after_the_environment(
+def test_settings_in_the_data_folder_are_read_after_the_environment(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     (tmp_path / "boucle.env").write_text(
@@ -89,7 +89,7 @@ def test_settings_kept_beside_the_data_are_read_after_the_environment(
     ]
 
 
-def test_the_port_says_how_mail_is_encrypted(tmp_path: Path) -> None:
+def test_the_port_determines_mail_encryption(tmp_path: Path) -> None:
     asked = "from config import settings; print(settings.EMAIL_USE_SSL, settings.EMAIL_USE_TLS)"
     for given, expected in (
         ({"BOUCLE_SMTP_PORT": "465"}, "True False"),
@@ -114,7 +114,7 @@ def test_the_port_says_how_mail_is_encrypted(tmp_path: Path) -> None:
         ("http://127.0.0.1:8300/{z}/{x}/{y}.png", "http://127.0.0.1:8300", "127.0.0.1"),
     ],
 )
-def test_a_map_of_others_is_named_in_one_setting(
+def test_an_external_tile_provider_is_set_by_one_setting(
     monkeypatch: pytest.MonkeyPatch, chosen: str, host: str, attribution: str
 ) -> None:
     monkeypatch.setenv("BOUCLE_MAP", chosen)
@@ -124,12 +124,12 @@ def test_a_map_of_others_is_named_in_one_setting(
 
 
 @pytest.mark.parametrize("chosen", ["google", "https://tuiles.example/", "https://a; script-src *;/{z}/{x}/{y}"])
-def test_what_names_no_map_allows_no_host(monkeypatch: pytest.MonkeyPatch, chosen: str) -> None:
+def test_an_invalid_tile_setting_allows_no_host(monkeypatch: pytest.MonkeyPatch, chosen: str) -> None:
     monkeypatch.setenv("BOUCLE_MAP", chosen)
     assert environment.get_tile_server() == ("", "", [])
 
 
-def test_the_older_settings_of_tiles_go_on(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_legacy_tile_settings_still_work(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("BOUCLE_TILES_URL", "https://tuiles.example/{z}/{x}/{y}.png")
     monkeypatch.setenv("BOUCLE_TILES_HOSTS", "https://tuiles.example")
     monkeypatch.setenv("BOUCLE_TILES_ATTRIBUTION", "© Tuiles")

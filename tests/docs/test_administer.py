@@ -1,4 +1,4 @@
-"""The page for whoever runs a site names what is there. `python -m tests.examples` tries its servers."""
+"""The administration guide names things that exist. `python -m tests.examples` checks its server examples."""
 
 import re
 from pathlib import Path
@@ -13,15 +13,15 @@ from tests.journeys import test_installed
 TEXT = examples.PAGE.read_text(encoding="utf-8")
 
 
-def test_it_names_settings_and_commands_that_are_there() -> None:
+def test_the_documented_settings_and_commands_exist() -> None:
     assert set(re.findall(r"\b(?:BOUCLE_[A-Z_]+|DATABASE_URL)\b", TEXT)) <= named_in("settings.md")
     typed = re.findall(r"(?:`|bin/|^)boucle ([a-z]+)", TEXT, re.M)
     assert len(typed) > 5 and set(typed) <= set(get_commands())
 
 
-def test_its_settings_are_read_as_they_are_written(tmp_path: Path) -> None:
+def test_the_documented_settings_parse_as_written(tmp_path: Path) -> None:
     file = tmp_path / "boucle.env"
-    file.write_text(examples.example("/var/lib/boucle/boucle.env"))
+    file.write_text(examples.read_example("/var/lib/boucle/boucle.env"))
     kept = environment.read_env_file(file)
     assert kept["BOUCLE_SMTP_PASSWORD"] == "the password of that mailbox"
     assert kept["BOUCLE_MAIL_FROM"] == "Entraide <entraide@entraide.example>"

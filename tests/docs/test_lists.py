@@ -1,4 +1,4 @@
-"""The page about lists names every parameter that their addresses take, and no other."""
+"""The lists page documents exactly the query parameters that lists accept."""
 
 import re
 from pathlib import Path
@@ -15,7 +15,7 @@ TYPED = {
     "&zone=4,45,5,46&tri=distance&vue=carte",
     "search": "q=eau&ou=Bron&distance=5&quoi=sheet&moment=before&theme=manger&du=2026-01-01&au=2026-01-31&vue=dates",
 }
-# Not tried: what needs a row that is there, or does not go with the others.
+# Not tested: parameters that need an existing row or conflict with the others.
 LEFT = {"list": {"ou", "situation", "apres"}, "search": {"situation", "apres", "tri"}}
 
 

@@ -1,4 +1,4 @@
-"""The pages written by hand name what is there: links, paths, code that they show, names that programs may import."""
+"""Hand-written pages refer to things that exist: links, paths, code samples, importable names."""
 
 import inspect
 import re
@@ -35,7 +35,7 @@ def test_links_and_paths_of_a_page_lead_somewhere(page: Path) -> None:
     assert [path for path in paths if not (ROOT / path).exists()] == []
 
 
-def test_what_the_architecture_says_to_search_for_is_found() -> None:
+def test_the_searches_suggested_in_the_architecture_page_have_matches() -> None:
     said = re.findall(r"`git grep \"?(.+?)\"? (boucle[\w/]*)`", (ROOT / "ARCHITECTURE.md").read_text("utf-8"))
     assert said != []
     for words, folder in said:
@@ -47,7 +47,7 @@ def test_every_page_is_linked_from_the_readme() -> None:
     assert [name(page) for page in sorted(DOCS.rglob("*.md")) if f"]({name(page)})" not in table] == []
 
 
-def test_the_example_of_a_kind_is_the_code() -> None:
+def test_the_example_of_a_kind_matches_the_code() -> None:
     shown = [block.split("\n", 1) for block in blocks(DOCS / "how-to/add-a-kind-of-contribution.md")]
     assert len(shown) == 4
     for head, code in shown:
@@ -61,7 +61,7 @@ def test_the_example_of_an_engine_runs(page: str) -> None:
 
 
 @pytest.mark.parametrize(("page", "package"), ENGINES.items())
-def test_what_programs_may_import_is_there(page: str, package: str) -> None:
+def test_the_documented_imports_exist(page: str, package: str) -> None:
     text = (DOCS / "reference" / page).read_text("utf-8")
     calls = re.findall(r"^\| `(\w+)\.(\w+)\((.*?)\)` \|", text, re.M)
     assert len(calls) == len(re.findall(r"^\| `", text, re.M)) > 20

@@ -1,4 +1,4 @@
-"""The pages of the programming interface and of the exported columns say what the code does."""
+"""The API and export column pages match the code."""
 
 import os
 from collections.abc import Callable
@@ -16,7 +16,7 @@ FOLDER = Path(__file__).resolve().parents[2] / "docs" / "reference"
     ("name", "written"),
     [("api.md", reference.render_markdown), ("export-columns.md", opendata_reference.render_markdown)],
 )
-def test_the_reference_page_is_the_code(name: str, written: Callable[[], str], db: None) -> None:
+def test_the_reference_page_matches_the_code(name: str, written: Callable[[], str], db: None) -> None:
     page = FOLDER / name
     if os.environ.get("BOUCLE_WRITE_DOCS"):
         page.write_text(written(), encoding="utf-8")

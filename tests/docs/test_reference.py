@@ -10,7 +10,7 @@ REFERENCE = ROOT / "docs" / "reference"
 
 
 def named_in(page: str) -> set[str]:
-    """The words in code type that begin a row of a table."""
+    """Return the code spans that start a table row."""
     return set(re.findall(r"^\| `([^`]+)`", (REFERENCE / page).read_text(encoding="utf-8"), re.M))
 
 
@@ -22,10 +22,10 @@ def test_every_setting_is_documented() -> None:
     assert named_in("settings.md") == used
 
 
-def test_routes_and_commands_are_what_the_code_has() -> None:
+def test_documented_routes_and_commands_match_the_code() -> None:
     call_command("reference", "--check")
 
 
-def test_every_command_says_what_it_does() -> None:
+def test_every_command_has_help_text() -> None:
     commands = (REFERENCE / "commands.md").read_text(encoding="utf-8").splitlines()
     assert [line for line in commands if line.startswith("| `") and line.endswith("|  |")] == []

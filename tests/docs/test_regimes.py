@@ -1,4 +1,4 @@
-"""The reference page of the legal lists says what the files say; the command lists them and refuses what is wrong."""
+"""The legal checklist reference matches the files; the command lists them and rejects invalid ones."""
 
 from collections.abc import Iterator
 from io import StringIO
@@ -12,17 +12,17 @@ from boucle.before.plans.law import checklists
 
 @pytest.fixture
 def read_again() -> Iterator[None]:
-    """Files are read once: a test that changes the folder forgets them before and after."""
+    """Clear the file cache before and after a test that changes the folder."""
     checklists.load_regimes.cache_clear()
     yield
     checklists.load_regimes.cache_clear()
 
 
-def test_the_page_is_what_the_files_say() -> None:
+def test_the_page_matches_the_files() -> None:
     call_command("plans", "regimes", "--check")
 
 
-def test_a_page_that_is_out_of_date_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_outdated_page_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     (tmp_path / "docs/reference").mkdir(parents=True)
     with pytest.raises(CommandError, match="out of date: run boucle plans regimes --write"):

@@ -1,4 +1,4 @@
-"""French is complete: every message of the code has its French, none is in doubt, and no two catalogues disagree."""
+"""The French translation is complete, has no fuzzy entries, and is consistent across catalogues."""
 
 import re
 from collections import defaultdict
@@ -36,7 +36,7 @@ def test_no_message_lacks_its_french() -> None:
     assert lacking == []
 
 
-def test_no_french_is_in_doubt() -> None:
+def test_no_french_translation_is_fuzzy() -> None:
     assert [f"{path}: {entry.msgid!r}" for path, entry in entries() if entry.fuzzy] == []
 
 
@@ -47,20 +47,22 @@ def test_no_message_has_two_different_french_texts() -> None:
     assert {key: texts for key, texts in found.items() if len(texts) > 1} == {}
 
 
-def room(path: Path) -> str:
+def get_package(path: Path) -> str:
     """The package that a file belongs to: the folder that holds its catalogue."""
     folder = next((each for each in (path, *path.parents) if (each / "locale").is_dir()), path.parent)
     return str(folder.relative_to(ROOT))
 
 
-def test_a_single_word_is_translated_in_the_room_where_it_stands() -> None:
-    """“Name” is the name of a key in one room and of a plan in another: a word borrowed from elsewhere says something
-    else. Translated twice in two ways, it asks for a message context (see the test above)."""
-    known = {(room(ROOT / path), entry.msgctxt or "", entry.msgid) for path, entry in entries()}
+def test_a_single_word_is_translated_in_the_package_that_uses_it() -> None:
+    """“Name” is a key's name in one package and a plan's in another, so a borrowed translation may be wrong.
+
+    Two different translations require a message context (see the previous test).
+    """
+    known = {(get_package(ROOT / path), entry.msgctxt or "", entry.msgid) for path, entry in entries()}
     ours = {(context, text) for _room, context, text in known}
     sources = [*(ROOT / "boucle").rglob("*.py"), *(ROOT / "boucle").rglob("templates/**/*.*")]
     used = {
-        (room(path), *found)
+        (get_package(path), *found)
         for path in sources
         if "migrations" not in path.parts
         for found in (translations.extract_python_ids if path.suffix == ".py" else translations.extract_template_ids)(
@@ -81,21 +83,21 @@ def test_every_french_text_keeps_its_placeholders() -> None:
     assert broken == []
 
 
-def test_every_catalogue_counts_in_french() -> None:
+def test_every_catalogue_uses_french_plural_rules() -> None:
     """French says "0 fiche": the plural begins at two."""
     rules = {path.relative_to(ROOT): polib.pofile(str(path)).metadata.get("Plural-Forms", "") for path in FRENCH}
     assert {path: rule for path, rule in rules.items() if "n > 1" not in rule.replace("n>1", "n > 1")} == {}
 
 
-def test_french_is_written_with_its_own_signs() -> None:
-    """Typographic apostrophes and quotation marks; a space before double signs."""
+def test_french_texts_use_french_typography() -> None:
+    """Typographic apostrophes and quotation marks; a space before two-part punctuation."""
     bad = re.compile(r"\w'\w|\w\"|\"\w|[^\W\d_][;!?](\s|$)|[^\W\d_]:\s")
     sloppy = [f"{path}: {text!r}" for path, entry in entries() for text in french(entry) if bad.search(prose(text))]
     assert sloppy == []
 
 
 def prose(text: str) -> str:
-    """Without tags, addresses and placeholders."""
+    """Strip tags, URLs and placeholders."""
     return re.sub(r"<[^>]*>|\w+:\S+|&\w+;|%\(\w+\)s", "", text)
 
 
@@ -136,7 +138,7 @@ def test_catalogues_are_compiled_without_gettext_programs(tmp_path: Path, monkey
     assert {entry.msgid: entry.msgstr for entry in polib.mofile(str(catalogue.with_suffix(".mo")))} == {"Soup": "Soupe"}
 
 
-def test_the_interface_speaks_french() -> None:
+def test_the_interface_is_displayed_in_french() -> None:
     translations.compile_all()
     with translation.override("fr"):
         assert translation.gettext("Go to the content") == "Aller au contenu"

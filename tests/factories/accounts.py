@@ -1,4 +1,4 @@
-"""People for tests: one who coordinates, one who refers, one who must see nothing. All through the actions."""
+"""User factories: coordinator, referent, stranger. All go through the actions."""
 
 import itertools
 from datetime import date

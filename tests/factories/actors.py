@@ -20,7 +20,7 @@ def place(name: str = "Bron") -> Territory:
     return territories_actions.open_territory(territory=contributions.commune(name))
 
 
-def made(
+def create_actor(
     name: str = "Régie des eaux",
     state: State = State.PUBLISHED,
     *,
@@ -33,23 +33,25 @@ def made(
     details = lifecycle_actions.ContactDetails(email=email or f"{uuid.uuid4().hex[:8]}@acteurs.example")
     content = contributions.content(here, "actor", title=name, address="", **changes)
     proposed = submission.submit_actor(territory=here, content=content, by=rules.ANONYMOUS, contact=details)
-    contributions.walk(proposed.contribution, state, rules.Principal(secret=proposed.secret))
+    contributions.advance_to_state(proposed.contribution, state, rules.Principal(secret=proposed.secret))
     return find(proposed.contribution.pk), proposed.secret
 
 
 def actor(name: str = "Régie des eaux", state: State = State.PUBLISHED, **options: Any) -> Actor:
-    return made(name, state, **options)[0]
+    return create_actor(name, state, **options)[0]
 
 
 def researcher(name: str = "Équipe Eaux et sociétés", **options: Any) -> tuple[Actor, str]:
     """Seeks water, knows health."""
     wanted = {"role": "researcher", "seeks_themes": ["eau"], "knows_themes": ["soins"], "knows": "La santé publique."}
-    return made(name, **(wanted | options))
+    return create_actor(name, **(wanted | options))
 
 
 def practitioner(name: str = "Régie des eaux", **options: Any) -> tuple[Actor, str]:
     """Offers water."""
-    return made(name, **({"role": "practitioner", "offers_themes": ["eau"], "offers": "Un réservoir."} | options))
+    return create_actor(
+        name, **({"role": "practitioner", "offers_themes": ["eau"], "offers": "Un réservoir."} | options)
+    )
 
 
 def find(pk: int) -> Actor:

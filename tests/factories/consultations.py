@@ -82,14 +82,14 @@ def invited(row: Consultation, number: int = 2, **fields: Any) -> list[panel_act
     ]
 
 
-def voice(row: Consultation, **fields: Any) -> tuple[Participant, str]:
-    """Somebody who joins an open consultation, and their code."""
+def participant(row: Consultation, **fields: Any) -> tuple[Participant, str]:
+    """Join an open consultation; return the participant and their code."""
     return answers.join_consultation(consultation=row, **fields)
 
 
 def answered(round_: Round, value: Any, *, reason: str = "", **fields: Any) -> Participant:
-    """A new voice that gives the same answer to everything that a round asks, and sends it."""
-    made, code = voice(round_.consultation, **fields)
+    """Create a participant who submits the same answer to every item of a round."""
+    made, code = participant(round_.consultation, **fields)
     for asked in round_.asked.select_related("item"):
         answers.save_answer(participant=made, item=asked.item, value=value, reason=reason, may_quote=bool(reason))
     answers.submit_ballot(participant=made, code=code)

@@ -60,7 +60,7 @@ def commune(name: str = "Bron") -> Territory:
 
 
 def theme(slug: str = "manger") -> Theme:
-    """One of the standing themes."""
+    """One of the default themes."""
     found = Theme.objects.filter(slug=slug).first()
     if found is None:
         situations_actions.load_themes()
@@ -153,16 +153,18 @@ def contribution(state: State = State.PROPOSED, *, decider: User | None = None, 
     """A contribution in a state; `decider` decides (the territory's own when none is given)."""
     made = proposed(**options)
     author = options.get("by") or rules.Principal(secret=made.secret)
-    return walk(made.contribution, state, author, decider)
+    return advance_to_state(made.contribution, state, author, decider)
 
 
-def walk(row: Contribution, state: State, author: rules.Principal, decider: User | None = None) -> Contribution:
-    """Takes a proposed contribution to a state, verb after verb."""
+def advance_to_state(
+    row: Contribution, state: State, author: rules.Principal, decider: User | None = None
+) -> Contribution:
+    """Take a proposed contribution to a state, one transition at a time."""
     if state == State.PROPOSED:
         return row
     if state == State.WITHDRAWN:
         return lifecycle_actions.withdraw(contribution=row, by=author)
-    by = rules.Principal(user=decider or standing_decider(row.territory))
+    by = rules.Principal(user=decider or default_decider(row.territory))
     if state == State.RETURNED:
         return lifecycle_actions.return_to_author(contribution=row, by=by, question="À quelle heure ?")
     if state == State.REJECTED:
@@ -173,14 +175,14 @@ def walk(row: Contribution, state: State, author: rules.Principal, decider: User
     return row
 
 
-def standing_decider(territory: Territory) -> User:
-    """Who decides where a test does not say who: one coordinator for each territory, made once."""
+def default_decider(territory: Territory) -> User:
+    """The default decider: one coordinator per territory, created once."""
     email = f"decides-{territory.code}@bron.example".lower()
     return User.objects.filter(email=email).first() or accounts.coordinator(territory, email=email)
 
 
 def with_revision(row: Contribution, by: rules.Principal, **changes: Any) -> Contribution:
-    """A published contribution behind which a revision waits."""
+    """Give a published contribution a pending revision."""
     return lifecycle_actions.revise(contribution=row, content=changes or {"text": "Une autre soupe."}, by=by)
 
 

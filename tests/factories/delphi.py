@@ -8,7 +8,7 @@ from boucle.together.consultations.models import Consultation, Group, Item, Part
 from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations
 
-Column = Sequence[Any]  # what each person says of one item; "away" for who sends nothing
+Column = Sequence[Any]  # each person's answer to one item; "away" submits nothing
 AWAY = "away"
 FIRST: tuple[Column, ...] = ((8, 7, 7, 6, 9, 8, 3), (1, 5, 9, 1, 9, 5, 2))
 SECOND: tuple[Column, ...] = ((8, 7, 7, 7, 8, 8, AWAY), (1, 5, 9, 1, 9, 4, AWAY))
@@ -22,7 +22,7 @@ def families(row: Consultation, *names: str) -> list[Group]:
 def answer(
     round_: Round, items: Sequence[Item], people: Sequence[tuple[Participant, str]], columns: Sequence[Column]
 ) -> None:
-    """Sheets sent by those who are not away, then the close of the round."""
+    """Submit the ballots of those who are not away, then close the round."""
     for place, (voice, code) in enumerate(people):
         said = [column[place] for column in columns]
         if AWAY in said:
@@ -47,7 +47,7 @@ def two_rounds(
     items = [consultations.item(row) for _ in first]
     opened = consultations.open_round(row, items)
     named = groups or [""] * len(first[0])
-    people = [consultations.voice(row, group=known.get(name)) for name in named]
+    people = [consultations.participant(row, group=known.get(name)) for name in named]
     answer(opened, items, people, first)
     answer(consultations.open_round(row, items), items, people, second)
     if is_closed:

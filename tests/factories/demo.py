@@ -1,4 +1,4 @@
-"""The demo's story for tests: its own communes and themes, through the loaders, then some of its fiches."""
+"""Demo data for tests: its communes and themes, through the loaders, then some of its fiches."""
 
 from datetime import timedelta
 from functools import cache
@@ -32,53 +32,54 @@ def places() -> list[Place]:
 
 @cache
 def belgian_places() -> list[Place]:
-    """The six communes of the winter with whatever they lie in."""
+    """The six communes of the Belgian demo, with their ancestors."""
     found = data.list_places(countries=["BE"])
     return [each for each in found if each.level != "commune" or each.code in dominos.COMMUNES]
 
 
-def winter_lists() -> None:
+def load_belgian_reference_data() -> None:
     territories_actions.load_territories(places=belgian_places())
     situations_actions.load_themes()
     situations_actions.load_templates()
 
 
-def told_winter() -> Plan:
-    winter_lists()
+def seed_plan_demo() -> Plan:
+    load_belgian_reference_data()
     return preparedness.seed_plan()
 
 
-def winter_plan() -> Plan:
-    """Of a demo that is told: see the fixtures `demo` and `own_demo`."""
+def get_demo_plan() -> Plan:
+    """Return the plan of a seeded demo; see the fixtures `demo` and `own_demo`."""
     return Plan.objects.get(territory__code=preparedness.TROOZ)
 
 
-def lists() -> None:
-    """What the story stands on."""
+def load_reference_data() -> None:
     territories_actions.load_territories(places=places())
     situations_actions.load_themes()
     situations_actions.load_templates()
 
 
-def told(limit: int | None = ENOUGH) -> Situation:
-    lists()
+def seed_fiches(limit: int | None = ENOUGH) -> Situation:
+    load_reference_data()
     return seed.seed_fiches(limit=limit)
 
 
-def whole() -> None:
-    """All that `boucle demo` tells, with fewer fiches, and a situation that is over. Tests share one copy of it: see
-    the fixtures `demo` and `own_demo`."""
-    lists()
-    winter_lists()
+def seed_full_demo() -> None:
+    """Seed what `boucle demo` does, with fewer fiches, plus a closed situation.
+
+    Tests share one copy: see the fixtures `demo` and `own_demo`.
+    """
+    load_reference_data()
+    load_belgian_reference_data()
     seed.seed_fiches(limit=ENOUGH)
     seed.seed_together()
     preparedness.seed_plan()
-    tell_flood()
+    seed_flood()
     while jobs.process_outbox():
         pass
 
 
-def tell_flood() -> Situation:
+def seed_flood() -> Situation:
     """Closed for a week, with a fiche that was published and one that nobody had decided about."""
     coordinator = User.objects.get(email=seed.MEMBERS[0].email)
     basin = Territory.objects.get(name=seed.BASIN_NAME)

@@ -21,8 +21,8 @@ EVENING = (17 * 60, 20 * 60)
 VISIT = FigureSource("visite inventée", "measured", date(2026, 10, 6))
 
 
-def keeper(inventory: Inventory) -> User:
-    """Who made it, and coordinates its territory."""
+def manager(inventory: Inventory) -> User:
+    """The inventory's creator, who coordinates its territory."""
     assert inventory.created_by is not None
     return inventory.created_by
 
@@ -36,14 +36,14 @@ def inventory(territory: Territory | None = None, *, is_open: bool = True, user:
 
 def service(of: Inventory, code: str, kind: str = "other", **fields: Any) -> Service:
     values: dict[str, Any] = {"name": f"Service {code}", "kind": kind, "place": of.territory, **fields}
-    return inventory_actions.save_service(inventory=of, user=keeper(of), code=code, figure_source=VISIT, **values)
+    return inventory_actions.save_service(inventory=of, user=manager(of), code=code, figure_source=VISIT, **values)
 
 
 def need(service: Service, *suppliers: Service, likely: int = 0, **fields: Any) -> Dependency:
     values: dict[str, Any] = {"low": likely, "likely": likely, "high": likely, **fields}
     made = inventory_actions.save_gate(
         inventory=service.inventory,
-        user=keeper(service.inventory),
+        user=manager(service.inventory),
         service=service,
         suppliers=suppliers,
         figure_source=VISIT,
@@ -55,21 +55,24 @@ def need(service: Service, *suppliers: Service, likely: int = 0, **fields: Any) 
 def schedule(of: Inventory, tranche: str = "4", name: str = "Coupure du soir", season: str = "hiver") -> Schedule:
     """Cut from 17:00 to 20:00."""
     made = schedules_actions.create_schedule(
-        inventory=of, user=keeper(of), name=name, day=date(2026, 11, 18), season=season
+        inventory=of, user=manager(of), name=name, day=date(2026, 11, 18), season=season
     )
-    schedules_actions.add_cut(schedule=made, user=keeper(of), tranche=tranche, start=EVENING[0], end=EVENING[1])
+    schedules_actions.add_cut(schedule=made, user=manager(of), tranche=tranche, start=EVENING[0], end=EVENING[1])
     return made
 
 
 def guarded(**changes: str) -> dict[str, str]:
-    """What the form of a challenge carries, given out a minute ago."""
+    """The anti-spam fields of a challenge form rendered a minute ago."""
     stamp = guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp()) - 60))
     return {"key": str(uuid.uuid4()), "stamp": stamp, **changes}
 
 
 def town(territory: Territory | None = None, *, is_open: bool = True) -> Inventory:
-    """The story of the reference page, small: at 17:00 the feeder and the pump, at 17:30 the mast, at 18:10 the water;
-    two closed sites of four and three people."""
+    """A small version of the reference page's scenario.
+
+    The feeder and the pump fail at 17:00, the mast at 17:30, the water at 18:10; two private sites have four and three
+    people.
+    """
     made = inventory(territory, is_open=is_open)
     feeder = service(made, "feeder", "feeder", name="Courant de Bron", people=11_900, tranche="4", lat=45.73, lon=4.91)
     other = service(made, "other", "feeder", name="Courant voisin", people=3_000, tranche="5", lat=45.74, lon=4.92)
@@ -91,7 +94,7 @@ def town(territory: Territory | None = None, *, is_open: bool = True) -> Invento
         need(hidden, feeder, likely=120)
     measures_actions.save_measure(
         inventory=made,
-        user=keeper(made),
+        user=manager(made),
         name="Batteries au relais",
         changes=[measures_actions.MeasureChange(mast, "autonomy", 4, feeder)],
         cost=18_000,

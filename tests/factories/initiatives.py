@@ -23,7 +23,7 @@ BRON = (45.7344, 4.9117)
 
 
 def metropole() -> Territory:
-    """An open territory with its communes and the standing themes."""
+    """An open territory with its communes and the default themes."""
     place = territories.metropole()
     contributions.theme()
     return place
@@ -76,7 +76,7 @@ def published(place: Territory, *, decider: User | None = None, **options: Any) 
 
 
 def publish(made: lifecycle_actions.ProposalResult, place: Territory, decider: User | None = None) -> Contribution:
-    by = rules.Principal(user=decider or contributions.standing_decider(place))
+    by = rules.Principal(user=decider or contributions.default_decider(place))
     row = lifecycle_actions.publish(contribution=made.contribution, by=by)
     search.work()
     return row
@@ -96,12 +96,12 @@ def several(place: Territory, number: int, *, apart: float = 0.0007, **changes: 
 
 
 def stamp(seconds: int = 60) -> str:
-    """What a form given out so long ago carries."""
+    """The signed timestamp of a form rendered this many seconds ago."""
     return guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp()) - seconds))
 
 
-def typed(**changes: Any) -> dict[str, Any]:
-    """What a browser sends for a proposal; `is_seen` says that similar fiches were shown."""
+def build_form_data(**changes: Any) -> dict[str, Any]:
+    """Form data for a proposal; `is_seen` means that similar fiches were shown."""
     return {
         "key": str(uuid.uuid4()),
         "stamp": stamp(),
@@ -117,12 +117,12 @@ def typed(**changes: Any) -> dict[str, Any]:
 
 
 def guarded(**changes: Any) -> dict[str, Any]:
-    """What every form that anybody may send carries."""
+    """The anti-spam fields of every public form."""
     return {"key": str(uuid.uuid4()), "stamp": stamp(), **changes}
 
 
-def picture(width: int = 2000, height: int = 1000, form: str = "JPEG", **options: Any) -> bytes:
-    """A picture as a telephone makes it."""
+def build_image(width: int = 2000, height: int = 1000, form: str = "JPEG", **options: Any) -> bytes:
+    """An image as a phone would produce it."""
     drawn = io.BytesIO()
     Image.new("RGB", (width, height), (200, 120, 40)).save(drawn, form, **options)
     return drawn.getvalue()

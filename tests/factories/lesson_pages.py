@@ -20,8 +20,8 @@ def opened(name: str = "Bron") -> Territory:
     return Territory.objects.get(pk=place.pk)
 
 
-def typed(**changes: Any) -> dict[str, Any]:
-    """What somebody types in a testimony, a minute after they opened the form."""
+def build_form_data(**changes: Any) -> dict[str, Any]:
+    """Testimony form data, submitted a minute after the form was opened."""
     with clock.freeze(clock.now() - timedelta(minutes=1)):
         stamp = guard_forms.sign_timestamp()
     return {
@@ -35,7 +35,7 @@ def typed(**changes: Any) -> dict[str, Any]:
     }
 
 
-def signed(user: User | None = None) -> Client:
+def client_for(user: User | None = None) -> Client:
     client = Client(headers={"accept-language": "fr"})
     if user is not None:
         client.force_login(user)

@@ -35,13 +35,13 @@ ANALYSIS: dict[str, Any] = {
 }
 
 
-def brought(territory: Territory | None = None, **fields: Any) -> lifecycle_actions.ProposalResult:
+def submit_testimony(territory: Territory | None = None, **fields: Any) -> lifecycle_actions.ProposalResult:
     known = {"words": WORDS, "speaker": Speaker.RESIDENT, "may_quote": True, **fields}
     return testimonies_actions.submit_testimony(territory=territory or contributions.commune(), **known)
 
 
 def testimony(territory: Territory | None = None, **fields: Any) -> Testimony:
-    made = brought(territory, **fields).contribution
+    made = submit_testimony(territory, **fields).contribution
     return Testimony.objects.select_related("contribution__territory", "event").get(pk=made.pk)
 
 
@@ -52,8 +52,8 @@ def published(territory: Territory | None = None, **fields: Any) -> Testimony:
     return Testimony.objects.select_related("contribution__territory", "event").get(pk=row.pk)
 
 
-def keeper(lesson: Lesson) -> User:
-    """Who noted it, and coordinates its territory."""
+def manager(lesson: Lesson) -> User:
+    """The lesson's author, who coordinates its territory."""
     author = lesson.contribution.author
     assert author is not None
     return author
@@ -73,11 +73,11 @@ def lesson(
     section: Section | None = None,
     **fields: Any,
 ) -> Lesson:
-    """One at a stage of its way round, published as soon as it is understood."""
+    """A lesson at a given stage, published as soon as it is understood."""
     row = begun(territory, **fields)
     if stage == Stage.OBSERVED:
         return row
-    user = keeper(row)
+    user = manager(row)
     row = lessons.revise_lesson(lesson=row, user=user, content=ANALYSIS)
     if is_public:
         row = lessons.publish_lesson(lesson=row, user=user)
@@ -95,7 +95,7 @@ def fresh(row: Lesson) -> Lesson:
 
 def decide(row: Lesson, verdict: Verdict = Verdict.ACCEPTED, **fields: Any) -> Any:
     known = {"reason": "Le groupe est déjà à nous.", "body": "Collège communal", **fields}
-    return decisions.decide_lesson(lesson=row, user=keeper(row), verdict=verdict, **known)
+    return decisions.decide_lesson(lesson=row, user=manager(row), verdict=verdict, **known)
 
 
 def act(row: Lesson, **fields: Any) -> Task:
@@ -105,7 +105,7 @@ def act(row: Lesson, **fields: Any) -> Task:
         "due_at": clock.now() + timedelta(days=10),
         **fields,
     }
-    return decisions.add_task(lesson=row, user=keeper(row), **known)
+    return decisions.add_task(lesson=row, user=manager(row), **known)
 
 
 def changed_section(territory: Territory, user: User | None = None) -> Section:
@@ -113,11 +113,11 @@ def changed_section(territory: Territory, user: User | None = None) -> Section:
     plan = plans.plan(territory, user=user)
     section = plans.section(plan, text="Le réservoir couvre trois heures.")
     content = {"text": "Le réservoir tient 70 minutes."}
-    return sections_actions.revise_section(section=section, user=plans.keeper(plan), content=content)
+    return sections_actions.revise_section(section=section, user=plans.manager(plan), content=content)
 
 
 def change(row: Lesson, section: Section | None = None, **fields: Any) -> Any:
-    user = keeper(row)
+    user = manager(row)
     if section is None:
         known = {
             "target": Target.EQUIPMENT,
@@ -133,14 +133,14 @@ def change(row: Lesson, section: Section | None = None, **fields: Any) -> Any:
 
 def done(row: Lesson, section: Section | None = None) -> None:
     for task in Task.objects.filter(origin=row.pk):
-        tasks_actions.finish_task(task=task, by=keeper(row), evidence="Essayé dix minutes.")
+        tasks_actions.finish_task(task=task, by=manager(row), evidence="Essayé dix minutes.")
     change(row, section)
-    changes.mark_done(lesson=row, user=keeper(row))
+    changes.mark_done(lesson=row, user=manager(row))
 
 
 def check(row: Lesson, **fields: Any) -> Any:
     known = {"method": Method.EXERCISE, "holds": True, "evidence": "Relevé du réservoir", **fields}
-    return changes.record_check(lesson=row, user=keeper(row), **known)
+    return changes.record_check(lesson=row, user=manager(row), **known)
 
 
 STEPS: dict[Stage, Any] = {

@@ -1,4 +1,4 @@
-"""Sheets and reports for tests, all through the actions."""
+"""Article and report factories, all through the actions."""
 
 import uuid
 from typing import Any
@@ -11,7 +11,7 @@ from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions
 
-# An invented report, of the shape that reports of sessions have: nobody in it exists.
+# An invented session report: nobody in it exists.
 REPORT = """Rencontres de l'eau
 
 Les 4 et 5 février 2031
@@ -92,8 +92,8 @@ def place(name: str = "Bron") -> Territory:
     return territories_actions.open_territory(territory=contributions.commune(name))
 
 
-def sheet(state: State = State.PUBLISHED, *, territory: Territory | None = None, **changes: Any) -> Article:
-    """A sheet of the library in a state."""
+def article(state: State = State.PUBLISHED, *, territory: Territory | None = None, **changes: Any) -> Article:
+    """A library article in a given state."""
     row = contributions.contribution(state, kind="sheet", territory=territory or place(), **changes)
     return Article.objects.select_related("contribution__territory").get(pk=row.pk)
 

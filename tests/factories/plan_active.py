@@ -25,7 +25,7 @@ MEASURES = (
 def measured(plan: Plan) -> list[Measure]:
     """A published section with four measures for three roles."""
     section = plans.section(plan)
-    user = plans.keeper(plan)
+    user = plans.manager(plan)
     return [
         sections_actions.add_measure(section=section, user=user, title=title, role=role, minutes=minutes)
         for title, role, minutes in MEASURES
@@ -37,12 +37,12 @@ def scenario(plan: Plan | None = None, **fields: Any) -> Scenario:
     of = plan or plans.plan()
     fields.setdefault("name", f"Coupure un soir d’hiver {next(numbers)}")
     fields.setdefault("measures", measured(of))
-    return scenarios.create_scenario(plan=of, user=plans.keeper(of), **fields)
+    return scenarios.create_scenario(plan=of, user=plans.manager(of), **fields)
 
 
 def inject(of: Scenario, **fields: Any) -> Inject:
     known = {"minutes": 15, "title": f"La maison de repos appelle {next(numbers)}", "role": "Logistique", **fields}
-    return activations.add_inject(scenario=of, user=plans.keeper(of.plan), **known)
+    return activations.add_inject(scenario=of, user=plans.manager(of.plan), **known)
 
 
 def activation(
@@ -51,14 +51,14 @@ def activation(
     row = of or scenario()
     fields.setdefault("name", f"Nuit noire {next(numbers)}")
     fields.setdefault("end_review_on", clock.today() + timedelta(days=7))
-    user = plans.keeper(row.plan)
+    user = plans.manager(row.plan)
     return activations.activate_scenario(scenario=row, user=user, nature=nature, form_key=form_key, **fields)
 
 
 def ended(of: Activation | None = None, **fields: Any) -> Activation:
     """Its tasks are left open, unless told otherwise."""
     row = of or activation()
-    return activations.end_activation(activation=row, user=plans.keeper(row.scenario.plan), **fields)
+    return activations.end_activation(activation=row, user=plans.manager(row.scenario.plan), **fields)
 
 
 def tasks(of: Activation) -> list[Task]:

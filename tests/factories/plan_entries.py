@@ -1,4 +1,4 @@
-"""Sections that list something, and their lines, made through the actions."""
+"""Factories for list sections and their entries, through the actions."""
 
 from typing import Any
 
@@ -30,11 +30,11 @@ def section(content: Content, of: Plan | None = None, **fields: Any) -> Section:
 
 
 def entry(of: Section, contact: ContactDetails | None = None, **fields: Any) -> Entry:
-    """A line with invented words."""
+    """An entry with invented text."""
     content = Content(of.content)
     return entries_actions.add_entry(
         section=of,
-        user=plans.keeper(of.plan),
+        user=plans.manager(of.plan),
         model=types.BY_CONTENT[content].model,
         fields={**SAMPLES[content], **fields},
         contact=contact,

@@ -1,4 +1,4 @@
-"""Plans that answer to the law."""
+"""Factories for plans with a legal checklist."""
 
 from datetime import date
 
@@ -13,25 +13,24 @@ PGUI = date(2019, 7, 7)
 PCS = (date(2005, 9, 16), date(2022, 6, 22), date(2022, 12, 10))
 
 
-def answering(plan: Plan | None = None, code: str = "pgui", version: date = PGUI) -> Plan:
-    """A plan that answers to a list."""
+def plan_with_checklist(plan: Plan | None = None, code: str = "pgui", version: date = PGUI) -> Plan:
     row = plan or plans.plan()
-    adoption.adopt_checklist(plan=row, user=plans.keeper(row), code=code, version=version)
+    adoption.adopt_checklist(plan=row, user=plans.manager(row), code=code, version=version)
     return row
 
 
 def tagged(section: Section, *points: str, part: tuple[str, ...] = (), code: str = "pgui") -> Section:
     """A section that answers these points."""
     answered = {**dict.fromkeys(points, False), **dict.fromkeys(part, True)}
-    adoption.tag_section(section=section, user=plans.keeper(section.plan), code=code, points=answered)
+    adoption.tag_section(section=section, user=plans.manager(section.plan), code=code, points=answered)
     return section
 
 
 def fact(plan: Plan, type_: MilestoneType, on: date, note: str = "") -> Milestone:
-    return actions.add_milestone(plan=plan, user=plans.keeper(plan), type=type_, on=on, note=note)
+    return actions.add_milestone(plan=plan, user=plans.manager(plan), type=type_, on=on, note=note)
 
 
 def stored(plan: Plan, code: str, version: date) -> None:
     """As an older installation may have left it: a list or a version that this one does not know."""
-    actions.set_regime(plan=plan, user=plans.keeper(plan), code=code, version=version)
+    actions.set_regime(plan=plan, user=plans.manager(plan), code=code, version=version)
     assert checklists.find_checklist(code, version) is None

@@ -21,16 +21,15 @@ TEXT = "La station s’arrête.\n\nLe réservoir tient une heure.\n\nLes halls s
 OTHER_TEXT = "La station s’arrête.\n\nLe réservoir tient 70 minutes.\n\nLes halls sont prévenus par affiche."
 
 
-def brought(section: Section, *, email: str = "", **fields: Any) -> lifecycle_actions.ProposalResult:
-    """What somebody has just sent."""
+def submit_note(section: Section, *, email: str = "", **fields: Any) -> lifecycle_actions.ProposalResult:
     fields.setdefault("text", "Au 14, l’eau manque la première.")
     return notes_actions.submit_note(section=section, contact=lifecycle_actions.ContactDetails(email=email), **fields)
 
 
 def note(section: Section, **fields: Any) -> Note:
     """A note that a referent has published."""
-    made = brought(section, **fields)
-    by = rules.Principal(user=plans.keeper(section.plan))
+    made = submit_note(section, **fields)
+    by = rules.Principal(user=plans.manager(section.plan))
     lifecycle_actions.publish(contribution=made.contribution, by=by)
     return Note.objects.select_related("contribution", "section__contribution", "section__plan").get(
         pk=made.contribution.pk
@@ -41,8 +40,8 @@ def change(section: Section, proposed: str = OTHER_TEXT, **fields: Any) -> Note:
     return note(section, variety=NoteType.CHANGE, proposed=proposed, **fields)
 
 
-def keeper_of(section: Section) -> User:
-    """Somebody with no scope at all, to whom the section is given to keep."""
+def section_owner(section: Section) -> User:
+    """A user without any scope who is made the section's owner."""
     somebody = accounts.user(name="Service des travaux")
     Section.objects.filter(pk=section.pk).update(keeper=somebody)
     section.keeper = somebody
@@ -54,7 +53,7 @@ def staff(plan: Plan) -> User:
     return accounts.referent(plan.territory, rights=frozenset({Right.SEE}))
 
 
-def signed(user: User | None = None) -> Client:
+def client_for(user: User | None = None) -> Client:
     client = Client(headers={"accept-language": "fr"})
     if user is not None:
         client.force_login(user)
@@ -67,15 +66,14 @@ def page(client: Client, address: str, status: int = 200) -> str:
     return answer.content.decode().replace("\xa0", " ")
 
 
-def typed(**changes: Any) -> dict[str, Any]:
-    """What a browser sends with a note."""
+def build_note_data(**changes: Any) -> dict[str, Any]:
     stamp = guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp()) - 60))
     sent = {"key": str(uuid.uuid4()), "stamp": stamp, "text": "Au 14, l’eau manque la première.", "speaker": "resident"}
     return {**sent, "consent": "on", **changes}
 
 
-def form_of(section: Section, **changes: Any) -> dict[str, Any]:
-    """What a browser sends with a version of a section."""
+def build_section_data(section: Section, **changes: Any) -> dict[str, Any]:
+    """Form data for a new version of a section."""
     row = section.contribution
     last = row.transitions.order_by("-number").values_list("number", flat=True).first()
     known = {"title": row.title, "text": row.text, "content": section.content, "review_months": section.review_months}

@@ -31,24 +31,24 @@ MEASURES = (
 )
 
 
-def whole(of: Plan | None = None) -> Plan:
-    """One section per content under three titles, an answer to the law, a staff text, a draft."""
+def full_plan(of: Plan | None = None) -> Plan:
+    """One section per content type under three titles, a legal checklist, a staff text and a draft."""
     plan = of or plans.plan(introduction="Pour les soirs d’hiver où le courant est coupé par zones.")
-    plan_law.answering(plan)
+    plan_law.plan_with_checklist(plan)
     make = plans.section if plan.is_open else plans.draft
     first = make(plan, title="Alerter et décider", text=TEXT, phase="before", hazard="shedding")
     measured(first)
     for content in Content:
         if content != Content.TEXT:
             filled(plan, content, first)
-    keeper = plans.keeper(plan)
+    keeper = plans.manager(plan)
     sections_actions.save_staff_text(section=first, user=keeper, text="Code de l’armoire : demander au *concierge*.")
     plans.draft(plan, title="Foyers sous appareil", text="À écrire avec les infirmières.")
     return plan
 
 
 def measured(section: Section) -> None:
-    user = plans.keeper(section.plan)
+    user = plans.manager(section.plan)
     for title, role, discipline, minutes, detail in MEASURES:
         known = {"title": title, "role": role, "discipline": discipline, "minutes": minutes, "detail": detail}
         sections_actions.add_measure(section=section, user=user, **known)

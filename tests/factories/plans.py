@@ -13,8 +13,8 @@ from tests.factories import accounts, contributions
 numbers = itertools.count(1)
 
 
-def keeper(plan: Plan) -> User:
-    """Who made it, and coordinates its territory."""
+def manager(plan: Plan) -> User:
+    """The plan's creator, who coordinates its territory."""
     assert plan.created_by is not None
     return plan.created_by
 
@@ -32,10 +32,10 @@ def draft(of: Plan | None = None, **fields: Any) -> Section:
     holder = of or plan()
     fields.setdefault("title", f"Eau potable {next(numbers)}")
     fields.setdefault("text", "Le réservoir tient une heure, un soir d’hiver.")
-    return sections_actions.add_section(plan=holder, user=keeper(holder), **fields)
+    return sections_actions.add_section(plan=holder, user=manager(holder), **fields)
 
 
 def section(of: Plan | None = None, **fields: Any) -> Section:
     """A published one."""
     made = draft(of, **fields)
-    return sections_actions.publish_section(section=made, user=keeper(made.plan))
+    return sections_actions.publish_section(section=made, user=manager(made.plan))

@@ -1,4 +1,4 @@
-"""Published contributions, indexed, and what somebody asks for in a URL."""
+"""Published and indexed contributions, and search filters built from URL parameters."""
 
 from datetime import timedelta
 from typing import Any
@@ -24,8 +24,8 @@ def work() -> None:
     jobs.process_outbox(1000)
 
 
-def ask(territory: Territory, **typed: object) -> filters.Filter:
-    """The filter of an address: `ask(place, theme="manger", distance=5)`."""
+def build_filter(territory: Territory, **typed: object) -> filters.Filter:
+    """Build a filter from query parameters: `build_filter(place, theme="manger", distance=5)`."""
     asked, sentences = parser.parse_filter({name: str(value) for name, value in typed.items()}, territory)
     assert sentences == []
     return asked
@@ -33,11 +33,11 @@ def ask(territory: Territory, **typed: object) -> filters.Filter:
 
 def titles(territory: Territory, **typed: object) -> list[str]:
     """The titles of the first page."""
-    return [row.title for row in pagination.get_page(ask(territory, **typed)).rows]
+    return [row.title for row in pagination.get_page(build_filter(territory, **typed)).rows]
 
 
 def follow(territory: Territory, address: str) -> pagination.ListPage:
-    """The page of a link of another page."""
+    """Return the page that a pagination link leads to."""
     from django.http import QueryDict
 
     asked, sentences = parser.parse_filter(QueryDict(address.removeprefix("?")), territory)

@@ -14,7 +14,7 @@ numbers = itertools.count(1)
 
 
 def loaded() -> None:
-    """The standing themes and templates."""
+    """Load the default themes and templates."""
     actions.load_themes()
     actions.load_templates()
 

@@ -1,4 +1,4 @@
-"""Watched sources, and servers of this machine that answer as the real services do."""
+"""Watched sources, and local servers that mimic the real services."""
 
 import json
 from pathlib import Path
@@ -8,7 +8,7 @@ from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Source
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
-from tests.factories.web import Asked, Reply, Web
+from tests.factories.web import RecordedRequest, Reply, Web
 
 SHARED = Path(__file__).resolve().parents[2].parent / "shared" / "data"
 RSS = """<?xml version="1.0" encoding="{encoding}"?>
@@ -31,14 +31,14 @@ def watch(territory: Territory, address: str, variety: SourceType = SourceType.F
 
 
 def rss(*items: tuple[str, str], date: str = "", encoding: str = "utf-8", said: str = "") -> Reply:
-    """Each with its key and title. `said`: the encoding that it claims."""
+    """Build a feed from (key, title) pairs. `said` is the encoding that it declares."""
     written = "".join(ITEM.format(key=key, title=title, date=date) for key, title in items)
     text = RSS.format(encoding=said or encoding, items=written)
     return Reply(text.encode(encoding), headers={"Content-Type": "application/rss+xml"})
 
 
 def alert(identifier: str, **fields: Any) -> str:
-    """A CAP 1.2 message; `info`: what its part says, several in a list."""
+    """Build a CAP 1.2 message; `info` is the content of its info block, or a list of several."""
     now = clock.now()
     usual = {"sent": now.isoformat(), "status": "Actual", "type": "Alert", "scope": "Public", "references": ""}
     infos = fields.pop("info", [{}])
@@ -49,7 +49,7 @@ def alert(identifier: str, **fields: Any) -> str:
 
 
 class Mastodon:
-    """Answers as docs.joinmastodon.org says: pages of 20 to 40 posts by number, `Link`, a quota for each address."""
+    """Fake server per docs.joinmastodon.org: pages of 20 to 40 posts by id, `Link`, a quota per IP address."""
 
     def __init__(self, web: Web, count: int = 0) -> None:
         self.web, self.left = web, 300
@@ -74,7 +74,7 @@ class Mastodon:
             "reblog": None,
         }
 
-    def list_posts(self, asked: Asked) -> Reply:
+    def list_posts(self, asked: RecordedRequest) -> Reply:
         self.left -= 1
         most, after = min(int(asked.query.get("limit", "20")), 40), int(asked.query.get("min_id", "0"))
         page = [post for post in self.posts if int(post["id"]) > after]

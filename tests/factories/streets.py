@@ -27,7 +27,7 @@ WAYS: Sequence[Way] = (
 
 
 def write_extract(path: Path, ways: Sequence[Way] = WAYS, south: float = SOUTH, west: float = WEST) -> Path:
-    """An .osm file. A place named Bron stands in its corner."""
+    """Write an .osm file, with a place named Bron in its corner."""
     nodes: list[str] = []
     lines = []
     for number, (points, tags) in enumerate(ways, 1):

@@ -1,4 +1,4 @@
-"""Tasks that reach their standing by the real actions."""
+"""Tasks that reach their state through the real actions."""
 
 import itertools
 from datetime import timedelta

@@ -45,7 +45,7 @@ def crew(*, is_exercise: bool = False) -> Crew:
 
 
 def signal(room: Room, *texts: str, copied: str = "", origin: Origin = Origin.RESIDENT) -> Signal:
-    """Said in these words by as many people, each by themselves; then by somebody who copies the words `copied`."""
+    """A signal with one independent author per text, plus somebody who reposts `copied`."""
     drafts = [MessageDraft(text, origin) for text in (*texts, *([copied] if copied else []))]
     received = ingest.ingest_messages(room=room, drafts=drafts)
     one = received[0].signal
@@ -63,5 +63,5 @@ def confirmed(territory: Territory) -> Signal:
         return found
     made = signal(actions.get_or_create_room(contributions.situation(territory)), "Pas d’eau", "Le robinet est à sec")
     evidence = Evidence(list(made.messages.values_list("pk", flat=True)))
-    decider = contributions.standing_decider(territory)
+    decider = contributions.default_decider(territory)
     return verification_actions.confirm_signal(signal=made, user=decider, evidence=evidence)

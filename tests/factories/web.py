@@ -1,4 +1,4 @@
-"""A web server of this machine, which answers as a test says: the only one that tests ask."""
+"""A scriptable local web server, the only one that tests contact."""
 
 import threading
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -10,8 +10,8 @@ from urllib.parse import parse_qsl, urlsplit
 
 
 @dataclass(frozen=True)
-class Asked:
-    """What somebody asked: names of headers in small letters."""
+class RecordedRequest:
+    """A received request, with lowercase header names."""
 
     method: str
     path: str
@@ -21,14 +21,14 @@ class Asked:
 
 @dataclass(frozen=True)
 class Reply:
-    """`content`: pieces are sent one after the other, without a length said before."""
+    """A response; the chunks of `content` are streamed without Content-Length."""
 
     content: bytes | Iterable[bytes] = b""
     status: int = 200
     headers: Mapping[str, str] = field(default_factory=dict)
 
 
-Answers = Callable[[Asked], Reply]
+Answers = Callable[[RecordedRequest], Reply]
 
 
 @dataclass
@@ -37,7 +37,7 @@ class Web:
 
     port: int = 0
     pages: dict[str, Reply | Answers] = field(default_factory=dict)
-    asked: list[Asked] = field(default_factory=list)
+    asked: list[RecordedRequest] = field(default_factory=list)
 
     def address(self, path: str = "/") -> str:
         return f"http://127.0.0.1:{self.port}{path}"
@@ -46,7 +46,7 @@ class Web:
         """For whoever asks: this server, and nothing else of this machine."""
         return (place, port) == ("127.0.0.1", self.port)
 
-    def answer(self, asked: Asked) -> Reply:
+    def answer(self, asked: RecordedRequest) -> Reply:
         self.asked.append(asked)
         page = self.pages.get(asked.path, Reply(status=404))
         return page(asked) if callable(page) else page
@@ -60,7 +60,7 @@ def serve() -> Iterator[Web]:
         def answer(self) -> None:
             parts = urlsplit(self.path)
             headers = {name.lower(): value for name, value in self.headers.items()}
-            reply = web.answer(Asked(self.command, parts.path, dict(parse_qsl(parts.query)), headers))
+            reply = web.answer(RecordedRequest(self.command, parts.path, dict(parse_qsl(parts.query)), headers))
             self.send_response(reply.status)
             for name, value in reply.headers.items():
                 self.send_header(name, value)
@@ -76,7 +76,7 @@ def serve() -> Iterator[Web]:
                     self.wfile.write(piece)
                     self.wfile.flush()
             except OSError:
-                return  # whoever asked has left
+                return  # the client has disconnected
 
         do_GET = do_HEAD = answer  # noqa: N815  # names of the standard library
 

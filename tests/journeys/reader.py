@@ -1,4 +1,4 @@
-"""Somebody who only follows what a page or a letter says: a link that stands there, a form with what it holds."""
+"""A test user who only follows the links and forms that a page or an email offers."""
 
 import re
 from typing import Any
@@ -16,7 +16,7 @@ ADDRESS = re.compile(r"https?://\S+")
 
 
 class Reader:
-    """`page`: the one that is open. Nothing is opened that was not offered, but for the first address."""
+    """`page` is the current page. Apart from the first URL, only offered links are opened."""
 
     def __init__(self, user: User | None = None) -> None:
         self.client = Client(headers={"accept-language": "fr"})
@@ -32,22 +32,25 @@ class Reader:
         self.address = answer.request["PATH_INFO"]
         if answer.request.get("QUERY_STRING"):
             self.address += "?" + answer.request["QUERY_STRING"]
-        assert answer.status_code == 200, (answer.status_code, answer.request["PATH_INFO"], complaints(answer))
+        assert answer.status_code == 200, (answer.status_code, answer.request["PATH_INFO"], list_form_errors(answer))
         if answer["Content-Type"].startswith("text/html"):
             self.page = lxml.html.fromstring(answer.content.decode())
-            self.text = even(self.page.text_content())
+            self.text = normalize_spaces(self.page.text_content())
         return self
 
     def go(self, words: str) -> "Reader":
         """By the first link that says these words."""
-        links = [link for link in self.page.iter("a") if said(link, words)]
+        links = [link for link in self.page.iter("a") if contains_text(link, words)]
         assert links, f"no link says “{words}”: {[link.text_content() for link in self.page.iter('a')]}"
         return self.open(links[0].get("href"))
 
     def press(self, button_says: str, /, **typed: Any) -> "Reader":
         """The first button that says these words, with what its form holds and what is typed."""
         forms = [
-            (form, button) for form in self.page.forms for button in form.iter("button") if said(button, button_says)
+            (form, button)
+            for form in self.page.forms
+            for button in form.iter("button")
+            if contains_text(button, button_says)
         ]
         assert forms, (
             f"no button says “{button_says}”: {[button.text_content() for button in self.page.iter('button')]}"
@@ -76,16 +79,14 @@ class Reader:
         return f"{letters[-1].subject}\n{body}"
 
 
-def said(found: Any, words: str) -> bool:
-    return even(words) in even(found.text_content())
+def contains_text(found: Any, words: str) -> bool:
+    return normalize_spaces(words) in normalize_spaces(found.text_content())
 
 
-def even(words: str) -> str:
-    """Without the spaces that do not break, nor line feeds."""
+def normalize_spaces(words: str) -> str:
     return " ".join(words.split())
 
 
-def complaints(answer: HttpResponse) -> list[str]:
-    """What a form that was refused says."""
+def list_form_errors(answer: HttpResponse) -> list[str]:
     page = lxml.html.fromstring(answer.content.decode())
     return [" ".join(each.text_content().split()) for each in page.find_class("why")]

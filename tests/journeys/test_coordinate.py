@@ -17,7 +17,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
-from tests.conftest import opened
+from tests.conftest import open_page
 from tests.factories import accounts, contributions, situations
 from tests.site import axe
 
@@ -95,7 +95,7 @@ def close(page: Page, place: Territory, made: Situation) -> None:
     expect(page.locator(".lede")).to_contain_text("close et archivée")
 
 
-def whole(page: Page, live_server: LiveServer, place: Territory) -> None:
+def run_journey(page: Page, live_server: LiveServer, place: Territory) -> None:
     coordinator = accounts.coordinator(place, name="Coordination de Bron")
     sign_in(page, live_server, coordinator)
     made = activate(page, place)
@@ -116,11 +116,11 @@ def whole(page: Page, live_server: LiveServer, place: Territory) -> None:
 
 
 def test_with_javascript(page: Page, live_server: LiveServer, bron: Territory) -> None:
-    whole(page, live_server, bron)
+    run_journey(page, live_server, bron)
 
 
 def test_without_javascript(page_without_scripts: Page, live_server: LiveServer, bron: Territory) -> None:
-    whole(page_without_scripts, live_server, bron)
+    run_journey(page_without_scripts, live_server, bron)
 
 
 @pytest.mark.look
@@ -156,7 +156,7 @@ def test_no_page_is_wider_than_the_window(
     coordinator = accounts.coordinator(bron)
     made = situations.situation(bron, by=coordinator)
     fill(made, bron)
-    with opened(browser, live_server, viewport={"width": width, "height": 800}) as page:  # type: ignore[arg-type]
+    with open_page(browser, live_server, viewport={"width": width, "height": 800}) as page:  # type: ignore[arg-type]
         sign_in(page, live_server, coordinator)
         for path in ("dashboard/", "situations/", f"situations/{made.slug}/", f"situations/{made.slug}/close/"):
             page.goto(f"/t/{bron.slug}/{path}")

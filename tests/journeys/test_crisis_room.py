@@ -16,7 +16,7 @@ from boucle.demo import crisis_room
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
-from tests.conftest import opened
+from tests.conftest import open_page
 from tests.during.watch.test_alert_files import SCHEMA
 from tests.journeys.test_links import sign_in
 from tests.site import axe
@@ -50,7 +50,7 @@ def test_four_roles_play_from_the_first_signal_to_the_second_report(browser: Bro
 
     with ExitStack() as stack:
         size = {"width": 375, "height": 800}
-        windows = [stack.enter_context(opened(browser, live_server, viewport=size)) for _role in ROLES]
+        windows = [stack.enter_context(open_page(browser, live_server, viewport=size)) for _role in ROLES]
         for page, member in zip(windows, crisis_room.MEMBERS, strict=True):
             page.context.set_default_timeout(PATIENCE)
             sign_in(page, live_server, User.objects.get(email=member.email))

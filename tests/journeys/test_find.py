@@ -18,7 +18,7 @@ from config import translations
 from tests.factories import initiatives as initiatives_factories
 from tests.factories import streets
 from tests.site import axe
-from tests.site.reading import read
+from tests.site.form_delay import backdate_form
 
 pytestmark = pytest.mark.django_db(transaction=True)
 LIST = "/t/metropole-de-lyon/list/"
@@ -36,7 +36,7 @@ def lyon() -> Territory:
 
 
 def weigh(client: Client, address: str) -> int:
-    """Bytes on the wire of a first view: the page and what it loads, compressed."""
+    """Return the compressed size of a first view: the page and its assets."""
     html = client.get(address, headers={"accept-language": "fr"}).content
     files = set(re.findall(r'(?:href|src)="/static/([^"]+)"', html.decode()))
     found = [Path(str(finders.find(file))).read_bytes() for file in files]
@@ -154,7 +154,7 @@ def test_nobody_is_located_before_they_ask(page: Page, lyon: Territory) -> None:
     expect(page.get_by_role("heading", level=1)).to_contain_text("autour de vous")
 
 
-def test_an_empty_list_leads_on(page_without_scripts: Page, lyon: Territory) -> None:
+def test_an_empty_list_offers_suggestions(page_without_scripts: Page, lyon: Territory) -> None:
     row = initiatives_factories.published(lyon, lat=45.7705, lon=4.8889, territory="69266")
     page = page_without_scripts
     page.goto(f"{LIST}?ou=Bron&distance=1")
@@ -213,6 +213,6 @@ def test_a_visitor_reports_and_writes(page_without_scripts: Page, lyon: Territor
     page.get_by_role("link", name="Revenir à la fiche").click()
     page.get_by_role("link", name="Écrire un message").click()
     page.get_by_label("Votre message").fill("Puis-je venir à vélo ?")
-    read(page)
+    backdate_form(page)
     page.get_by_role("button", name="Envoyer le message").click()
     expect(page.locator("#delivery")).to_contain_text("attente")

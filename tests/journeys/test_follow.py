@@ -1,4 +1,4 @@
-"""Search everything in a real browser, narrow to a month, and be told of what comes next."""
+"""Global search in a real browser: narrow to a month, then subscribe to new results."""
 
 import re
 
@@ -24,7 +24,7 @@ def place() -> Territory:
     translations.compile_all()
     cache.clear()
     here = library.place()
-    library.sheet(territory=here, title="Une fontaine à clé")
+    library.article(territory=here, title="Une fontaine à clé")
     contributions.contribution(State.PUBLISHED, territory=here, title="La fontaine du Pré")
     search.work()
     return here
@@ -56,7 +56,7 @@ def test_a_search_leads_to_a_month_and_then_to_a_mail(page: Page, place: Territo
     jobs.send_due()
     page.goto(link(str(mail.outbox[0].body)))
     page.get_by_role("button", name="Oui, écrivez-moi").click()
-    library.sheet(territory=place, title="La fontaine du marché")
+    library.article(territory=place, title="La fontaine du marché")
     contributions.contribution(State.PUBLISHED, territory=place, title="Fontaine sans bibliothèque")
     search.work()
     Subscription.objects.update(next_at=clock.now())

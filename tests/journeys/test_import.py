@@ -1,4 +1,4 @@
-"""A coordinator brings in a list that the town already had, in a real browser, with JavaScript and without."""
+"""A coordinator imports the town's existing list in a real browser, with JavaScript and without."""
 
 from pathlib import Path
 from typing import Any
@@ -42,7 +42,7 @@ def sign_in(page: Page, live_server: LiveServer, somebody: Any) -> None:
     page.context.add_cookies([{"name": settings.SESSION_COOKIE_NAME, "value": value, "url": live_server.url}])
 
 
-def bring_in(page: Page, live_server: LiveServer, territory: Territory, file: Path) -> None:
+def run_import(page: Page, live_server: LiveServer, territory: Territory, file: Path) -> None:
     sign_in(page, live_server, accounts.coordinator(territory))
     page.goto(f"/t/{territory.slug}/import/")
     page.set_input_files("input[name=file]", file)
@@ -65,8 +65,8 @@ def bring_in(page: Page, live_server: LiveServer, territory: Territory, file: Pa
 
 
 def test_with_javascript(page: Page, live_server: LiveServer, bron: Territory, file: Path) -> None:
-    bring_in(page, live_server, bron, file)
+    run_import(page, live_server, bron, file)
 
 
 def test_without_javascript(page_without_scripts: Page, live_server: LiveServer, bron: Territory, file: Path) -> None:
-    bring_in(page_without_scripts, live_server, bron, file)
+    run_import(page_without_scripts, live_server, bron, file)

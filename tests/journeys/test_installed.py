@@ -23,7 +23,7 @@ from tests import databases
 SOURCES = Path(__file__).resolve().parents[2]
 TAKEN = ("boucle", "config", "pyproject.toml", "setup.py", "README.md", "LICENSE")
 PIP = [sys.executable, "-m", "pip", "--disable-pip-version-check", "--quiet"]
-LONGEST = 120  # seconds, on a machine that does much else
+MAX_LENGTH = 120  # seconds, on a machine that does much else
 
 
 @pytest.fixture(scope="module")
@@ -73,7 +73,7 @@ def link(environment: Path, tmp_path: Path, django_db_setup: None, mail: MailSer
     """What `boucle start` prints once it serves. The tables are there already: making them takes half a minute."""
     data = tmp_path / "data"
     data.mkdir(mode=0o700)
-    shutil.copyfile(databases.kept_file(), data / "boucle.sqlite3")
+    shutil.copyfile(databases.ensure_sqlite_template(), data / "boucle.sqlite3")
     boucle = str(environment / "bin/boucle")
     settings = {"BOUCLE_DATA": str(data), "PYTHONWARNINGS": "ignore", **mail.settings}
     run([boucle, "territories", "load", "--departments", "87"], tmp_path, **settings)
@@ -97,7 +97,7 @@ def link(environment: Path, tmp_path: Path, django_db_setup: None, mail: MailSer
 
 
 def wait_for(ask: Any, log: Path) -> Any:
-    end = time.monotonic() + LONGEST
+    end = time.monotonic() + MAX_LENGTH
     while time.monotonic() < end:
         if found := ask():
             return found
@@ -127,7 +127,7 @@ def test_the_installed_package_does_the_main_job_in_french(link: str, mail: Mail
     for browser in (resident, coordinator):
         browser.headers["Accept-Language"] = "fr"
     send(coordinator, link, name="Mairie de Limoges", password="une soupe bien chaude")
-    assert requests.get(link, timeout=LONGEST).status_code == 410
+    assert requests.get(link, timeout=MAX_LENGTH).status_code == 410
 
     typed = {"title": "Soupe chaude, salle des fêtes", "theme": "manger", "text": "À midi.", "commune": "Limoges"}
     given = resident.get(f"{origin}/t/limoges/propose/")
@@ -150,7 +150,7 @@ def test_the_installed_package_does_the_main_job_in_french(link: str, mail: Mail
     assert "État du site" in coordinator.get(f"{origin}/state/").text
 
 
-def test_its_data_are_not_kept_beside_its_code(environment: Path, tmp_path: Path) -> None:
+def test_its_data_is_not_stored_beside_its_code(environment: Path, tmp_path: Path) -> None:
     asked = "from config import environment; print(environment.usual_place())"
     place = Path(run([str(environment / "bin/python"), "-c", asked], tmp_path, HOME=str(tmp_path)).strip())
     assert not place.is_relative_to(environment)

@@ -14,7 +14,7 @@ from urllib.parse import SplitResult, urlsplit
 import pytest
 from django.db import connection
 
-from tests.journeys import serving
+from tests.journeys import servers
 
 WRITERS = 8
 ACKNOWLEDGED_BEFORE_KILL = 60
@@ -33,8 +33,8 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def installation(tmp_path: Path) -> Iterator[tuple[dict[str, str], str]]:
     """A small commune, ready to serve, and a key that may write."""
-    with serving.own_database(tmp_path) as environment:
-        yield environment, serving.small_commune(environment)
+    with servers.own_database(tmp_path) as environment:
+        yield environment, servers.small_commune(environment)
 
 
 class Writers:
@@ -109,13 +109,13 @@ def rows(environment: dict[str, str], statement: str) -> list[tuple[Any, ...]]:
         return other.execute(statement).fetchall()
 
 
-def test_no_acknowledged_fiche_is_lost_none_is_half_written_none_is_double(
+def test_no_acknowledged_fiche_is_lost_half_written_or_duplicated(
     installation: tuple[dict[str, str], str],
 ) -> None:
     environment, key = installation
     acknowledged: dict[str, str] = {}
     for turn in range(2):
-        server = serving.start(environment, "--workers", "2")
+        server = servers.start(environment, "--workers", "2")
         writers = Writers(server.address, key, turn)
         try:
             writers.run_until(ACKNOWLEDGED_BEFORE_KILL)
@@ -128,14 +128,14 @@ def test_no_acknowledged_fiche_is_lost_none_is_half_written_none_is_double(
     kept = dict(rows(environment, "SELECT reference, title FROM lifecycle_contribution"))
     assert {reference: kept.get(reference) for reference in acknowledged} == acknowledged
     assert rows(environment, HALF_WRITTEN) == [(0,)]
-    serving.run(environment, "history")
+    servers.run(environment, "history")
     send_again(environment, key, dict(list(acknowledged.items())[-5:]))
     assert rows(environment, DOUBLES) == [(0,)]
 
 
 def send_again(environment: dict[str, str], key: str, acknowledged: dict[str, str]) -> None:
     """A program that saw its server die sends once more what it is not sure of: the same fiche answers."""
-    server = serving.start(environment, "--workers", "1")
+    server = servers.start(environment, "--workers", "1")
     try:
         with connected(urlsplit(server.address)) as link:
             for reference, title in acknowledged.items():

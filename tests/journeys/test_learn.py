@@ -10,7 +10,7 @@ from boucle.before.plans.models import Activation, Plan
 from boucle.demo import preparedness, seed
 from tests.factories import demo as demo_factories
 from tests.site import axe
-from tests.site.reading import read
+from tests.site.form_delay import backdate_form
 
 pytestmark = pytest.mark.django_db(transaction=True)
 TITLE = "« Le réservoir tient trois heures » : il en tenait une"
@@ -19,21 +19,21 @@ SEEN = "Au 22, la pression était faible pendant tout l’essai."
 
 @pytest.fixture
 def plan(own_demo: None) -> Plan:
-    return demo_factories.winter_plan()
+    return demo_factories.get_demo_plan()
 
 
 def learn(page: Page, plan: Plan) -> None:
     place = plan.shared_with.get().slug
     read_the_loop(page, place)
-    say_what_was_seen(page, place)
+    submit_testimony(page, place)
     read_the_section(page, plan)
-    take_further(page, place)
-    meet_it_again(page, plan)
-    foresee_an_exercise(page)
+    decide_lesson(page, place)
+    read_lessons_in_exercise(page, plan)
+    plan_exercise(page)
 
 
 def read_the_loop(page: Page, place: str) -> None:
-    """The picture, the register, the reason of a refusal, an error that a service publishes."""
+    """Read the chart, the register, a rejection's reason and an error published by a service."""
     page.goto(f"/t/{place}/lessons/loop/")
     expect(page.get_by_role("heading", level=1)).to_have_text("Ce qu’on apprend change-t-il le plan ?")
     expect(page.get_by_role("img", name="La boucle")).to_be_visible()
@@ -48,14 +48,14 @@ def read_the_loop(page: Page, place: str) -> None:
     expect(page.locator("del")).to_contain_text("trois heures de coupure")
 
 
-def say_what_was_seen(page: Page, place: str) -> None:
+def submit_testimony(page: Page, place: str) -> None:
     """Without an account; a name is pointed out and masked."""
     page.goto(f"/t/{place}/lessons/")
     page.get_by_role("link", name="Dire ce que vous avez vu").click()
     page.get_by_label("Ce que vous avez vu").fill(f"{SEEN} Demandez à Mme Lambert.")
     page.get_by_label("Mes mots peuvent être montrés à tout le monde.").check()
     page.get_by_label("J’accepte que ce que j’ai vu").check()
-    read(page)
+    backdate_form(page)
     page.get_by_role("button", name="Envoyer ce que j’ai vu").click()
     page.get_by_label("Les masquer").check()
     page.get_by_role("button", name="Envoyer ce que j’ai vu").click()
@@ -76,7 +76,7 @@ def read_the_section(page: Page, plan: Plan) -> None:
     expect(page.get_by_text("Et la suite")).to_be_visible()
 
 
-def take_further(page: Page, place: str) -> None:
+def decide_lesson(page: Page, place: str) -> None:
     """The coordinator has a lesson decided; a refusal without its reason is sent back."""
     page.goto(f"/account/login/?next=/t/{place}/lessons/work/")
     page.fill("input[name=login]", preparedness.MEMBERS[0].email)
@@ -94,7 +94,7 @@ def take_further(page: Page, place: str) -> None:
     assert Lesson.objects.get(contribution__title__startswith="Le dernier bus").stage == "decided"
 
 
-def meet_it_again(page: Page, plan: Plan) -> None:
+def read_lessons_in_exercise(page: Page, plan: Plan) -> None:
     """The exercise that is open shows what the last one taught, and what is still open."""
     activation = Activation.objects.get(scenario__plan=plan, ended_at=None, plays_alone=False)
     page.goto(f"/activations/{activation.pk}/board/")
@@ -103,8 +103,8 @@ def meet_it_again(page: Page, plan: Plan) -> None:
     expect(page.get_by_text("encore ouvert").first).to_be_visible()
 
 
-def foresee_an_exercise(page: Page) -> None:
-    """In one press, from a lesson that is still open; the lesson says so."""
+def plan_exercise(page: Page) -> None:
+    """Plan an exercise in one click from an open lesson, which then shows it."""
     row = Lesson.objects.select_related("contribution").get(contribution__title__startswith="Le dernier bus")
     page.goto(f"/l/{row.contribution.reference}/")
     page.get_by_role("link", name="Le mettre à l’épreuve dans un exercice").click()
@@ -114,15 +114,15 @@ def foresee_an_exercise(page: Page) -> None:
     expect(page.get_by_role("link", name="Un exercice le met à l’épreuve")).to_be_visible()
 
 
-def test_the_loop_is_read_and_taken_further_with_scripts(page: Page, plan: Plan) -> None:
+def test_lessons_are_read_and_advanced_with_scripts(page: Page, plan: Plan) -> None:
     learn(page, plan)
 
 
-def test_the_loop_is_read_and_taken_further_without_scripts(page_without_scripts: Page, plan: Plan) -> None:
+def test_lessons_are_read_and_advanced_without_scripts(page_without_scripts: Page, plan: Plan) -> None:
     learn(page_without_scripts, plan)
 
 
-def test_the_pages_of_the_loop_fit_a_phone_and_shut_nobody_out(page: Page, plan: Plan) -> None:
+def test_the_lesson_pages_fit_a_phone_and_are_accessible(page: Page, plan: Plan) -> None:
     place = plan.shared_with.get().slug
     row = Lesson.objects.select_related("contribution").get(contribution__title=TITLE)
     page.set_viewport_size({"width": 375, "height": 800})

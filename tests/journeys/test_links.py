@@ -1,5 +1,7 @@
-"""Every link, button and letter of the demo leads where it says, for whoever reads: a running situation, an exercise
-that is open, one that has ended, a flood that is over."""
+"""Every link, button and email of the demo works for every role.
+
+Covers a running situation, an open exercise, an ended exercise and a closed flood.
+"""
 
 from collections.abc import Callable, Iterator
 
@@ -25,14 +27,14 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-from tests.journeys import letters
-from tests.journeys.walking import INCOMPLETE, Walk, view_of
+from tests.journeys import emails
+from tests.journeys.crawler import INCOMPLETE, Crawler, get_view_name
 
 Reader = tuple[User | None, list[str]]
 
 
-def doors() -> Iterator[str]:
-    """Where everybody may begin: the homes, and each situation, running, trained or over."""
+def list_entry_urls() -> Iterator[str]:
+    """List the public entry points: the home pages and every situation."""
     yield "/"
     for place in territories_queries.list_open_territories():
         yield reverse("site:territory", args=[place.slug])
@@ -62,8 +64,8 @@ def coordinator() -> Reader:
     return member(seed.MEMBERS[0].email), [reverse("moderation:queue")]
 
 
-def keeper() -> Reader:
-    """Coordinates the basin whose plan, exercises and lessons are told."""
+def plan_manager() -> Reader:
+    """The coordinator of the basin that has the demo's plan, exercises and lessons."""
     return member(preparedness.MEMBERS[0].email), [reverse("moderation:queue")]
 
 
@@ -86,13 +88,13 @@ def staff() -> Reader:
 def crisis_room() -> Reader:
     """The others stop at the door of a room; this walk goes through one that has a signal and a report."""
     basin, user = Territory.objects.get(name=seed.BASIN_NAME), member(seed.MEMBERS[0].email)
-    letters.of_reports(basin, user)
-    letters.of_rooms(basin, user)
+    emails.queue_observation_emails(basin, user)
+    emails.queue_report_emails(basin, user)
     return user, [reverse("watch:board", args=[Signal.objects.latest("pk").room_id])]
 
 
 ROOM_LETTERS = {Template.SIGNAL_CHECKED, Template.SITUATION_REPORT, Template.OPEN_ITEMS}
-ROLES = (visitor, referent, coordinator, keeper, service, staff)
+ROLES = (visitor, referent, coordinator, plan_manager, service, staff)
 
 
 @pytest.mark.usefixtures("demo", "db")
@@ -109,7 +111,9 @@ def test_no_link_and_no_button_is_dead(role: Callable[[], Reader]) -> None:
     client = Client(headers={"accept-language": "fr"}, raise_request_exception=False)
     if user is not None:
         client.force_login(user)
-    walk = Walk(client, goes_on=lambda address: is_in_room(address) == (role is crisis_room)).through([*own, *doors()])
+    walk = Crawler(client, goes_on=lambda address: is_in_room(address) == (role is crisis_room)).through(
+        [*own, *list_entry_urls()]
+    )
     assert len(walk.read) > 50
     assert walk.problems == []
 
@@ -119,7 +123,7 @@ def is_in_room(address: str) -> bool:
 
 
 def sign_in(page: Page, live_server: LiveServer, user: User | None) -> None:
-    """A letter to a member is read where they are signed in; anybody else's is proof enough."""
+    """Sign in for an email to a member; other recipients' links need no session."""
     page.context.clear_cookies()
     if user is not None:
         client = Client()
@@ -129,7 +133,7 @@ def sign_in(page: Page, live_server: LiveServer, user: User | None) -> None:
 
 
 def follow(page: Page, letter: str, address: str) -> Iterator[str]:
-    """What goes wrong with a link of a letter, opened, then its page's main button pressed as it stands."""
+    """Open an email's link, press the page's main button, and yield any problem."""
     if address.endswith((".ics", ".pdf")):  # another program takes it
         if not page.request.get(address).ok:
             yield f"{letter}: {address} gives no file"
@@ -162,13 +166,13 @@ def follow(page: Page, letter: str, address: str) -> Iterator[str]:
 
 
 @pytest.mark.usefixtures("own_demo")
-def test_every_link_of_every_letter_opens_and_its_main_button_works(
+def test_every_link_of_every_email_opens_and_its_main_button_works(
     page: Page, live_server: LiveServer, settings: Settings
 ) -> None:
     settings.ORIGIN = live_server.url
-    found: dict[tuple[str, ...], letters.Read] = {}
-    for one in letters.written():
-        found.setdefault((one.kind, *sorted(map(view_of, one.links))), one)
+    found: dict[tuple[str, ...], emails.ReceivedEmail] = {}
+    for one in emails.send_sample_emails():
+        found.setdefault((one.kind, *sorted(map(get_view_name, one.links))), one)
     assert {one.kind for one in found.values()} == set(Template.values) - ROOM_LETTERS
     problems: list[str] = []
     opened: set[tuple[User | None, str]] = set()
@@ -182,8 +186,8 @@ def test_every_link_of_every_letter_opens_and_its_main_button_works(
 
 
 @pytest.mark.usefixtures("own_demo")
-def test_so_do_the_letters_of_a_crisis_room(page: Page, live_server: LiveServer, settings: Settings) -> None:
+def test_every_link_of_every_crisis_room_email_works(page: Page, live_server: LiveServer, settings: Settings) -> None:
     settings.ORIGIN = live_server.url
-    written = list(letters.write_room_letters())
+    written = list(emails.send_room_emails())
     assert {one.kind for one in written} >= ROOM_LETTERS
     assert [problem for one in written for link in one.links for problem in follow(page, one.kind, link)] == []

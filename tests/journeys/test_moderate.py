@@ -12,7 +12,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import ContactReading, Contribution
-from tests.conftest import opened
+from tests.conftest import open_page
 from tests.factories import accounts, contributions
 from tests.site import axe
 
@@ -86,19 +86,19 @@ def decide_them_all(page: Page, scene: Scene) -> None:
 def test_a_referent_decides_on_everything_that_awaits_them(
     browser: Browser, live_server: LiveServer, scene: Scene
 ) -> None:
-    with opened(browser, live_server, viewport=WIDE) as page:
+    with open_page(browser, live_server, viewport=WIDE) as page:
         decide_them_all(page, scene)
 
 
 def test_a_referent_decides_without_javascript(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
-    with opened(browser, live_server, viewport=WIDE, java_script_enabled=False) as page:
+    with open_page(browser, live_server, viewport=WIDE, java_script_enabled=False) as page:
         decide_them_all(page, scene)
 
 
 def test_on_a_telephone_the_list_is_a_page_and_the_item_another(
     browser: Browser, live_server: LiveServer, scene: Scene
 ) -> None:
-    with opened(browser, live_server, viewport=NARROW) as page:
+    with open_page(browser, live_server, viewport=NARROW) as page:
         sign_in(page, scene.one)
         expect(page.locator("#titre")).to_be_hidden()
         page.locator(".queue").get_by_role("link", name=scene.rows[1].title).click()
@@ -116,7 +116,7 @@ def test_on_a_telephone_the_list_is_a_page_and_the_item_another(
 
 def test_everything_is_done_by_keyboard_alone(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     soup, double, _lamps = scene.rows
-    with opened(browser, live_server, viewport=WIDE) as page:
+    with open_page(browser, live_server, viewport=WIDE) as page:
         sign_in(page, scene.one)
         title = page.locator("#titre")
         expect(title).to_have_text(soup.title)
@@ -144,7 +144,7 @@ def press(page: Page, key: str, then: Callable[[], None]) -> None:
 
 
 def test_the_shortcuts_can_be_switched_off_for_good(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
-    with opened(browser, live_server, viewport=WIDE) as page:
+    with open_page(browser, live_server, viewport=WIDE) as page:
         sign_in(page, scene.one)
         page.get_by_role("button", name="Couper ces raccourcis").click()
         page.reload()
@@ -154,11 +154,14 @@ def test_the_shortcuts_can_be_switched_off_for_good(browser: Browser, live_serve
         expect(page.locator(".decide kbd").first).to_be_hidden()
 
 
-def test_a_second_referent_sees_who_holds_it_and_is_told_what_happened_meanwhile(
+def test_a_second_referent_sees_who_claimed_it_and_what_happened_meanwhile(
     browser: Browser, live_server: LiveServer, scene: Scene
 ) -> None:
     soup = scene.rows[0]
-    with opened(browser, live_server, viewport=WIDE) as first, opened(browser, live_server, viewport=WIDE) as second:
+    with (
+        open_page(browser, live_server, viewport=WIDE) as first,
+        open_page(browser, live_server, viewport=WIDE) as second,
+    ):
         sign_in(first, scene.one)
         sign_in(second, scene.other)
         second.goto(f"/moderation/{soup.reference}/")
@@ -175,13 +178,13 @@ def test_a_second_referent_sees_who_holds_it_and_is_told_what_happened_meanwhile
         expect(second.locator(".queue")).not_to_contain_text(soup.title)
 
 
-def test_a_stale_decision_keeps_the_question_and_can_be_sent_again(
+def test_a_stale_decision_preserves_the_question_and_can_be_resubmitted(
     browser: Browser, live_server: LiveServer, scene: Scene
 ) -> None:
     bron = contributions.commune()
     owner = lifecycle_actions.ContactDetails(email="cafe@example.org")
     made = contributions.proposed(bron, title="Café chaud du quai", contact=owner)
-    with opened(browser, live_server, viewport=WIDE) as page:
+    with open_page(browser, live_server, viewport=WIDE) as page:
         sign_in(page, scene.one)
         page.goto(f"/moderation/{made.contribution.reference}/")
         by = rules.Principal(secret=made.secret)
@@ -199,14 +202,16 @@ def test_a_stale_decision_keeps_the_question_and_can_be_sent_again(
 
 def test_a_revision_is_compared_and_published(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     made = contributions.proposed(title="Salle chauffée", text="Ouvert tous les soirs, soupe et pain.")
-    row = contributions.walk(made.contribution, State.PUBLISHED, rules.Principal(secret=made.secret), scene.coordinator)
+    row = contributions.advance_to_state(
+        made.contribution, State.PUBLISHED, rules.Principal(secret=made.secret), scene.coordinator
+    )
     row = contributions.with_revision(
         row,
         rules.Principal(secret=made.secret),
         text="Ouvert tous les soirs, soupe et fruits.",
         address="rue du Ruisseau",
     )
-    with opened(browser, live_server, viewport=WIDE) as page:
+    with open_page(browser, live_server, viewport=WIDE) as page:
         sign_in(page, scene.one)
         page.goto(f"/moderation/{row.reference}/")
         expect(page.get_by_role("heading", name="Ce qui change : 2 champs")).to_be_visible()
@@ -222,9 +227,9 @@ def test_a_revision_is_compared_and_published(browser: Browser, live_server: Liv
     assert (row.address, row.has_waiting_revision) == ("rue du Ruisseau", False)
 
 
-def test_two_doubles_are_merged(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
+def test_two_duplicates_are_merged(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     soup, double, _ = scene.rows
-    with opened(browser, live_server, viewport=WIDE) as page:
+    with open_page(browser, live_server, viewport=WIDE) as page:
         sign_in(page, scene.one)
         page.goto(f"/moderation/{soup.reference}/")
         page.get_by_role("link", name=f"Fusionner : {double.title}").click()
@@ -238,7 +243,7 @@ def test_two_doubles_are_merged(browser: Browser, live_server: LiveServer, scene
 
 
 def test_several_are_decided_at_once(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
-    with opened(browser, live_server, viewport=WIDE, java_script_enabled=False) as page:
+    with open_page(browser, live_server, viewport=WIDE, java_script_enabled=False) as page:
         sign_in(page, scene.one)
         page.get_by_role("link", name="Décider de plusieurs à la fois").click()
         for row in scene.rows[1:]:
@@ -255,7 +260,7 @@ def test_the_pages_of_moderation_are_accessible(
     browser: Browser, live_server: LiveServer, scene: Scene, viewport: dict[str, int]
 ) -> None:
     soup, double, _ = scene.rows
-    with opened(browser, live_server, viewport=viewport) as page:
+    with open_page(browser, live_server, viewport=viewport) as page:
         sign_in(page, scene.one)
         pages = ("", f"{soup.reference}/", f"{soup.reference}/merge/{double.reference}/", "bulk/", "?vue=prises")
         for path in pages:
@@ -264,8 +269,8 @@ def test_the_pages_of_moderation_are_accessible(
             assert page.evaluate("document.documentElement.scrollWidth") <= viewport["width"], path
 
 
-def test_a_stranger_is_refused_in_a_sentence(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
-    with opened(browser, live_server) as page:
+def test_a_stranger_is_refused_with_a_message(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
+    with open_page(browser, live_server) as page:
         page.goto("/account/login/?next=/moderation/")
         page.fill("input[name=login]", accounts.stranger().email)
         page.fill("input[name=password]", accounts.PASSWORD)

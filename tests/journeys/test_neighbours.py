@@ -14,7 +14,7 @@ from config import translations
 from tests.factories import accounts
 from tests.factories import exchange as exchange_factories
 from tests.site import axe
-from tests.site.reading import read
+from tests.site.form_delay import backdate_form
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -26,9 +26,9 @@ def place() -> Territory:
 
 
 def send(page: Page, button: str) -> str:
-    """Presses it, and gives the address of the private page that the answer leads to."""
+    """Press the button and return the URL of the resulting private page."""
     page.locator("[name=email]").fill("quelqu-un@bron.example")
-    read(page)
+    backdate_form(page)
     page.get_by_role("button", name=button).click()
     page.get_by_role("link", name="Suivre").first.click()
     return page.url

@@ -1,5 +1,4 @@
-"""From a blank plan to a pack on a wall, from a testimony to the next activation: people only follow what pages and
-letters say."""
+"""From a blank plan to a printed pack, and from a testimony to the next activation, following only pages and emails."""
 
 from datetime import timedelta
 
@@ -68,7 +67,7 @@ def add_lines(keeper: Reader, *lines: dict[str, str]) -> None:
 
 
 def test_a_blank_plan_becomes_packs_that_hold_the_numbers_and_the_means_of_each_role(plan: Plan) -> None:
-    keeper = Reader(plans.keeper(plan))
+    keeper = Reader(plans.manager(plan))
     keeper.open(f"/plans/{plan.slug}/").go(_("Pack of the role %(role)s") % {"role": "Maire"})
     whole = printing_content.load_plan_content(plan, is_staff=True)
     mayor, logistics = packs.build_pack(whole, "Maire"), packs.build_pack(whole, "Logistique")
@@ -80,10 +79,10 @@ def test_a_blank_plan_becomes_packs_that_hold_the_numbers_and_the_means_of_each_
     ]
 
 
-def test_what_somebody_saw_comes_back_at_the_next_activation(place: Territory, plan: Plan) -> None:
-    keeper, witness, service, works = Reader(plans.keeper(plan)), Reader(), Reader(), Reader()
+def test_a_testimony_resurfaces_at_the_next_activation(place: Territory, plan: Plan) -> None:
+    keeper, witness, service, works = Reader(plans.manager(plan)), Reader(), Reader(), Reader()
 
-    # Somebody tells what they saw; their letter leads back to it.
+    # Somebody submits a testimony; their email links back to it.
     witness.open(f"/t/{place.slug}/lessons/testify/")
     told = {"words": "Plus d’eau dès six heures dix.", "email": WITNESS, "consent": "on", "may_quote": "on"}
     witness.press(_("Send what I saw"), **told).open_letter(WITNESS)
@@ -102,7 +101,7 @@ def test_what_somebody_saw_comes_back_at_the_next_activation(place: Territory, p
     service.press(pgettext("tick", "Done"), evidence="Posée, essayée dix minutes.")
     assert Task.objects.get().evidence == "Posée, essayée dix minutes."
 
-    # A section that is new is what changed; the witness hears how it ended.
+    # The change is a new section; the witness is notified of the outcome.
     lesson = Lesson.objects.get()
     keeper.open(f"/l/{lesson.contribution.reference}/").go(_("Write what changed"))
     new = next(value for value in keeper.choices("section") if ":0:" in value)

@@ -1,4 +1,4 @@
-"""The winter of the demo in a browser, with scripts and without: what a visitor reads, what a coordinator ticks."""
+"""The demo plan in a browser, with scripts and without: a visitor reads, a coordinator ticks a task."""
 
 import re
 
@@ -17,7 +17,7 @@ TASK = "Amener et essayer le groupe n° 2"
 
 @pytest.fixture
 def plan(own_demo: None) -> Plan:
-    return demo_factories.winter_plan()
+    return demo_factories.get_demo_plan()
 
 
 def prepare(page: Page, plan: Plan) -> None:
@@ -52,16 +52,16 @@ def tick(page: Page, plan: Plan) -> None:
     assert Task.objects.get(situation=activation.situation, title=TASK).standing == TaskStatus.DONE
 
 
-def test_the_winter_is_read_and_ticked_with_scripts(page: Page, plan: Plan) -> None:
+def test_the_demo_plan_is_read_and_ticked_with_scripts(page: Page, plan: Plan) -> None:
     prepare(page, plan)
 
 
-def test_the_winter_is_read_and_ticked_without_scripts(page_without_scripts: Page, plan: Plan) -> None:
+def test_the_demo_plan_is_read_and_ticked_without_scripts(page_without_scripts: Page, plan: Plan) -> None:
     prepare(page_without_scripts, plan)
 
 
 @pytest.mark.look
-def test_the_pages_of_the_winter_fit_a_phone(page: Page, plan: Plan) -> None:
+def test_the_demo_plan_pages_fit_a_phone(page: Page, plan: Plan) -> None:
     page.set_viewport_size({"width": 375, "height": 800})
     water = preparedness.get_section(plan, preparedness.WATER_SECTION).contribution.reference
     for path in (f"/plans/{plan.slug}/", f"/plans/{plan.slug}/law/", f"/plans/{plan.slug}/ways/", f"/s/{water}/"):

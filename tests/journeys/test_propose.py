@@ -18,7 +18,7 @@ from config import translations
 from tests.factories import accounts
 from tests.factories import initiatives as initiatives_factories
 from tests.site import axe
-from tests.site.reading import read
+from tests.site.form_delay import backdate_form
 
 pytestmark = pytest.mark.django_db(transaction=True)
 PROPOSE = "/t/metropole-de-lyon/propose/"
@@ -42,7 +42,7 @@ def fill(page: Page) -> None:
     page.get_by_label("À", exact=True).fill("14:00")
     page.get_by_label("Courriel", exact=False).last.fill("lampistes@garage.example")
     page.get_by_label("J’accepte").check()
-    read(page)
+    backdate_form(page)
 
 
 def propose_and_follow(page: Page) -> Contribution:
@@ -73,7 +73,7 @@ def test_somebody_proposes_follows_corrects_and_withdraws_without_scripts(page_w
     propose_and_follow(page_without_scripts)
 
 
-def test_an_error_leads_to_its_field_and_keeps_everything(page_without_scripts: Page) -> None:
+def test_an_error_links_to_its_field_and_preserves_the_input(page_without_scripts: Page) -> None:
     page = page_without_scripts
     fill(page)
     page.get_by_label("À", exact=True).fill("08:00")
@@ -109,7 +109,7 @@ def test_without_scripts_similar_fiches_are_shown_once_before_sending(
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée")
 
 
-def test_a_draft_is_kept_on_the_device_only_when_asked_and_forgotten_once_sent(page: Page) -> None:
+def test_a_draft_is_stored_on_the_device_only_on_request_and_cleared_once_sent(page: Page) -> None:
     fill(page)
     page.reload()
     expect(page.get_by_label("Un titre court")).to_have_value("")
@@ -118,7 +118,7 @@ def test_a_draft_is_kept_on_the_device_only_when_asked_and_forgotten_once_sent(p
     page.goto(PROPOSE)
     expect(page.get_by_label("Un titre court")).to_have_value("Recharge de téléphones au garage")
     expect(page.get_by_label("Recharger un appareil")).to_be_checked()
-    read(page)
+    backdate_form(page)
     page.get_by_role("button", name="Envoyer ma fiche").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée")
     page.goto(PROPOSE)
@@ -127,7 +127,7 @@ def test_a_draft_is_kept_on_the_device_only_when_asked_and_forgotten_once_sent(p
 
 def test_a_photo_is_sent_with_its_description(page: Page, tmp_path: Path) -> None:
     file = tmp_path / "porte.jpg"
-    file.write_bytes(initiatives_factories.picture())
+    file.write_bytes(initiatives_factories.build_image())
     fill(page)
     page.get_by_text("Pour qui, et une photo").click()
     page.get_by_label("Une photo").set_input_files(file)
@@ -137,7 +137,7 @@ def test_a_photo_is_sent_with_its_description(page: Page, tmp_path: Path) -> Non
     assert Contribution.objects.get().initiative.photo_key
 
 
-def test_on_a_warm_network_the_browser_shows_a_proof_of_work_even_over_plain_http(page: Page) -> None:
+def test_on_a_busy_network_the_browser_solves_a_proof_of_work_even_over_http(page: Page) -> None:
     insecure = "delete Crypto.prototype.subtle;"  # localhost is a secure context; a server on a local network is not
     page.add_init_script(insecure)
     page.context.route(
@@ -150,7 +150,7 @@ def test_on_a_warm_network_the_browser_shows_a_proof_of_work_even_over_plain_htt
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée", timeout=60_000)
 
 
-def test_on_a_warm_network_without_scripts_the_link_of_a_mail_confirms(page_without_scripts: Page) -> None:
+def test_on_a_busy_network_without_scripts_an_email_link_confirms(page_without_scripts: Page) -> None:
     for _ in range(rules.PROOF_THRESHOLD):
         actions.record_submission(network=rules.hash_network("127.0.0.1"))
     page = page_without_scripts
@@ -175,7 +175,7 @@ def test_a_referents_question_is_answered(page_without_scripts: Page, lyon: Terr
     expect(page.get_by_text("Des référents la relisent.")).to_be_visible()
 
 
-def test_one_press_says_still_true(page_without_scripts: Page, lyon: Territory) -> None:
+def test_one_click_confirms_that_a_fiche_is_still_true(page_without_scripts: Page, lyon: Territory) -> None:
     made = initiatives_factories.proposed(lyon)
     initiatives_factories.publish(made, lyon)
     page = page_without_scripts

@@ -1,4 +1,4 @@
-"""Somebody takes a list away: the address of the page gives the same rows in every format."""
+"""Exporting a list: the page's URL gives the same rows in every format."""
 
 import csv
 import io
@@ -47,7 +47,7 @@ def test_the_list_in_four_formats(scripts: str, request: pytest.FixtureRequest, 
     assert [feature["properties"]["reference"] for feature in features] == shown
 
 
-def test_the_links_of_the_page_take_the_list_away(page: Page, bron: Territory) -> None:
+def test_the_links_of_the_page_download_the_list(page: Page, bron: Territory) -> None:
     page.goto(f"/t/{bron.slug}/list/?theme=manger")
     for form in ("csv", "geojson"):
         with page.expect_download() as taken:
@@ -55,6 +55,6 @@ def test_the_links_of_the_page_take_the_list_away(page: Page, bron: Territory) -
         assert taken.value.suggested_filename.endswith(f".{form}")
 
 
-def test_the_interface_is_described(page: Page, bron: Territory) -> None:
+def test_the_api_is_documented(page: Page, bron: Territory) -> None:
     page.goto("/api/")
     assert "/api/v1/fiches" in page.inner_text("main")

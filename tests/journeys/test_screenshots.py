@@ -1,4 +1,4 @@
-"""The README's pictures, from the demo's story. BOUCLE_SCREENSHOTS=1 (`make screenshots`) writes them to docs/."""
+"""The README's screenshots, from the demo data. BOUCLE_SCREENSHOTS=1 (`make screenshots`) writes them to docs/."""
 
 import os
 from pathlib import Path
@@ -30,36 +30,36 @@ PLAIN = 100  # colours: fewer is no page but a blank or an error
 
 @pytest.fixture
 def plan(request: pytest.FixtureRequest, transactional_db: None) -> Plan:
-    """The winter's, in a demo that is told; with every fiche for the README."""
+    """The plan of a seeded demo; with every fiche when writing the README's screenshots."""
     if not IS_FOR_README:
         request.getfixturevalue("own_demo")
-        return demo_factories.winter_plan()
+        return demo_factories.get_demo_plan()
     translations.compile_all()
-    demo_factories.told(None)
-    made = demo_factories.told_winter()
+    demo_factories.seed_fiches(None)
+    made = demo_factories.seed_plan_demo()
     while jobs.process_outbox():
         pass
     return made
 
 
 @pytest.mark.look
-def test_the_pictures_of_the_readme_come_from_the_story(
+def test_the_readme_screenshots_come_from_the_demo_data(
     page: Page, live_server: LiveServer, tmp_path: Path, plan: Plan
 ) -> None:
     territory = Territory.objects.get(name=seed.BASIN_NAME)
     page.set_viewport_size({"width": WIDTH, "height": HEIGHT})
     folder = FOLDER if IS_FOR_README else tmp_path
-    take(page, "/", folder / "home.png")
-    take(page, f"/t/{territory.slug}/list/", folder / "list.png", top="form.filters")
-    take(page, f"/f/{seen_lately().reference}/", folder / "fiche.png")
+    capture(page, "/", folder / "home.png")
+    capture(page, f"/t/{territory.slug}/list/", folder / "list.png", top="form.filters")
+    capture(page, f"/f/{seen_lately().reference}/", folder / "fiche.png")
     sign_in(page, live_server)
-    take(page, "/moderation/", folder / "moderation.png")
+    capture(page, "/moderation/", folder / "moderation.png")
     page.context.clear_cookies()
-    take(page, f"/plans/{plan.slug}/", folder / "plan.png")
-    take(page, reverse("dominos:run", args=[dominos_slug(), preparedness.SCHEDULE_SLUG]), folder / "dominos.png")
+    capture(page, f"/plans/{plan.slug}/", folder / "plan.png")
+    capture(page, reverse("dominos:run", args=[dominos_slug(), preparedness.SCHEDULE_SLUG]), folder / "dominos.png")
     basin = plan.shared_with.get()
-    take(page, reverse("lessons:loop", args=[basin.slug]), folder / "loop.png")
-    take(page, reverse("library:list", args=[basin.slug]), folder / "library.png", top="form.filters")
+    capture(page, reverse("lessons:loop", args=[basin.slug]), folder / "loop.png")
+    capture(page, reverse("library:list", args=[basin.slug]), folder / "library.png", top="form.filters")
 
 
 def dominos_slug() -> str:
@@ -79,8 +79,8 @@ def sign_in(page: Page, live_server: LiveServer) -> None:
     page.context.add_cookies([{"name": settings.SESSION_COOKIE_NAME, "value": value, "url": live_server.url}])
 
 
-def take(page: Page, address: str, file: Path, *, top: str = "body") -> None:
-    """Takes what a window shows of a page at rest, from `top` on; a page that errs fails the test when it closes."""
+def capture(page: Page, address: str, file: Path, *, top: str = "body") -> None:
+    """Capture the settled page from `top` down; a page error fails the test when it closes."""
     answer = page.goto(address, wait_until="networkidle")
     assert answer is not None
     assert answer.ok, f"{address} answers {answer.status}"

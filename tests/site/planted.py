@@ -1,4 +1,4 @@
-"""A town in which everything private holds the same marked word, and every route by which it could leave."""
+"""A town whose private data all contains the same marker, and every route that could leak it."""
 
 import io
 import itertools
@@ -22,7 +22,7 @@ from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType
-from tests.before.plans.test_entries_leaks import SECRET, SHOWN, everything
+from tests.before.plans.test_entries_leaks import SECRET, SHOWN, create_marked_sections
 from tests.factories import (
     accounts,
     actors,
@@ -59,12 +59,12 @@ FORMATS = ("csv", "geojson", "atom")
 
 @dataclass
 class Town:
-    """What may stand in an address. `references` by the letter that opens it: `s` for `/s/REFERENCE/`."""
+    """Values for URL parameters. `references` is keyed by URL prefix: `s` for `/s/REFERENCE/`."""
 
     place: Territory
     references: dict[str, list[str]] = field(default_factory=dict)
-    slugs: dict[str, str] = field(default_factory=dict)  # by what opens the address
-    known: dict[str, str] = field(default_factory=dict)  # by the name of the route's part
+    slugs: dict[str, str] = field(default_factory=dict)  # by URL prefix
+    known: dict[str, str] = field(default_factory=dict)  # by route parameter name
 
     def values(self, path: str, name: str) -> list[str]:
         start = path.split("/")[0]
@@ -76,7 +76,7 @@ class Town:
 
 
 def plant() -> Town:
-    """Each room with something public beside what is not."""
+    """Create public and private content in every package."""
     situations_actions.load_themes()
     town = Town(territories_actions.open_territory(territory=contributions.commune("Bron")))
     for room in (plant_plan, plant_dominos, plant_lessons, plant_library, plant_fiches, plant_people):
@@ -91,8 +91,8 @@ def plant() -> Town:
 
 def plant_plan(town: Town) -> None:
     plan = plans.plan(town.place)
-    sections = everything(plan)
-    planted_files.bring_means(plan)
+    sections = create_marked_sections(plan)
+    planted_files.import_means(plan)
     note = plan_pages.note(sections[0], email=PERSON.email)
     town.slugs["plans"] = plan.slug
     town.references |= {"s": [each.contribution.reference for each in sections], "n": [note.contribution.reference]}
@@ -105,7 +105,7 @@ def plant_dominos(town: Town) -> None:
 
     made = dominos.town(town.place)
     read = parser.parse_files(made, io.BytesIO(SERVICES.encode()), None, f"registre {SECRET}")
-    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read)
+    files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read)
     home = made.services.get(code="home")
     dominos.need(home, made.services.get(code="feeder"), likely=60)
     town.slugs["dominos"] = made.slug
@@ -126,7 +126,7 @@ def plant_library(town: Town) -> None:
     sheets = report.sheet.parts.select_related("contribution")
     every = [report, *(each.contribution for each in sheets)]
     every += [part.contribution for each in sheets for part in each.parts.select_related("contribution")]
-    town.references["b"] = [*(each.reference for each in every), planted_files.bring_reference(town.place)]
+    town.references["b"] = [*(each.reference for each in every), planted_files.import_reference(town.place)]
 
 
 def plant_fiches(town: Town) -> None:
@@ -138,18 +138,18 @@ def plant_fiches(town: Town) -> None:
     town.references["f"] = [fiche.reference]
     opened = {"initiative": "f", "sheet": "b", "actor": "a"}
     for kind in planted_files.importable():
-        town.references.setdefault(opened[kind.code], []).extend(planted_files.bring_fiches(town.place, kind))
+        town.references.setdefault(opened[kind.code], []).extend(planted_files.import_fiches(town.place, kind))
 
 
 def plant_people(town: Town) -> None:
-    actor, asker = actors.actor(email=PERSON.email), actors.made("Équipe Eaux")
+    actor, asker = actors.actor(email=PERSON.email), actors.create_actor("Équipe Eaux")
     actors.asked_meeting(asker, actor, words=f"{SECRET} vous salue.")
     row = consultations.consultation(territory=town.place, access=Access.PUBLIC)
     item = consultations.item(row)
     opened = consultations.open_round(row, [item, consultations.item(row, ItemType.OPEN)])
-    planted_files.bring_people(row)
+    planted_files.import_people(row)
     for _ in range(6):
-        voice, code = consultations.voice(row)
+        voice, code = consultations.participant(row)
         for asked in opened.asked.select_related("item"):
             value = f"{SECRET} écrit." if asked.item.type == ItemType.OPEN else 7
             answers.save_answer(
@@ -170,8 +170,8 @@ def routes(resolver: URLResolver, before: str = "") -> Iterator[str]:
             yield path
 
 
-def filled(path: str, town: Town) -> list[str]:
-    """The addresses of a route: one, but for a reference that several things have."""
+def build_urls(path: str, town: Town) -> list[str]:
+    """Build a route's URLs: one, or several when its reference may be of several things."""
     names = [part.split(">")[0].split(":")[-1] for part in path.split("<")[1:]]
     if "(?" in path or path.startswith("^"):
         return []
@@ -185,23 +185,26 @@ def filled(path: str, town: Town) -> list[str]:
 
 
 @dataclass(frozen=True)
-class Answer:
+class Response:
     status: int
     text: str
 
 
-def walk(client: Client, town: Town) -> dict[str, Answer]:
-    """What every route answers, by address. Each route is asked once; one that shows something is asked for the other
-    things of its kind, and one that gives data for its other formats."""
-    found: dict[str, Answer] = {}
+def fetch_all_routes(client: Client, town: Town) -> dict[str, Response]:
+    """Return every route's response, by URL.
+
+    Each route is requested once; one that shows something is also requested for the other things of its kind, and one
+    that gives data for its other formats.
+    """
+    found: dict[str, Response] = {}
     for path in dict.fromkeys(routes(get_resolver())):
-        first, *others = filled(path, town) or [""]
+        first, *others = build_urls(path, town) or [""]
         waiting = [first] if first else []
         while waiting:
             address = waiting.pop()
             response: Any = client.get(address)
             body = b"".join(response.streaming_content) if response.streaming else response.content
-            found[address] = Answer(response.status_code, body.decode(errors="replace"))
+            found[address] = Response(response.status_code, body.decode(errors="replace"))
             if response.status_code != HTTPStatus.OK:
                 continue
             if address == first:

@@ -1,4 +1,4 @@
-"""Every file that somebody can bring, each with marked words in what it says of people and in columns nobody chose."""
+"""Every importable file, with markers in its personal data and in its unmapped columns."""
 
 import io
 
@@ -45,8 +45,8 @@ def fiches(kind: registry.Kind) -> str:
     return f"{';'.join([names, *more])}\n{';'.join([cells, *more.values()])}\n"
 
 
-def bring_fiches(place: Territory, kind: registry.Kind) -> list[str]:
-    """Published at once by whoever answers for them; their references."""
+def import_fiches(place: Territory, kind: registry.Kind) -> list[str]:
+    """Import and publish fiches; return their references."""
     run = opendata_actions.create_run(
         file=file(fiches(kind)), name="liste.csv", territory=place, situation=None,
         kind=kind.code, user=accounts.coordinator(place),
@@ -65,16 +65,16 @@ def importable() -> list[registry.Kind]:
     return queries.list_importable_kinds()
 
 
-def bring_means(plan: Plan) -> str:
-    """The reference of their section."""
+def import_means(plan: Plan) -> str:
+    """Import means; return the reference of their section."""
     section = plan_entries.section(Content.MEANS, of=plan)
-    importer.import_entries(section=section, user=plans.keeper(plan), file=file(MEANS), is_trial=False)
+    importer.import_entries(section=section, user=plans.manager(plan), file=file(MEANS), is_trial=False)
     assert section.contribution is not None
     return section.contribution.reference
 
 
-def bring_people(row: Consultation) -> None:
-    """A list of those who are invited, and those among whom some are drawn."""
+def import_people(row: Consultation) -> None:
+    """Import a list of invitees and a sortition pool."""
     keeper = consultations.facilitator(row)
     invited = imports.invite_many(consultation=row, user=keeper, people=imports.parse_people(file(PANEL)))
     assert [one.is_new for one in invited] == [True]
@@ -84,7 +84,7 @@ def bring_people(row: Consultation) -> None:
     draw_actions.finish_draw(draw=draw, drawn_panel=files.draw_panel(draw))
 
 
-def bring_reference(place: Territory) -> str:
+def import_reference(place: Territory) -> str:
     taken = references_actions.import_reference(
         territory=place, user=accounts.coordinator(place), item=formats.parse_references(REFERENCE)[1].items[0]
     )

@@ -1,4 +1,4 @@
-"""The demo's story: whole, everywhere, once."""
+"""The demo data: complete, varied, seeded once."""
 
 from collections import Counter
 
@@ -27,27 +27,27 @@ def interrupt(sentence: str) -> None:
     raise Interrupted
 
 
-def test_the_story_has_at_least_one_hundred_and_fifty_fiches_none_of_them_twice() -> None:
+def test_the_demo_has_at_least_one_hundred_and_fifty_distinct_fiches() -> None:
     titles = [row["title"] for row in seed.iter_fiche_rows()]
     assert len(titles) >= 150
     assert [title for title, count in Counter(titles).items() if count > 1] == []
 
 
-def test_a_part_of_the_story_is_spread_over_all_of_it() -> None:
+def test_a_partial_demo_samples_the_whole_data_set() -> None:
     rows = list(seed.iter_fiche_rows())
     assert seed.sample_evenly(rows, None) == rows
     assert seed.sample_evenly(rows, 2) == [rows[0], rows[len(rows) // 2]]
     assert seed.sample_evenly(rows, 10_000) == rows
 
 
-def test_the_whole_story_speaks_of_every_theme(db: None) -> None:
+def test_the_full_demo_covers_every_theme(db: None) -> None:
     situations_actions.load_themes()
     leaves = Theme.objects.filter(children__isnull=True)
     assert {row["theme"] for row in seed.iter_fiche_rows()} == set(leaves.values_list("slug", flat=True))
 
 
-def test_the_story_is_told_whole_or_not_at_all_and_once(db: None) -> None:
-    demo_factories.lists()
+def test_the_demo_is_seeded_atomically_and_once(db: None) -> None:
+    demo_factories.load_reference_data()
     with pytest.raises(Interrupted):
         seed.seed_fiches(progress=interrupt)
     assert not seed.is_seeded()
@@ -58,19 +58,19 @@ def test_the_story_is_told_whole_or_not_at_all_and_once(db: None) -> None:
     assert (Contribution.objects.count(), Scope.objects.count()) == (3, len(seed.MEMBERS))
 
 
-def test_the_winter_is_told_whole_or_not_at_all(db: None) -> None:
+def test_the_plan_demo_is_seeded_atomically(db: None) -> None:
     def break_off(sentence: str) -> None:
         if sentence != plan.get_plan_name():
             raise Interrupted
 
-    demo_factories.winter_lists()
+    demo_factories.load_belgian_reference_data()
     with pytest.raises(Interrupted):
         preparedness.seed_plan(progress=break_off)
     assert (Plan.objects.count(), User.objects.count()) == (0, 0)
 
 
-def test_the_story_shows_every_state_and_root_theme_and_stays_in_the_basin(db: None) -> None:
-    situation = demo_factories.told()
+def test_the_demo_shows_every_state_and_root_theme_and_stays_in_the_basin(db: None) -> None:
+    situation = demo_factories.seed_fiches()
     fiches = Contribution.objects.select_related("theme", "territory")
     assert {fiche.state for fiche in fiches} == set(State)
     assert {fiche.theme.parent_id for fiche in fiches if fiche.theme} == roots()
@@ -92,8 +92,8 @@ def in_basin(fiche: Contribution, basin: Territory) -> bool:
     )
 
 
-def test_the_story_has_three_referents_and_one_coordinator(db: None) -> None:
-    demo_factories.told(1)
+def test_the_demo_has_three_referents_and_one_coordinator(db: None) -> None:
+    demo_factories.seed_fiches(1)
     assert Counter(Scope.objects.values_list("post", flat=True)) == {Post.REFERENT: 3, Post.COORDINATOR: 1}
 
 

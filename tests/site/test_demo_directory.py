@@ -1,4 +1,4 @@
-"""The demo's directory: invented actors, told once; two who have met, two who should."""
+"""The demo directory: invented actors, seeded once; two who have met, two who should."""
 
 import pytest
 
@@ -11,8 +11,8 @@ from tests.factories import accounts, demo
 pytestmark = pytest.mark.django_db
 
 
-def test_the_directory_of_the_demo_is_told_once_with_a_meeting_and_a_suggestion() -> None:
-    demo.winter_lists()
+def test_the_demo_directory_is_seeded_once_with_a_meeting_and_a_suggestion() -> None:
+    demo.load_belgian_reference_data()
     basin = dominos.seed_basin()
     for _time in range(2):
         directory.seed_actors(territory=basin, user=accounts.coordinator(basin))

@@ -1,4 +1,4 @@
-"""Refusals say what happened and what to do, in the reader's language, in the look of the site."""
+"""Error pages explain what happened and what to do, in the reader's language and the site's layout."""
 
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -67,7 +67,7 @@ def visitor() -> Client:
         ("/locked/", 503, "Beaucoup de monde en ce moment"),
     ],
 )
-def test_each_refusal_has_its_page(db: None, visitor: Client, address: str, status: int, said: str) -> None:
+def test_each_error_has_its_page(db: None, visitor: Client, address: str, status: int, said: str) -> None:
     answer = visitor.get(address)
     assert (answer.status_code, answer.headers["Content-Language"]) == (status, "fr")
     assert said in answer.content.decode()
@@ -77,7 +77,9 @@ def test_each_refusal_has_its_page(db: None, visitor: Client, address: str, stat
 
 @pytest.mark.parametrize("status", [400, 403, 404, 410, 413, 429, 500, 503])
 @pytest.mark.parametrize(("language", "word"), [("fr", "Erreur"), ("en", "Error")])
-def test_each_refusal_speaks_both_languages(db: None, client: Client, status: int, language: str, word: str) -> None:
+def test_each_error_page_exists_in_both_languages(
+    db: None, client: Client, status: int, language: str, word: str
+) -> None:
     client.cookies["language"] = language
     request = RequestFactory().get("/x/")
     with translation.override(language):
@@ -86,14 +88,14 @@ def test_each_refusal_speaks_both_languages(db: None, client: Client, status: in
     assert f"{word} {status}" in page
 
 
-def test_a_page_that_is_not_there_offers_to_search(db: None, visitor: Client) -> None:
+def test_the_404_page_offers_a_search(db: None, visitor: Client) -> None:
     territory = places.only("Bron")
     page = visitor.get("/nowhere/").content.decode()
     assert 'role="search"' in page
     assert f'action="/t/{territory.slug}/list/"' in page
 
 
-def test_a_broken_page_asks_nothing_of_the_database(
+def test_the_500_page_makes_no_database_query(
     db: None, visitor: Client, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
     with django_assert_num_queries(0):
@@ -106,13 +108,13 @@ def test_a_busy_site_says_when_to_come_back(db: None, visitor: Client) -> None:
 
 
 @pytest.mark.parametrize(("address", "status"), [("/api/nowhere", 404), ("/api/nowhere/again/", 404)])
-def test_programs_get_a_problem_and_no_page(db: None, visitor: Client, address: str, status: int) -> None:
+def test_api_clients_get_problem_json_and_no_page(db: None, visitor: Client, address: str, status: int) -> None:
     answer = visitor.get(address)
     assert answer.headers["Content-Type"] == "application/problem+json"
     assert answer.json()["status"] == status
 
 
-def test_a_forged_form_is_refused_and_says_how_to_send_it_again(db: None) -> None:
+def test_a_forged_form_is_rejected_with_advice_on_resubmitting(db: None) -> None:
     strict = Client(enforce_csrf_checks=True, headers={"accept-language": "fr"})
     answer = strict.post("/account/login/", {"login": "x"})
     assert answer.status_code == 403
@@ -136,7 +138,7 @@ def test_maintenance_stands_in_for_every_page(db: None, visitor: Client, mainten
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.look
-def test_refusals_are_accessible(page: Page) -> None:
+def test_error_pages_are_accessible(page: Page) -> None:
     places.only("Bron")
     for address in ("/nowhere/", "/closed/", "/heavy/"):
         page.goto(address)
@@ -144,7 +146,7 @@ def test_refusals_are_accessible(page: Page) -> None:
 
 
 @pytest.mark.django_db
-def test_a_page_that_breaks_says_that_it_is_noted_and_whoever_runs_the_site_finds_it(visitor: Client) -> None:
+def test_a_crash_is_recorded_and_the_administrator_can_find_it(visitor: Client) -> None:
     assert diagnostics.diagnose_server_errors().level == "ok"
     for _ in range(2):
         assert "notée pour qui tient le site" in visitor.get("/broken/").content.decode()

@@ -1,4 +1,4 @@
-"""After the demo has run all its stories, every export of every kind is read back whole."""
+"""On the full demo data, every export of every kind is parsed back completely."""
 
 import csv
 import io
@@ -16,8 +16,8 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 
-def public(kind: registry.Kind, place: Territory) -> set[str]:
-    """What may leave, as the rows themselves say it."""
+def list_public_uids(kind: registry.Kind, place: Territory) -> set[str]:
+    """List the exportable identifiers, from the rows themselves."""
     rows = Contribution.objects.filter(kind=kind.code, state=State.PUBLISHED, nature__in=PUBLIC_NATURES)
     rows = rows.filter(territory__outward__outside=place).exclude(registry.match_hidden())
     if kind.open_data_filter:
@@ -25,17 +25,16 @@ def public(kind: registry.Kind, place: Territory) -> set[str]:
     return {str(uid) for uid in rows.values_list("uid", flat=True)}
 
 
-def answered(address: str) -> bytes:
+def download(address: str) -> bytes:
     answer: Any = Client().get(address)
     assert answer.status_code == 200, address
     return b"".join(answer.streaming_content) if answer.streaming else answer.content
 
 
-def of_pages(address: str) -> list[str]:
-    """JSON comes a page at a time."""
+def collect_json_pages(address: str) -> list[str]:
     found: list[str] = []
     while address:
-        page = json.loads(answered(address))
+        page = json.loads(download(address))
         found += [row["id"] for row in page["items"]]
         address = page["next"] or ""
     return found
@@ -47,11 +46,11 @@ def test_every_export_holds_every_row_once() -> None:
     for place in territories_queries.list_open_territories():
         for kind in registry.KINDS.values():
             address = f"/api/v1/fiches?territory={place.slug}&kind={kind.code}&format="
-            expected = sorted(public(kind, place))
-            rows = csv.DictReader(io.StringIO(answered(address + "csv").decode(), newline=""), strict=True)
-            features = json.loads(answered(address + "geojson"))["features"]
+            expected = sorted(list_public_uids(kind, place))
+            rows = csv.DictReader(io.StringIO(download(address + "csv").decode(), newline=""), strict=True)
+            features = json.loads(download(address + "geojson"))["features"]
             assert sorted(row["id"] for row in rows) == expected, (place, kind.code)
             assert sorted(each["id"] for each in features) == expected, (place, kind.code)
-            assert sorted(of_pages(address + "json")) == expected, (place, kind.code)
+            assert sorted(collect_json_pages(address + "json")) == expected, (place, kind.code)
             empty += [kind.code] * (not expected)
     assert len(set(empty)) < len(registry.KINDS)

@@ -34,7 +34,7 @@ def body(client: Client, address: str, language: str = "fr") -> str:
     return answer.content.decode()
 
 
-def test_a_new_installation_says_how_to_start(db: None, client: Client) -> None:
+def test_a_new_installation_explains_how_to_start(db: None, client: Client) -> None:
     page = body(client, "/")
     assert "Boucle est installé" in page
     assert "boucle territories" in page
@@ -46,7 +46,7 @@ def test_the_commands_that_it_names_exist(db: None, client: Client) -> None:
     assert named <= set(get_commands())
 
 
-def test_the_only_open_territory_is_at_home_on_the_first_page(db: None, client: Client) -> None:
+def test_the_root_page_is_the_home_of_the_only_open_territory(db: None, client: Client) -> None:
     territory = places.only("Bron")
     assert "Métropole de Lyon" in body(client, "/")
     assert "Trouver de l’aide près de chez vous" in body(client, f"/t/{territory.slug}/")
@@ -66,7 +66,7 @@ def test_several_territories_are_chosen_by_name_or_postal_code(db: None, client:
 @pytest.mark.parametrize(
     "typed", ["nulle part", "%", "x" * 5000, "🚑", "\u202etfel", "<script>alert(1)</script>", "\x00"]
 )
-def test_a_place_that_nobody_knows_is_said_to_be_unknown(db: None, client: Client, typed: str) -> None:
+def test_an_unknown_place_is_reported(db: None, client: Client, typed: str) -> None:
     places.only("Bron")
     places.opened(contributions.commune("Oullins"))
     answer = client.get("/", {"ou": typed}, headers={"accept-language": "fr"})
@@ -94,7 +94,7 @@ def test_the_home_counts_what_is_published(db: None, client: Client) -> None:
     assert "Manger" in page
 
 
-def test_the_home_says_what_to_do_now(db: None, client: Client) -> None:
+def test_the_home_shows_what_to_do_now(db: None, client: Client) -> None:
     territory = places.only("Bron")
     situation = places.crisis(territory)
     page = body(client, "/")
@@ -148,7 +148,7 @@ def test_the_home_is_the_same_whoever_reads_it(db: None, client: Client, admin_c
     assert moment.sub("", body(client, "/")) == moment.sub("", body(admin_client, "/"))
 
 
-def test_the_home_asks_the_database_a_fixed_number_of_times(
+def test_the_home_takes_a_fixed_number_of_queries(
     db: None, client: Client, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     territory = places.only("Bron", "Oullins")
@@ -205,7 +205,7 @@ def test_the_home_is_accessible(page: Page) -> None:
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.look
-def test_on_a_telephone_the_field_of_the_way_in_is_as_wide_as_its_button(page: Page) -> None:
+def test_on_a_phone_the_entry_field_is_as_wide_as_its_button(page: Page) -> None:
     places.only("Bron", "Oullins")
     places.opened(contributions.commune("Oullins"))
     page.set_viewport_size({"width": 375, "height": 667})
@@ -227,7 +227,7 @@ def test_an_exercise_is_accessible(page: Page) -> None:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_the_way_in_works_with_the_keyboard_and_without_scripts(page_without_scripts: Page) -> None:
+def test_the_entry_form_works_with_the_keyboard_and_without_scripts(page_without_scripts: Page) -> None:
     places.only("Bron", "Oullins")
     places.opened(contributions.commune("Oullins"))
     window = page_without_scripts

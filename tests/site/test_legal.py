@@ -1,4 +1,4 @@
-"""What the law asks the site to say is so: each delay, each service of others, what accessibility may be called."""
+"""The legal notices are accurate: retention periods, third-party services, accessibility status."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -52,7 +52,7 @@ def subscribe(row: Contribution) -> None:
         ("unconfirmed", subscribe),
     ],
 )
-def test_what_somebody_gives_goes_on_the_day_that_the_page_says(
+def test_personal_data_is_purged_on_the_day_that_the_page_states(
     client: Client, name: str, give: Callable[[Contribution], object]
 ) -> None:
     row = contributions.contribution(State.PUBLISHED)
@@ -70,7 +70,9 @@ def test_what_somebody_gives_goes_on_the_day_that_the_page_says(
 
 
 @pytest.mark.parametrize("language", ["fr", "en"])
-def test_the_page_says_each_delay_of_the_code(client: Client, monkeypatch: pytest.MonkeyPatch, language: str) -> None:
+def test_the_page_states_each_retention_period_of_the_code(
+    client: Client, monkeypatch: pytest.MonkeyPatch, language: str
+) -> None:
     known = {name: str(7001 + place) for place, name in enumerate(legal.get_retention_days())}
     monkeypatch.setattr(legal, "get_retention_days", lambda: known)
     page = read(client, "/rights/", language)
@@ -85,7 +87,9 @@ def test_the_author_of_what_is_public_can_be_reached(client: Client) -> None:
     assert "tant que la fiche est publiée" in read(client, "/rights/")
 
 
-def test_the_page_names_the_services_of_others_and_the_officer(client: Client, settings: Settings) -> None:
+def test_the_page_names_third_party_services_and_the_data_protection_officer(
+    client: Client, settings: Settings
+) -> None:
     page = read(client, "/rights/")
     assert "Il n’appelle aucun service extérieur." in page
     assert "BOUCLE_DATA_PROTECTION_OFFICER" in page

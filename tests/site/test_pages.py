@@ -50,14 +50,14 @@ def test_a_guide_for_nobody_is_not_found(db: None, client: Client) -> None:
     assert client.get("/guide/king/").status_code == 404
 
 
-def test_the_site_says_who_publishes_it(db: None, client: Client, settings: Settings) -> None:
+def test_the_site_names_its_publisher(db: None, client: Client, settings: Settings) -> None:
     settings.BOUCLE = {**settings.BOUCLE, "PUBLISHER": "Métropole\n20 rue du Lac", "CONTACT": "boucle@lac.example"}
     page = client.get("/about/").content.decode()
     assert "Métropole<br>20 rue du Lac" in page
     assert 'href="mailto:boucle@lac.example"' in page
 
 
-def test_the_site_admits_that_nobody_has_said_who_publishes_it(db: None, client: Client) -> None:
+def test_the_site_states_when_no_publisher_is_configured(db: None, client: Client) -> None:
     assert "BOUCLE_PUBLISHER" in client.get("/about/").content.decode()
 
 
@@ -77,11 +77,11 @@ def test_the_choice_of_a_language_leads_nowhere_else(db: None, client: Client, e
     assert client.get("/language/fr/", {"next": elsewhere}).headers["Location"] == "/"
 
 
-def test_a_language_that_we_do_not_speak_is_not_found(db: None, client: Client) -> None:
+def test_an_unsupported_language_returns_404(db: None, client: Client) -> None:
     assert client.get("/language/tlh/").status_code == 404
 
 
-def test_french_is_spoken_to_whoever_asks_for_neither(db: None, client: Client) -> None:
+def test_french_is_the_fallback_language(db: None, client: Client) -> None:
     answer = client.get("/guide/", headers={"accept-language": "fi"})
     assert '<html lang="fr">' in answer.content.decode()
 

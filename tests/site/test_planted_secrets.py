@@ -1,4 +1,4 @@
-"""What is private stays private: marked words stand in everything that is not public, and no route lets one out."""
+"""Markers are planted in all private data, and no route may leak one."""
 
 import re
 
@@ -7,15 +7,15 @@ from django.test import Client
 
 from tests.factories import accounts
 from tests.site import planted
-from tests.site.planted import Answer
+from tests.site.planted import Response
 
-MOST_QUESTIONS = 700
+MAX_QUESTIONS = 700
 MARKED = re.compile(f"{planted.SECRET}|{planted.PHONE}|{planted.POINT}", re.IGNORECASE)
-BEFORE, AFTER = 60, 30  # signs around a marked word that say where it stands
+BEFORE, AFTER = 60, 30  # characters of context around a marker
 
 
-def leaks(answers: dict[str, Answer]) -> list[str]:
-    """Addresses with a marked word, and where it stands."""
+def leaks(answers: dict[str, Response]) -> list[str]:
+    """List the URLs whose response contains a marker, with its context."""
     return [
         f"{address}: {answer.text[max(0, found.start() - BEFORE) : found.end() + AFTER]}"
         for address, answer in answers.items()
@@ -24,15 +24,15 @@ def leaks(answers: dict[str, Answer]) -> list[str]:
 
 
 @pytest.mark.django_db
-def test_no_route_of_the_site_lets_a_private_word_out() -> None:
-    """Read by a passer-by, then by somebody who is signed in and has nothing to do here."""
+def test_no_route_leaks_a_private_marker() -> None:
+    """Requested anonymously, then by a signed-in user without any scope."""
     town = planted.plant()
     stranger = Client()
     stranger.force_login(accounts.stranger())
     for client in (Client(), stranger):
-        answers = planted.walk(client, town)
+        answers = planted.fetch_all_routes(client, town)
         assert leaks(answers) == []
-        assert len(answers) < MOST_QUESTIONS
+        assert len(answers) < MAX_QUESTIONS
         opened = [each for each in town.references["s"] if planted.SHOWN in answers[f"/s/{each}/entries/"].text]
         assert len(opened) == len(town.references["s"]) - 2, "all but the directory and the draft have public lines"
         for start in ("f", "testimonies", "l", "b", "a", "c", "n"):

@@ -1,4 +1,4 @@
-"""What every test of lessons starts from: nothing counted against the network, French compiled."""
+"""Lesson test setup: throttling reset, French translations compiled."""
 
 import pytest
 from django.core.cache import cache

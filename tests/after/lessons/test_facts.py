@@ -1,4 +1,4 @@
-"""The figures of an event come in by themselves: decisions, delays, silences, searches and needs without an answer."""
+"""Automatic event statistics: decisions, delays, silent communes, empty searches and unmet needs."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -36,8 +36,8 @@ def event(place: Territory, nature: Nature = Nature.REAL) -> Situation:
         return contributions.situation(place, nature=nature)
 
 
-def brought(situation: Situation, verb: str = "", after: float = 1.0, place: str = "Bron") -> Contribution:
-    """A fiche of an event, decided so many hours later, or left waiting."""
+def submit_fiche(situation: Situation, verb: str = "", after: float = 1.0, place: str = "Bron") -> Contribution:
+    """Submit a fiche to an event; decide it `after` hours later, or leave it pending."""
     where = contributions.commune(place)
     with clock.freeze(START + timedelta(minutes=1)):
         row = contributions.proposed(where, situation=situation).contribution
@@ -57,33 +57,33 @@ def figures(situation: Situation, room: str, hours: float = 24) -> list[float | 
         return [fact.figure for fact in registry.FACT_PROVIDERS[room](situation)]
 
 
-def test_decisions_delays_and_what_waits_come_from_the_queue_of_the_event(place: Territory) -> None:
+def test_decisions_delays_and_backlog_are_computed_from_the_event_queue(place: Territory) -> None:
     found = event(place)
     for verb, after in (("publish", 1), ("publish", 2), ("reject", 6), ("return", 3), ("", 0)):
-        brought(found, verb, after)
-    brought(event(place), "publish", 20)
-    brought(event(place, Nature.EXERCISE), "publish", 20)
+        submit_fiche(found, verb, after)
+    submit_fiche(event(place), "publish", 20)
+    submit_fiche(event(place, Nature.EXERCISE), "publish", 20)
     assert figures(found, "moderation") == [5, 4, 2, 1, 1, 2.0, None, 1, 0]
     assert figures(found, "moderation", hours=72)[-2:] == [1, 1]
 
 
-def test_nine_times_out_of_ten_is_said_from_ten_decisions_on() -> None:
+def test_the_90th_percentile_is_shown_from_ten_decisions_on() -> None:
     found = event(contributions.commune())
     for hours in range(1, 11):
-        brought(found, "publish", hours)
+        submit_fiche(found, "publish", hours)
     assert figures(found, "moderation")[5:7] == [5.0, 9.0]
 
 
-def test_communes_from_which_nothing_came_are_counted_where_there_are_several() -> None:
+def test_communes_without_submissions_are_counted_when_there_are_several() -> None:
     whole, _other = contributions.metropole(), contributions.commune("Oullins")
     found = event(whole)
-    brought(found, "publish")
+    submit_fiche(found, "publish")
     silent = registry.FACT_PROVIDERS["moderation"](found)[-1]
     assert (silent.figure, str(silent.unit)) == (1, "sur 2")
     assert "Communes d’où rien n’est venu" not in [str(one.what) for one in registry.list_facts(event(_other))]
 
 
-def test_an_event_to_which_nothing_was_brought_has_no_figures_of_a_queue(
+def test_an_event_without_submissions_has_no_queue_statistics(
     django_assert_num_queries: DjangoAssertNumQueries,
 ) -> None:
     found = event(contributions.commune())
@@ -92,7 +92,7 @@ def test_an_event_to_which_nothing_was_brought_has_no_figures_of_a_queue(
         assert registry.FACT_PROVIDERS["moderation"](found) == []
 
 
-def test_searches_without_an_answer_are_counted_from_the_first_day_to_the_last(place: Territory) -> None:
+def test_searches_without_results_are_counted_from_the_first_day_to_the_last(place: Territory) -> None:
     found = event(place)
     first = START.date()
     counted = {(place.pk, "groupe electrogene", first): 5, (place.pk, "glace", first): 1}
@@ -107,12 +107,12 @@ def test_searches_without_an_answer_are_counted_from_the_first_day_to_the_last(p
     assert figures(Situation.objects.get(pk=found.pk), "search", hours=48) == [6, 1]
 
 
-def test_searches_of_the_public_are_no_facts_of_an_exercise(place: Territory) -> None:
+def test_public_searches_are_not_counted_for_an_exercise(place: Territory) -> None:
     counts_actions.save_empty_searches({(place.pk, "glace", START.date()): 9})
     assert figures(event(place, Nature.EXERCISE), "search") == []
 
 
-def test_calls_that_nobody_answered_and_themes_without_help_are_needs_left_unmet() -> None:
+def test_unanswered_calls_and_themes_without_offers_count_as_unmet_needs() -> None:
     place = initiatives.metropole()
     found = event(place)
     initiatives.published(place, situation=found, theme="recharge")
@@ -124,40 +124,40 @@ def test_calls_that_nobody_answered_and_themes_without_help_are_needs_left_unmet
     assert figures(found, "initiatives") == [2, 1, 1]
 
 
-def test_the_figures_cost_as_many_questions_for_many_fiches_as_for_one(
+def test_query_count_does_not_grow_with_fiches(
     place: Territory,
     django_assert_num_queries: DjangoAssertNumQueries,
 ) -> None:
     found = event(place)
     for verb in ("publish", "reject", "return", ""):
         for _number in range(3):
-            brought(found, verb)
+            submit_fiche(found, verb)
     for room, most in (("moderation", 5), ("search", 1), ("initiatives", 4)):
         with django_assert_num_queries(most):
             registry.FACT_PROVIDERS[room](found)
 
 
-def test_the_figures_are_counted_once_for_all_the_lessons_of_an_event_until_something_moves(
+def test_event_statistics_are_cached_across_lessons_until_something_changes(
     django_assert_num_queries: DjangoAssertNumQueries,
 ) -> None:
     found = event(contributions.metropole())
-    brought(found)
+    submit_fiche(found)
     with clock.freeze(START + timedelta(hours=24)):
-        before = brought_in(found)
+        before = count_submitted(found)
         with django_assert_num_queries(0):
-            assert brought_in(found) == before == 1
-    brought(found)
+            assert count_submitted(found) == before == 1
+    submit_fiche(found)
     with clock.freeze(START + timedelta(hours=24, minutes=1)):
-        assert brought_in(found) == 2
-    brought(found, "publish")
+        assert count_submitted(found) == 2
+    submit_fiche(found, "publish")
     with clock.freeze(START + timedelta(hours=24, minutes=1)):
         search_factories.work()
-        assert brought_in(Situation.objects.get(pk=found.pk)) == 3
+        assert count_submitted(Situation.objects.get(pk=found.pk)) == 3
 
 
-def test_figures_that_are_kept_are_kept_in_each_language() -> None:
+def test_statistics_are_cached_per_language() -> None:
     found, _other = event(contributions.metropole()), contributions.commune("Oullins")
-    brought(found)
+    submit_fiche(found)
     with clock.freeze(START + timedelta(hours=24)):
         assert str(facts.get_event_facts(found)[-1].unit) == "sur 2"
         with translation.override("en"):
@@ -165,19 +165,19 @@ def test_figures_that_are_kept_are_kept_in_each_language() -> None:
     assert facts.get_event_facts(None) == ()
 
 
-def brought_in(situation: Situation) -> float | None:
+def count_submitted(situation: Situation) -> float | None:
     return next(fact.figure for fact in facts.get_event_facts(situation) if fact.what == "Fiches apportées")
 
 
-def test_a_lesson_shows_the_figures_of_its_event_and_their_pages_to_those_who_coordinate_there() -> None:
+def test_a_lesson_shows_event_statistics_and_their_links_to_local_coordinators() -> None:
     place = lesson_pages.opened()
     found = event(place)
-    brought(found, "publish", 2)
+    submit_fiche(found, "publish", 2)
     row = lessons.lesson(territory=place, event=found)
     path, dashboard = f"/l/{row.contribution.reference}/", f"/t/{place.slug}/dashboard/?situation={found.slug}"
     public = lesson_pages.page(Client(), path)
     assert "Du dépôt à la première décision, médiane" in public
     assert "2 heures" in public
     assert dashboard not in public
-    assert dashboard in lesson_pages.page(lesson_pages.signed(lessons.keeper(row)), path)
-    assert dashboard in lesson_pages.page(lesson_pages.signed(lessons.keeper(row)), f"{path}analyse/")
+    assert dashboard in lesson_pages.page(lesson_pages.client_for(lessons.manager(row)), path)
+    assert dashboard in lesson_pages.page(lesson_pages.client_for(lessons.manager(row)), f"{path}analyse/")

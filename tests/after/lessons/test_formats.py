@@ -1,4 +1,4 @@
-"""Formats of a debrief as guided sheets: on the page, and on paper with room to write and a code back to the page."""
+"""Debrief formats as guided forms: on the page, and printed with space to write and a QR code."""
 
 import pytest
 from django.db import connection
@@ -32,19 +32,19 @@ def test_each_format_has_roles_times_questions_and_room_to_write() -> None:
         assert sum(len(step.questions) for step in form.steps) >= 3
 
 
-def test_a_format_says_who_does_what_which_questions_to_ask_and_where_to_print_it(place: Territory) -> None:
+def test_a_format_page_shows_roles_questions_and_a_print_link(place: Territory) -> None:
     page = lesson_pages.page(Client(), f"/t/{place.slug}/lessons/formats/debrief/")
     for words in ("Qui fait quoi", "Qu’avez-vous vu, à quelle heure ?", "45 min", "formats/debrief.pdf"):
         assert words in page
     assert "En écrire la revue" not in page
-    keeper = lesson_pages.signed(accounts.coordinator(place))
+    keeper = lesson_pages.client_for(accounts.coordinator(place))
     assert "En écrire la revue" in lesson_pages.page(keeper, f"/t/{place.slug}/lessons/formats/debrief/")
 
 
-def test_whoever_keeps_the_place_lays_the_figures_of_an_event_beside_the_questions(place: Territory) -> None:
+def test_a_coordinator_can_show_event_statistics_beside_the_questions(place: Territory) -> None:
     event = contributions.situation(place)
     contributions.proposed(place, situation=event)
-    keeper = lesson_pages.signed(accounts.coordinator(place))
+    keeper = lesson_pages.client_for(accounts.coordinator(place))
     path = f"/t/{place.slug}/lessons/formats/intra/?event={event.slug}"
     assert "no-store" in keeper.get(path)["Cache-Control"]
     page = lesson_pages.page(keeper, path)
@@ -56,11 +56,11 @@ def test_whoever_keeps_the_place_lays_the_figures_of_an_event_beside_the_questio
     )
 
 
-def test_what_an_event_counts_is_shown_to_nobody_else_nor_counted_for_them(place: Territory) -> None:
+def test_event_statistics_are_neither_shown_to_nor_computed_for_others(place: Territory) -> None:
     event = contributions.situation(place, nature=Nature.EXERCISE)
     contributions.proposed(place, situation=event)
     here = f"/t/{place.slug}/lessons/formats/intra"
-    for client in (Client(), lesson_pages.signed(accounts.coordinator(contributions.commune("Oullins")))):
+    for client in (Client(), lesson_pages.client_for(accounts.coordinator(contributions.commune("Oullins")))):
         page = lesson_pages.page(client, f"{here}/?event={event.slug}")
         assert [words in page for words in ("Fiches apportées", event.name)] == [False, False]
         asked = []
@@ -74,19 +74,19 @@ def test_what_an_event_counts_is_shown_to_nobody_else_nor_counted_for_them(place
 @pytest.mark.parametrize("name", ReviewFormat.values)
 def test_a_format_is_printed(place: Territory, name: str) -> None:
     event = contributions.situation(place)
-    keeper = lesson_pages.signed(accounts.coordinator(place))
+    keeper = lesson_pages.client_for(accounts.coordinator(place))
     for client, query in ((Client(), ""), (keeper, f"?event={event.slug}")):
         answer = client.get(f"/t/{place.slug}/lessons/formats/{name}.pdf{query}")
         assert (answer.status_code, answer["Content-Type"]) == (200, "application/pdf")
         assert answer.content.startswith(b"%PDF-")
 
 
-def test_what_is_printed_of_no_format_or_of_no_territory_is_not_found(place: Territory) -> None:
+def test_printing_an_unknown_format_or_territory_returns_404(place: Territory) -> None:
     assert Client().get(f"/t/{place.slug}/lessons/formats/dance.pdf").status_code == 404
     assert Client().get("/t/nulle-part/lessons/formats/debrief.pdf").status_code == 404
 
 
-def test_the_sheet_holds_the_event_its_figures_and_the_hours(place: Territory) -> None:
+def test_the_printout_contains_the_event_its_statistics_and_the_schedule(place: Territory) -> None:
     event = contributions.situation(place, nature=Nature.EXERCISE)
     facts = [Fact("Fiches", 12.0, "fiches", "/"), Fact("Délai", 1.5, "h", "/"), Fact("Neuf", None, "h", "/")]
     told = formats.build_typst_data(catalogue.FORMATS[0], place, event, facts, "https://bron.example/t/bron/")
@@ -96,5 +96,5 @@ def test_the_sheet_holds_the_event_its_figures_and_the_hours(place: Territory) -
     assert "<svg" in told["qr"]
 
 
-def test_a_long_time_is_said_in_hours() -> None:
+def test_a_long_duration_is_displayed_in_hours() -> None:
     assert [formats.format_duration(minutes) for minutes in (45, 90, 210)] == ["45 min", "90 min", "3 h 30"]

@@ -1,4 +1,4 @@
-"""The loop in one query: what arrived where, how long it took, where it stopped; and its picture."""
+"""The lesson loop in one query (counts per stage, delays, blockages) and its chart."""
 
 from datetime import timedelta
 
@@ -26,7 +26,7 @@ def place() -> Territory:
     return contributions.commune()
 
 
-def test_what_arrives_waits_and_stops_is_counted_in_one_query(
+def test_reached_pending_and_stopped_lessons_are_counted_in_one_query(
     place: Territory, db: None, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
     for speaker in (Speaker.RESIDENT, Speaker.RESIDENT, Speaker.FIELD):
@@ -43,7 +43,7 @@ def test_what_arrives_waits_and_stops_is_counted_in_one_query(
     assert (found.delays, found.total_delay) == ((0, 0, 0, 0, 0), 0)
 
 
-def test_a_territory_sees_what_goes_round_in_everything_inside_it(place: Territory, db: None) -> None:
+def test_a_territory_counts_the_lessons_of_its_descendants(place: Territory, db: None) -> None:
     inside = place
     lessons.lesson(Stage.ANALYSED, inside)
     assert loop_queries.get_loop_stats(contributions.metropole()).lessons == 1
@@ -61,20 +61,20 @@ def test_delays_are_medians_of_whole_days(db: None) -> None:
     assert found.total_delay is None
 
 
-def test_actions_late_and_in_somebody_s_hands_are_counted(place: Territory, db: None) -> None:
+def test_overdue_and_assigned_actions_are_counted(place: Territory, db: None) -> None:
     row = lessons.lesson(Stage.UNDER_WAY, place)
-    lessons.act(row, owner=lessons.keeper(row))
+    lessons.act(row, owner=lessons.manager(row))
     Task.objects.filter(owner=None).update(due_at=clock.now() - timedelta(days=1))
     found = loop_queries.get_loop_stats(place)
     assert (found.tasks, found.owned, found.late) == (2, 1, 1)
 
 
-def test_what_came_back_and_the_sections_touched_are_counted(place: Territory, db: None) -> None:
+def test_recurrences_and_affected_sections_are_counted(place: Territory, db: None) -> None:
     keeper = accounts.coordinator(place)
     section = lessons.changed_section(place, keeper)
     first = lessons.lesson(Stage.VERIFIED, place, section=section, user=keeper)
     second = lessons.lesson(Stage.ANALYSED, place)
-    steps_lessons.link_source(lesson=second, user=lessons.keeper(second), source=first.contribution)
+    steps_lessons.link_source(lesson=second, user=lessons.manager(second), source=first.contribution)
     found = loop_queries.get_loop_stats(place)
     assert (found.recurring, found.touched, found.sections) == (1, 1, 1)
 
@@ -88,7 +88,7 @@ def test_a_median_of_a_histogram_is_the_median_of_its_values(values: list[int]) 
     assert median(counts) == plain
 
 
-def test_nothing_has_no_median() -> None:
+def test_an_empty_histogram_has_no_median() -> None:
     assert median({}) is None
 
 

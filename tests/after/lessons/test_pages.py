@@ -1,4 +1,4 @@
-"""Pages of the lessons: each step by its form, what it refuses, who may not; the register, the loop, the panels."""
+"""Lesson pages: each step's form, validation and permissions; the register, the loop, the panels."""
 
 import json
 import re
@@ -52,9 +52,9 @@ def stage(row: Lesson) -> str:
     return Lesson.objects.values_list("stage", flat=True).get(pk=row.pk)
 
 
-def test_a_lesson_goes_all_the_way_round_by_its_pages(place: Territory) -> None:
+def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> None:
     keeper = accounts.coordinator(place)
-    client = lesson_pages.signed(keeper)
+    client = lesson_pages.client_for(keeper)
     witness = lessons.published(place)
     begin = f"/t/{place.slug}/lessons/work/new/?from={witness.contribution.reference}"
     assert lessons.WORDS in lesson_pages.page(client, begin)
@@ -114,19 +114,19 @@ def test_a_lesson_goes_all_the_way_round_by_its_pages(place: Territory) -> None:
         (Stage.ANALYSED, "error", {"error_words": ""}, "ce qu’on a compris"),
     ],
 )
-def test_a_step_that_lacks_something_says_what_and_changes_nothing(
+def test_an_incomplete_step_shows_an_error_and_changes_nothing(
     place: Territory, at: Stage, step: str, typed: dict[str, str], said: str
 ) -> None:
     row = lessons.lesson(at, place)
-    html = post(lesson_pages.signed(lessons.keeper(row)), path(row, step), 422, **typed)
+    html = post(lesson_pages.client_for(lessons.manager(row)), path(row, step), 422, **typed)
     assert said in html
     assert stage(row) == at
 
 
-def test_the_steps_are_for_those_who_keep_the_lessons(place: Territory) -> None:
+def test_only_lesson_managers_can_perform_the_steps(place: Territory) -> None:
     row = lessons.lesson(Stage.ANALYSED, place)
-    stranger = lesson_pages.signed(accounts.coordinator(contributions.commune("Oullins")))
-    keeper = lesson_pages.signed(lessons.keeper(row))
+    stranger = lesson_pages.client_for(accounts.coordinator(contributions.commune("Oullins")))
+    keeper = lesson_pages.client_for(lessons.manager(row))
     for step in STEPS:
         assert stranger.get(path(row, step)).status_code == 403
         assert Client().get(path(row, step)).status_code == 302
@@ -138,37 +138,37 @@ def test_the_steps_are_for_those_who_keep_the_lessons(place: Territory) -> None:
         assert keeper.get(f"/t/nulle-part/lessons/{desk}").status_code == 404
 
 
-def test_a_button_that_cannot_says_why(place: Territory) -> None:
+def test_an_unavailable_action_shows_the_reason(place: Territory) -> None:
     row = lessons.lesson(Stage.UNDER_WAY, place)
-    client = lesson_pages.signed(lessons.keeper(row))
+    client = lesson_pages.client_for(lessons.manager(row))
     answer = client.post(path(row, "finish"), follow=True)
     assert "encore ouvertes" in answer.content.decode()
     assert stage(row) == Stage.UNDER_WAY
 
 
-def test_a_circle_is_refused_in_words(place: Territory) -> None:
+def test_a_cycle_is_rejected_with_a_message(place: Territory) -> None:
     first, second = lessons.lesson(territory=place), lessons.lesson(territory=place)
-    steps_lessons.link_source(lesson=second, user=lessons.keeper(second), source=first.contribution)
-    client = lesson_pages.signed(lessons.keeper(first))
+    steps_lessons.link_source(lesson=second, user=lessons.manager(second), source=first.contribution)
+    client = lesson_pages.client_for(lessons.manager(first))
     html = post(client, path(first, "learn-from"), 422, reference=second.contribution.reference)
     assert "chacun expliquerait l’autre" in html
     post(client, path(second, "learn-from"), reference=first.contribution.reference)
 
 
-def test_a_draft_shows_itself_to_its_keepers_only(place: Territory) -> None:
+def test_a_draft_is_visible_to_its_managers_only(place: Territory) -> None:
     row = lessons.lesson(Stage.ANALYSED, place, is_public=False)
     assert Client().get(path(row)).status_code == 404
-    assert "seule l’équipe le lit" in lesson_pages.page(lesson_pages.signed(lessons.keeper(row)), path(row))
+    assert "seule l’équipe le lit" in lesson_pages.page(lesson_pages.client_for(lessons.manager(row)), path(row))
     assert Client().get("/l/ZZZZZZZ/").status_code == 404
 
 
-def test_the_public_reads_neither_the_raw_words_nor_who_moved_what(place: Territory) -> None:
+def test_the_public_sees_neither_raw_testimonies_nor_who_made_each_change(place: Territory) -> None:
     row = lessons.lesson(Stage.ANALYSED, place, raw="Le chef de garde dormait.")
     assert "Le chef de garde dormait." not in lesson_pages.page(Client(), path(row))
-    assert "Le chef de garde dormait." in lesson_pages.page(lesson_pages.signed(lessons.keeper(row)), path(row))
+    assert "Le chef de garde dormait." in lesson_pages.page(lesson_pages.client_for(lessons.manager(row)), path(row))
 
 
-def test_the_register_shows_what_is_open_closed_and_refused_with_its_reason(place: Territory) -> None:
+def test_the_register_shows_open_closed_and_rejected_lessons_with_reasons(place: Territory) -> None:
     for at in (Stage.ANALYSED, Stage.VERIFIED, Stage.REFUSED):
         lessons.lesson(at, place)
     register = f"/t/{place.slug}/lessons/"
@@ -180,7 +180,7 @@ def test_the_register_shows_what_is_open_closed_and_refused_with_its_reason(plac
     assert Client().get("/t/nulle-part/lessons/").status_code == 404
 
 
-def test_the_register_asks_as_many_questions_for_many_lessons_as_for_one(
+def test_register_query_count_does_not_grow_with_lessons(
     place: Territory, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     for _number in range(6):
@@ -189,13 +189,13 @@ def test_the_register_asks_as_many_questions_for_many_lessons_as_for_one(
         Client().get(f"/t/{place.slug}/lessons/")
 
 
-def test_an_empty_register_and_an_empty_loop_say_how_to_begin(place: Territory) -> None:
+def test_an_empty_register_and_an_empty_loop_explain_how_to_start(place: Territory) -> None:
     assert "Aucun enseignement n’est encore publié ici" in lesson_pages.page(Client(), f"/t/{place.slug}/lessons/")
     assert "Ni témoignage ni enseignement" in lesson_pages.page(Client(), f"/t/{place.slug}/lessons/loop/")
     assert Client().get("/t/nulle-part/lessons/loop/").status_code == 404
 
 
-def test_the_loop_is_a_picture_with_the_same_figures_as_a_table(place: Territory) -> None:
+def test_the_loop_chart_and_its_table_show_the_same_figures(place: Territory) -> None:
     lessons.published(place)
     for at in (Stage.ANALYSED, Stage.DECIDED, Stage.VERIFIED, Stage.REFUSED):
         lessons.lesson(at, place)
@@ -207,10 +207,10 @@ def test_the_loop_is_a_picture_with_the_same_figures_as_a_table(place: Territory
     assert row[1] == "3"
 
 
-def test_an_error_and_what_went_well_stand_in_their_register(place: Territory) -> None:
+def test_errors_and_successes_are_listed_in_their_own_register(place: Territory) -> None:
     row = lessons.lesson(Stage.ANALYSED, place)
     lessons.lesson(Stage.ANALYSED, place, title="La ronde a marché", is_positive=True)
-    client = lesson_pages.signed(lessons.keeper(row))
+    client = lesson_pages.client_for(lessons.manager(row))
     post(client, path(row, "error"), error_words="Nous avions compté **l’été**.")
     page = lesson_pages.page(Client(), f"/t/{place.slug}/lessons/errors/")
     assert "<strong>l’été</strong>" in page
@@ -218,7 +218,7 @@ def test_an_error_and_what_went_well_stand_in_their_register(place: Territory) -
     assert Client().get("/t/nulle-part/lessons/errors/").status_code == 404
 
 
-def test_the_formats_say_who_does_what_and_for_how_long(place: Territory) -> None:
+def test_formats_show_roles_and_durations(place: Territory) -> None:
     here = f"/t/{place.slug}/lessons/formats/"
     page = lesson_pages.page(Client(), here)
     for name in ("debrief", "group", "interviews", "intra"):
@@ -228,7 +228,7 @@ def test_the_formats_say_who_does_what_and_for_how_long(place: Territory) -> Non
     assert Client().get("/t/nulle-part/lessons/formats/").status_code == 404
 
 
-def test_the_figures_of_the_event_stand_beside_the_lesson(first: Any, place: Territory) -> None:
+def test_event_statistics_are_displayed_beside_the_lesson(first: Any, place: Territory) -> None:
     activation = first
     row = lessons.lesson(Stage.ANALYSED, activation.scenario.plan.territory, event=activation.situation)
     page = lesson_pages.page(Client(), path(row))
@@ -236,7 +236,7 @@ def test_the_figures_of_the_event_stand_beside_the_lesson(first: Any, place: Ter
     assert "Actions de l’activation" in page
 
 
-def test_a_section_says_what_was_learnt_about_it(place: Territory) -> None:
+def test_a_section_shows_its_lessons(place: Territory) -> None:
     keeper = accounts.coordinator(place)
     section = lessons.changed_section(place, keeper)
     row = lessons.lesson(Stage.VERIFIED, place, section=section, user=keeper)
@@ -248,14 +248,14 @@ def test_a_section_says_what_was_learnt_about_it(place: Territory) -> None:
 
 def test_the_next_activation_shows_what_was_learnt_and_what_is_still_open(first: Any) -> None:
     plan, place = first.scenario.plan, first.scenario.plan.territory
-    keeper = plans.keeper(plan)
+    keeper = plans.manager(plan)
     taught = lessons.lesson(Stage.ANALYSED, place, event=first.situation, user=keeper, title="Encore ouvert")
     hidden = lessons.lesson(
         Stage.ANALYSED, place, event=first.situation, user=keeper, is_public=False, title="Brouillon"
     )
     refused = lessons.lesson(Stage.REFUSED, place, event=first.situation, user=keeper, title="Refusé")
     second = plan_active.activation(first.scenario)
-    client = lesson_pages.signed(keeper)
+    client = lesson_pages.client_for(keeper)
     for address in (f"/activations/{second.pk}/board/", f"/plans/{plan.slug}/scenarios/{first.scenario_id}/"):
         page = lesson_pages.page(client, address)
         assert "Ce qu’on a appris, ce qui reste ouvert" in page
@@ -264,7 +264,7 @@ def test_the_next_activation_shows_what_was_learnt_and_what_is_still_open(first:
         assert path(refused) not in page
 
 
-def test_what_was_learnt_is_told_still_open_first(place: Territory) -> None:
+def test_lessons_are_listed_open_ones_first(place: Territory) -> None:
     keeper = accounts.coordinator(place)
     section = lessons.changed_section(place, keeper)
     for at in (Stage.VERIFIED, Stage.DONE):
@@ -274,7 +274,7 @@ def test_what_was_learnt_is_told_still_open_first(place: Territory) -> None:
     assert plans_registry.list_past_lessons(plans_registry.LessonQuery()) == []
 
 
-def test_the_register_leaves_as_csv_and_json_with_its_reasons(place: Territory) -> None:
+def test_the_register_is_exported_as_csv_and_json_with_reasons(place: Territory) -> None:
     row = lessons.lesson(Stage.REFUSED, place)
     lessons.lesson(Stage.ANALYSED, place, is_public=False, title="Brouillon")
     search.work()
@@ -287,25 +287,25 @@ def test_the_register_leaves_as_csv_and_json_with_its_reasons(place: Territory) 
     assert Client().get(f"/t/{place.slug}/lessons/?format=xls").status_code == 400
 
 
-def test_what_looks_like_a_lesson_of_another_territory_is_found_by_its_words(place: Territory) -> None:
+def test_similar_lessons_of_other_territories_are_found_by_text(place: Territory) -> None:
     first = lessons.lesson(Stage.VERIFIED, contributions.commune("Oullins"))
     other = lessons.begun(place, title="Deux réponses à la radio", raw="Le standard n’avait pas le message.")
     told = {"happened": "Le standard a dit le contraire du message.", "why": "Personne n’avait le feuillet."}
-    other = steps_lessons.revise_lesson(lesson=other, user=lessons.keeper(other), content=told)
-    steps_lessons.publish_lesson(lesson=other, user=lessons.keeper(other))
+    other = steps_lessons.revise_lesson(lesson=other, user=lessons.manager(other), content=told)
+    steps_lessons.publish_lesson(lesson=other, user=lessons.manager(other))
     row = lessons.lesson(Stage.ANALYSED, place)
     search.work()
     assert [one.lesson for one in similarity.list_similar_lessons(row)] == [first]
     assert "Ressemble à" in lesson_pages.page(Client(), path(row))
-    steps_lessons.link_source(lesson=row, user=lessons.keeper(row), source=first.contribution)
+    steps_lessons.link_source(lesson=row, user=lessons.manager(row), source=first.contribution)
     assert similarity.list_similar_lessons(lessons.fresh(row)) == []
 
 
 def test_a_lesson_that_is_open_becomes_an_inject_of_the_next_exercise(first: Any) -> None:
     plan = first.scenario.plan
-    keeper = plans.keeper(plan)
+    keeper = plans.manager(plan)
     row = lessons.lesson(Stage.ANALYSED, plan.territory, event=first.situation, user=keeper)
-    client = lesson_pages.signed(keeper)
+    client = lesson_pages.client_for(keeper)
     page = lesson_pages.page(client, f"/plans/{plan.slug}/scenarios/{first.scenario_id}/")
     found = re.search(r'href="(/plans/[^"]*injects/[^"]*\?title=[^"]*)"', page)
     assert found is not None
@@ -315,11 +315,11 @@ def test_a_lesson_that_is_open_becomes_an_inject_of_the_next_exercise(first: Any
     assert form.initial["expected"] == row.next
 
 
-def test_a_theme_is_kept_with_the_lesson(place: Territory) -> None:
+def test_a_theme_is_stored_with_the_lesson(place: Territory) -> None:
     row = lessons.lesson(Stage.OBSERVED, place)
     slug = contributions.theme().slug
     typed = {**lessons.ANALYSIS, "title": "Le réservoir", "theme": slug}
-    post(lesson_pages.signed(lessons.keeper(row)), path(row, "analyse"), **typed)
+    post(lesson_pages.client_for(lessons.manager(row)), path(row, "analyse"), **typed)
     theme = lessons.fresh(row).contribution.theme
     assert theme is not None
     assert theme.slug == slug

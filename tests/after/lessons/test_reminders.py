@@ -1,4 +1,4 @@
-"""Lessons that wait are told to those who keep them, then further out; once a week, and not for ever in silence."""
+"""Weekly reminders about stalled lessons, then escalation to the parent territory."""
 
 from datetime import timedelta
 
@@ -15,7 +15,7 @@ from tests.factories import accounts, contributions, lessons
 pytestmark = pytest.mark.django_db
 
 
-def test_a_decision_without_an_action_is_recalled_after_a_month_once_a_week() -> None:
+def test_a_decision_without_an_action_triggers_weekly_reminders_after_a_month() -> None:
     row = lessons.lesson(Stage.DECIDED)
     assert reminders.send_reminders() == 0
     with clock.freeze(clock.now() + timedelta(days=31)):
@@ -23,24 +23,24 @@ def test_a_decision_without_an_action_is_recalled_after_a_month_once_a_week() ->
         assert reminders.send_reminders() == 1
         assert reminders.send_reminders() == 0
     letter = OutgoingEmail.objects.get(template="lessons_waiting")
-    assert letter.user == lessons.keeper(row)
+    assert letter.user == lessons.manager(row)
     assert [line["title"] for line in letter.context["fiches"]] == [row.contribution.title]
     with clock.freeze(clock.now() + timedelta(days=38)):
         assert reminders.send_reminders() == 1
 
 
-def test_what_still_waits_is_told_to_the_territory_around() -> None:
+def test_a_lesson_still_stalled_is_escalated_to_the_parent_territory() -> None:
     row = lessons.lesson(Stage.DECIDED)
     around = accounts.coordinator(contributions.metropole())
     with clock.freeze(clock.now() + timedelta(days=31)):
         (one,) = reminders.list_stalled_lessons()
-        assert reminders.list_recipients(one) == [lessons.keeper(row)]
+        assert reminders.list_recipients(one) == [lessons.manager(row)]
     with clock.freeze(clock.now() + timedelta(days=61)):
         (one,) = reminders.list_stalled_lessons()
-        assert set(reminders.list_recipients(one)) == {lessons.keeper(row), around}
+        assert set(reminders.list_recipients(one)) == {lessons.manager(row), around}
 
 
-def test_where_nobody_is_there_the_closest_around_is_told_at_once() -> None:
+def test_without_a_local_coordinator_the_nearest_parent_is_notified_at_once() -> None:
     row = lessons.lesson(Stage.DECIDED)
     around = accounts.coordinator(contributions.metropole())
     Scope.objects.filter(territory=row.contribution.territory).delete()
@@ -49,7 +49,7 @@ def test_where_nobody_is_there_the_closest_around_is_told_at_once() -> None:
         assert reminders.list_recipients(one) == [around]
 
 
-def test_what_is_closed_refused_or_moved_lately_waits_for_nothing() -> None:
+def test_closed_rejected_or_recently_updated_lessons_trigger_no_reminder() -> None:
     lessons.lesson(Stage.VERIFIED)
     lessons.lesson(Stage.REFUSED)
     with clock.freeze(clock.now() + timedelta(days=400)):
@@ -57,5 +57,5 @@ def test_what_is_closed_refused_or_moved_lately_waits_for_nothing() -> None:
         assert reminders.send_reminders() == 0
 
 
-def test_the_worker_does_it_by_itself() -> None:
+def test_the_worker_sends_the_reminders() -> None:
     assert registry.PERIODIC_TASKS["lesson reminders"].run is reminders.send_reminders

@@ -1,4 +1,4 @@
-"""Reviews: held after the event or while it lasts, each with how much it can be trusted."""
+"""Reviews held during or after an event, each with a reliability meter."""
 
 from datetime import timedelta
 from typing import Any
@@ -28,24 +28,24 @@ def place() -> Territory:
     return lesson_pages.opened()
 
 
-def written(place: Territory, **fields: Any) -> Review:
+def create_review(place: Territory, **fields: Any) -> Review:
     known = {"form": ReviewFormat.INTRA, "held_on": clock.today(), "changed": "Deux personnes au standard.", **fields}
     return reviews_actions.create_review(territory=place, **{"user": accounts.coordinator(place), **known})
 
 
-def test_every_question_of_the_meter_has_its_words() -> None:
+def test_every_question_of_the_meter_has_a_label() -> None:
     assert tuple(name for name, _words in catalogue.VALIDITY_QUESTIONS) == validity.QUESTIONS
     assert len(validity.QUESTIONS) == 11
 
 
-def test_the_meter_counts_what_holds() -> None:
+def test_the_meter_counts_the_criteria_that_are_met() -> None:
     assert validity.score(["purpose", "purpose", "unknown"]) == 1
     grades = [validity.grade(validity.QUESTIONS[:number]) for number in (0, 5, 6, 8, 9, 11)]
     assert grades == ["thin", "thin", "fair", "fair", "solid", "solid"]
 
 
 def test_a_review_is_written_while_the_crisis_lasts_and_read_by_everybody(place: Territory) -> None:
-    client = lesson_pages.signed(accounts.coordinator(place))
+    client = lesson_pages.client_for(accounts.coordinator(place))
     event = contributions.situation(place)
     here = f"/t/{place.slug}/lessons/"
     lesson_pages.page(client, f"{here}work/review/")
@@ -60,30 +60,30 @@ def test_a_review_is_written_while_the_crisis_lasts_and_read_by_everybody(place:
     assert Client().get("/t/nulle-part/lessons/reviews/").status_code == 404
 
 
-def test_a_review_is_written_by_those_who_keep_the_lessons(place: Territory) -> None:
+def test_only_lesson_managers_can_write_a_review(place: Territory) -> None:
     stranger = accounts.coordinator(contributions.commune("Oullins"))
     with pytest.raises(ForbiddenError):
-        written(place, user=stranger)
+        create_review(place, user=stranger)
     path = f"/t/{place.slug}/lessons/work/review/"
-    assert lesson_pages.signed(stranger).get(path).status_code == 403
+    assert lesson_pages.client_for(stranger).get(path).status_code == 403
     assert "Aucune revue" in lesson_pages.page(Client(), f"/t/{place.slug}/lessons/reviews/")
 
 
-def test_a_review_that_cannot_be_is_refused(place: Territory) -> None:
+def test_an_invalid_review_is_rejected(place: Territory) -> None:
     closed = contributions.situation(place, closed_at=clock.now(), closed_by=accounts.coordinator(place))
     for fields in ({"changed": " "}, {"held_on": clock.today() + timedelta(days=1)}, {"event": closed}):
         with pytest.raises(NotAllowedError):
-            written(place, **fields)
+            create_review(place, **fields)
     assert not Review.objects.exists()
 
 
 def test_the_same_form_twice_is_one_review(place: Territory) -> None:
     key = "8f2b7c8e-61c0-4b53-9d2e-0c2f5ad01a12"
-    assert written(place, form_key=key) == written(place, form_key=key)
+    assert create_review(place, form_key=key) == create_review(place, form_key=key)
 
 
-def test_the_database_refuses_a_review_that_says_nothing(place: Territory) -> None:
-    row = written(place)
+def test_the_database_rejects_an_empty_review(place: Territory) -> None:
+    row = create_review(place)
     for fields in ({"changed": ""}, {"format": "party"}):
         with pytest.raises(IntegrityError), transaction.atomic():
             Review.objects.filter(pk=row.pk).update(**fields)
@@ -91,8 +91,10 @@ def test_the_database_refuses_a_review_that_says_nothing(place: Territory) -> No
 
 def test_a_line_of_a_review_becomes_a_lesson_and_each_shows_the_other(place: Territory) -> None:
     keeper, event = accounts.coordinator(place), contributions.situation(place)
-    review = written(place, user=keeper, event=event, changed="- Deux personnes au standard.\n- Un plan de secours.")
-    client, own = lesson_pages.signed(keeper), f"/t/{place.slug}/lessons/reviews/{review.pk}/"
+    review = create_review(
+        place, user=keeper, event=event, changed="- Deux personnes au standard.\n- Un plan de secours."
+    )
+    client, own = lesson_pages.client_for(keeper), f"/t/{place.slug}/lessons/reviews/{review.pk}/"
     begin = f"/t/{place.slug}/lessons/work/new/?review={review.pk}&line=2"
     assert begin.replace("&", "&amp;") in lesson_pages.page(client, own)
     form = lesson_pages.page(client, begin)
@@ -113,10 +115,10 @@ def test_a_line_of_a_review_becomes_a_lesson_and_each_shows_the_other(place: Ter
     assert Client().get(f"/t/{place.slug}/lessons/reviews/{review.pk + 1}/").status_code == 404
 
 
-def test_a_lesson_that_is_there_is_joined_to_the_review_that_raised_it(place: Territory) -> None:
+def test_an_existing_lesson_can_be_linked_to_the_review_that_raised_it(place: Territory) -> None:
     row = lessons.lesson(territory=place)
-    review = written(place)
-    client, path = lesson_pages.signed(lessons.keeper(row)), f"/l/{row.contribution.reference}/learn-from/"
+    review = create_review(place)
+    client, path = lesson_pages.client_for(lessons.manager(row)), f"/l/{row.contribution.reference}/learn-from/"
     assert "revue pendant la crise" in lesson_pages.page(client, path)
     refused = client.post(path, {})
     assert refused.status_code == 422
@@ -125,19 +127,19 @@ def test_a_lesson_that_is_there_is_joined_to_the_review_that_raised_it(place: Te
     assert list(review.lessons.all()) == [row]
 
 
-def test_the_drafts_of_a_wider_territory_are_not_a_communes_to_read(place: Territory) -> None:
-    review, around, metropole = written(place), contributions.metropole(), {}
+def test_a_commune_cannot_read_the_drafts_of_a_wider_territory(place: Territory) -> None:
+    review, around, metropole = create_review(place), contributions.metropole(), {}
     for title, is_public in (("Brouillon de la métropole", False), ("Publié par la métropole", True)):
         row = metropole[is_public] = lessons.lesson(territory=around, title=title, is_public=is_public)
-        steps_lessons.set_review(lesson=row, user=lessons.keeper(row), review=review)
+        steps_lessons.set_review(lesson=row, user=lessons.manager(row), review=review)
     own = lessons.lesson(territory=place, title="Brouillon de la commune", is_public=False)
-    steps_lessons.set_review(lesson=own, user=lessons.keeper(own), review=review)
+    steps_lessons.set_review(lesson=own, user=lessons.manager(own), review=review)
     here = f"/t/{place.slug}/lessons/reviews/"
     titles = ("Brouillon de la métropole", "Brouillon de la commune", "Publié par la métropole")
     readers = (
         (Client(), [False, False, True]),
-        (lesson_pages.signed(accounts.coordinator(place)), [False, True, True]),
-        (lesson_pages.signed(accounts.coordinator(around)), [True, True, True]),
+        (lesson_pages.client_for(accounts.coordinator(place)), [False, True, True]),
+        (lesson_pages.client_for(accounts.coordinator(around)), [True, True, True]),
     )
     for client, read in readers:
         for path in (here, f"{here}{review.pk}/"):
@@ -145,31 +147,33 @@ def test_the_drafts_of_a_wider_territory_are_not_a_communes_to_read(place: Terri
             assert [title in page for title in titles] == read
 
 
-def test_what_a_lesson_taught_elsewhere_stays_a_draft_there(place: Territory) -> None:
+def test_a_linked_draft_lesson_of_another_territory_stays_hidden(place: Territory) -> None:
     row, around = lessons.lesson(territory=place), contributions.metropole()
     draft = lessons.lesson(territory=around, title="Brouillon de la métropole", is_public=False)
-    steps_lessons.link_source(lesson=draft, user=lessons.keeper(draft), source=row.contribution)
+    steps_lessons.link_source(lesson=draft, user=lessons.manager(draft), source=row.contribution)
     voice = lessons.published(place)
-    steps_lessons.link_source(lesson=draft, user=lessons.keeper(draft), source=voice.contribution)
+    steps_lessons.link_source(lesson=draft, user=lessons.manager(draft), source=voice.contribution)
     for path in (f"/l/{row.contribution.reference}/", f"/testimonies/{voice.contribution.reference}/"):
-        own, wide = (lesson_pages.page(lesson_pages.signed(accounts.coordinator(at)), path) for at in (place, around))
+        own, wide = (
+            lesson_pages.page(lesson_pages.client_for(accounts.coordinator(at)), path) for at in (place, around)
+        )
         assert ["Brouillon de la métropole" in page for page in (own, wide)] == [False, True]
 
 
 def test_a_review_held_elsewhere_raises_no_lesson_here(place: Territory) -> None:
     row = lessons.lesson(territory=place)
-    elsewhere = written(lesson_pages.opened("Oullins"))
+    elsewhere = create_review(lesson_pages.opened("Oullins"))
     with pytest.raises(NotAllowedError):
-        steps_lessons.set_review(lesson=row, user=lessons.keeper(row), review=elsewhere)
-    around = written(contributions.metropole())
-    assert steps_lessons.set_review(lesson=row, user=lessons.keeper(row), review=around).review == around
+        steps_lessons.set_review(lesson=row, user=lessons.manager(row), review=elsewhere)
+    around = create_review(contributions.metropole())
+    assert steps_lessons.set_review(lesson=row, user=lessons.manager(row), review=around).review == around
 
 
-def test_reviews_with_their_lessons_ask_as_many_questions_for_many_as_for_one(
+def test_query_count_does_not_grow_with_reviews_and_their_lessons(
     place: Territory, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     for _number in range(4):
         row = lessons.lesson(territory=place)
-        steps_lessons.set_review(lesson=row, user=lessons.keeper(row), review=written(place))
+        steps_lessons.set_review(lesson=row, user=lessons.manager(row), review=create_review(place))
     with django_assert_max_num_queries(9):
         Client().get(f"/t/{place.slug}/lessons/reviews/")

@@ -1,4 +1,4 @@
-"""Testimonies: brought by anybody, quoted by consent only, silent while an inquiry runs, with nobody's name."""
+"""Testimonies: open to anybody, quoted only with consent, embargoed during an inquiry, third parties masked."""
 
 import json
 import re
@@ -35,7 +35,7 @@ def place() -> Territory:
 
 
 def send(place: Territory, status: int = 200, **changes: Any) -> str:
-    answer = Client().post(f"/t/{place.slug}/lessons/testify/", lesson_pages.typed(**changes))
+    answer = Client().post(f"/t/{place.slug}/lessons/testify/", lesson_pages.build_form_data(**changes))
     assert answer.status_code == status
     return answer.content.decode().replace("\xa0", " ").replace("\u202f", " ")
 
@@ -50,7 +50,7 @@ def test_anybody_testifies_without_an_account(place: Territory) -> None:
 
 
 def test_the_same_form_twice_is_one_testimony(place: Territory) -> None:
-    typed = lesson_pages.typed()
+    typed = lesson_pages.build_form_data()
     for _sent in range(2):
         Client().post(f"/t/{place.slug}/lessons/testify/", typed)
     assert models.Testimony.objects.count() == 1
@@ -64,7 +64,7 @@ def test_the_same_form_twice_is_one_testimony(place: Territory) -> None:
         ("seen_on", "2999-01-01", "encore à venir"),
     ],
 )
-def test_a_testimony_that_cannot_be_says_why_and_keeps_what_was_typed(
+def test_an_invalid_testimony_shows_errors_and_preserves_the_input(
     place: Territory, field: str, value: str, said: str
 ) -> None:
     html = send(place, 422, pseudonym="Une voisine", **{field: value})
@@ -73,7 +73,7 @@ def test_a_testimony_that_cannot_be_says_why_and_keeps_what_was_typed(
     assert not models.Testimony.objects.exists()
 
 
-def test_names_of_others_are_pointed_out_then_masked_on_request(place: Territory) -> None:
+def test_third_party_names_are_flagged_then_masked_on_request(place: Territory) -> None:
     words = "Hier soir Mme Dupont est tombée. Appelez le 04 65 71 12 34."
     html = send(place, 422, words=words)
     assert "Mme Dupont" in html
@@ -85,7 +85,7 @@ def test_names_of_others_are_pointed_out_then_masked_on_request(place: Territory
     assert row.words == row.contribution.text == "Hier soir […] est tombée. Appelez le […]."
 
 
-def test_names_that_are_no_people_are_kept_by_choice(place: Territory) -> None:
+def test_the_author_can_leave_names_that_are_not_people_unmasked(place: Territory) -> None:
     words = "Devant la salle Jean Moulin il faisait noir."
     send(place, 422, words=words)
     send(place, words=words, names="keep")
@@ -96,18 +96,18 @@ def test_names_that_are_no_people_are_kept_by_choice(place: Territory) -> None:
     ("text", "found"),
     [
         ("Plus rien au robinet dès six heures dix.", []),
-        ("Le docteur est venu. Marie Lambert aussi.", []),  # a sentence begins with any capital
+        ("Le docteur est venu. Marie Lambert aussi.", []),  # any sentence starts with a capital
         ("J’ai vu Marie Lambert et M. Noël.", ["Marie Lambert", "M. Noël"]),
         ("Écrivez à zoe.martin@exemple.be, ou au +32 470 12 34 56.", ["zoe.martin@exemple.be", "+32 470 12 34 56"]),
         ("Le bus va de La Brouck à Prayon Haut.", []),
         ("En 2026 il y avait 4310 foyers, 14 et 22.", []),
     ],
 )
-def test_what_looks_like_people_is_found(text: str, found: list[str]) -> None:
+def test_likely_personal_names_are_detected(text: str, found: list[str]) -> None:
     assert [one.text for one in names.find_personal_data(text, {"La Brouck", "Prayon"})] == found
 
 
-def test_words_not_to_be_quoted_stand_in_no_public_row(place: Territory) -> None:
+def test_unquotable_text_is_stored_in_no_public_row(place: Territory) -> None:
     row = lessons.published(place, words=SECRET, may_quote=False)
     assert row.words == SECRET
     kept = Contribution.objects.get(pk=row.pk)
@@ -116,7 +116,7 @@ def test_words_not_to_be_quoted_stand_in_no_public_row(place: Territory) -> None
     page = lesson_pages.page(Client(), f"/testimonies/{kept.reference}/")
     assert "préfère ne pas être citée" in page
     assert SECRET not in page
-    keeper = lesson_pages.signed(accounts.coordinator(place))
+    keeper = lesson_pages.client_for(accounts.coordinator(place))
     assert SECRET in lesson_pages.page(keeper, f"/testimonies/{kept.reference}/")
     columns = [column.name for column in registry.get_kind("testimony").columns]
     assert columns == ["speaker", "channel", "may_quote"]
@@ -138,11 +138,11 @@ def test_whoever_refuses_to_be_quoted_shows_neither_name_nor_role_nor_event(plac
         text = shown.decode().partition("<main")[2] or shown.decode()
         assert response.status_code == 200
         assert [word for word in (SECRET, event.name, "errain", "field", "14 janvier") if word in text] == [], page
-    keeper = lesson_pages.signed(accounts.coordinator(place))
+    keeper = lesson_pages.client_for(accounts.coordinator(place))
     assert SECRET in lesson_pages.page(keeper, f"/testimonies/{reference}/")
 
 
-def test_a_testimony_waits_while_an_inquiry_runs(place: Territory) -> None:
+def test_a_testimony_is_embargoed_during_an_inquiry(place: Territory) -> None:
     row = lessons.published(place)
     keeper = accounts.coordinator(place)
     testimonies_actions.set_embargo(testimony=row, user=keeper, is_inquired=True)
@@ -166,38 +166,38 @@ def test_an_embargo_until_a_day_ends_on_that_day(place: Territory) -> None:
         lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=keeper))
 
 
-def test_only_who_keeps_the_lessons_sets_an_embargo(place: Territory) -> None:
+def test_only_lesson_managers_can_set_an_embargo(place: Territory) -> None:
     row = lessons.testimony(place)
     stranger = accounts.coordinator(contributions.commune("Oullins"))
     with pytest.raises(ForbiddenError):
         testimonies_actions.set_embargo(testimony=row, user=stranger, is_inquired=True)
     path = f"/testimonies/{row.contribution.reference}/embargo/"
-    assert lesson_pages.signed(stranger).get(path).status_code == 403
-    keeper = lesson_pages.signed(accounts.coordinator(place))
+    assert lesson_pages.client_for(stranger).get(path).status_code == 403
+    keeper = lesson_pages.client_for(accounts.coordinator(place))
     lesson_pages.page(keeper, path)
     assert keeper.post(path, {"is_inquired": "on"}).status_code == 302
     row.refresh_from_db()
     assert row.is_inquired
 
 
-def test_what_is_said_of_an_exercise_stays_an_exercise(place: Territory) -> None:
+def test_a_testimony_about_an_exercise_is_marked_as_exercise_data(place: Territory) -> None:
     row = lessons.testimony(place, event=contributions.situation(place, nature=Nature.EXERCISE))
     assert Contribution.objects.get(pk=row.pk).nature == Nature.EXERCISE
 
 
-def test_an_agent_types_what_came_by_telephone(place: Territory) -> None:
+def test_an_agent_enters_a_testimony_received_by_telephone(place: Territory) -> None:
     path = f"/t/{place.slug}/lessons/work/enter/"
-    client = lesson_pages.signed(accounts.coordinator(place))
+    client = lesson_pages.client_for(accounts.coordinator(place))
     lesson_pages.page(client, path)
     typed = {"words": lessons.WORDS, "speaker": "resident", "channel": "phone", "may_quote": "on"}
     assert client.post(path, {**typed, "words": ""}).status_code == 422
     assert client.post(path, typed).status_code == 302
     row = models.Testimony.objects.get()
     assert (row.channel, row.contribution.origin) == (Channel.PHONE, "staff")
-    assert lesson_pages.signed(accounts.coordinator(contributions.commune("Oullins"))).get(path).status_code == 403
+    assert lesson_pages.client_for(accounts.coordinator(contributions.commune("Oullins"))).get(path).status_code == 403
 
 
-def test_the_author_follows_takes_back_brings_back_and_deletes(place: Territory) -> None:
+def test_the_author_follows_withdraws_restores_and_deletes(place: Territory) -> None:
     found = re.search(r'href="/my-testimony/([^/"]+)/"', send(place))
     assert found is not None
     path, client = f"/my-testimony/{found[1]}/", Client()
@@ -214,25 +214,25 @@ def test_the_author_follows_takes_back_brings_back_and_deletes(place: Territory)
         lesson_pages.page(client, gone, 404)
 
 
-def test_a_testimony_that_is_not_published_is_shown_to_its_keepers_only(place: Territory) -> None:
+def test_an_unpublished_testimony_is_visible_to_its_managers_only(place: Territory) -> None:
     row = lessons.testimony(place)
     path = f"/testimonies/{row.contribution.reference}/"
     assert Client().get(path).status_code == 404
-    assert lesson_pages.signed(accounts.coordinator(contributions.commune("Oullins"))).get(path).status_code == 404
-    assert lessons.WORDS in lesson_pages.page(lesson_pages.signed(accounts.coordinator(place)), path)
+    assert lesson_pages.client_for(accounts.coordinator(contributions.commune("Oullins"))).get(path).status_code == 404
+    assert lessons.WORDS in lesson_pages.page(lesson_pages.client_for(accounts.coordinator(place)), path)
 
 
-def test_a_referent_reads_the_words_that_may_not_be_quoted_nowhere_in_the_queue(place: Territory) -> None:
+def test_the_moderation_queue_never_shows_unquotable_text(place: Territory) -> None:
     row = lessons.testimony(place, may_quote=False, words=SECRET)
-    client = lesson_pages.signed(accounts.coordinator(place))
+    client = lesson_pages.client_for(accounts.coordinator(place))
     page = lesson_pages.page(client, f"/moderation/{row.contribution.reference}/")
     assert "n’accepte pas d’être citée" in page
     assert SECRET not in page
 
 
-def test_a_referent_reads_the_name_of_the_event_and_nothing_where_there_is_none(place: Territory) -> None:
+def test_a_referent_sees_the_event_name_only_when_there_is_an_event(place: Territory) -> None:
     event = contributions.situation(place)
-    keeper = lesson_pages.signed(accounts.coordinator(place))
+    keeper = lesson_pages.client_for(accounts.coordinator(place))
     for given, said in ((event, event.name), (None, "")):
         row = lessons.testimony(place, event=given).contribution
         page = keeper.get(reverse("moderation:item", args=[row.reference]))
@@ -240,7 +240,7 @@ def test_a_referent_reads_the_name_of_the_event_and_nothing_where_there_is_none(
         assert told.get("event", "") == said
 
 
-def test_the_database_knows_who_speaks_and_how(place: Territory) -> None:
+def test_the_database_constrains_the_witness_fields(place: Territory) -> None:
     row = lessons.testimony(place)
     for fields in ({"speaker": "ghost"}, {"channel": "dream"}):
         with pytest.raises(IntegrityError), transaction.atomic():

@@ -1,4 +1,4 @@
-"""Witnesses hear once what became of what they saw; they correct it, take it back, bring it back, by their own link."""
+"""Witnesses are notified once of the outcome, and edit, withdraw or restore their testimony by private link."""
 
 import re
 from datetime import date
@@ -40,23 +40,23 @@ def witness(place: Territory, email: str = "voisine@exemple.be", **fields: Any) 
     return lessons.testimony(place, contact=contact, **fields)
 
 
-def taught(place: Territory, stage: Stage, *witnessed: models.Testimony, **fields: Any) -> Lesson:
+def create_lesson(place: Territory, stage: Stage, *witnessed: models.Testimony, **fields: Any) -> Lesson:
     return lessons.lesson(stage, place, testimonies=witnessed, **fields)
 
 
-def told() -> list[OutgoingEmail]:
+def list_queued_emails() -> list[OutgoingEmail]:
     return list(OutgoingEmail.objects.filter(template="testimony_became").order_by("pk"))
 
 
-def posted() -> list[Any]:
-    """The mails that left about what became of testimonies."""
+def list_sent_emails() -> list[Any]:
+    """List the sent emails about the outcome of testimonies."""
     jobs.send_due()
     return [one for one in mail.outbox if "/testimony-became/" in one.body]
 
 
-def test_who_left_an_address_hears_that_a_lesson_was_closed_with_its_proof(place: Territory) -> None:
-    row = taught(place, Stage.VERIFIED, witness(place, may_quote=False), witness(place, email=""))
-    (sent,) = posted()
+def test_a_witness_is_emailed_when_a_lesson_closes_with_its_evidence(place: Territory) -> None:
+    row = create_lesson(place, Stage.VERIFIED, witness(place, may_quote=False), witness(place, email=""))
+    (sent,) = list_sent_emails()
     assert sent.to == ["voisine@exemple.be"]
     assert sent.subject == f"Ce que vous avez vu a changé quelque chose : « {row.contribution.title} »"
     assert "Relevé du réservoir" in sent.body
@@ -71,57 +71,57 @@ def test_who_left_an_address_hears_that_a_lesson_was_closed_with_its_proof(place
     assert Client().post(found[0]).status_code == 405
 
 
-def test_who_left_an_address_hears_why_a_lesson_is_refused(place: Territory) -> None:
-    taught(place, Stage.REFUSED, witness(place))
-    (sent,) = posted()
+def test_a_witness_is_emailed_why_a_lesson_was_rejected(place: Territory) -> None:
+    create_lesson(place, Stage.REFUSED, witness(place))
+    (sent,) = list_sent_emails()
     assert sent.subject.startswith("Ce qu’est devenu votre témoignage")
     assert "Deux groupes de plus coûtent 31 000 €." in sent.body
 
 
-def test_a_link_that_nobody_signed_opens_nothing(place: Territory) -> None:
+def test_an_unsigned_link_is_rejected(place: Territory) -> None:
     lesson_pages.page(Client(), f"/testimony-became/{witness(place).contribution.uid.hex}:forged/", 404)
 
 
-def test_the_same_end_is_told_once_and_another_end_once_more(place: Territory) -> None:
-    row = taught(place, Stage.REFUSED, witness(place))
-    keeper = lessons.keeper(row)
+def test_each_distinct_outcome_is_notified_once(place: Territory) -> None:
+    row = create_lesson(place, Stage.REFUSED, witness(place))
+    keeper = lessons.manager(row)
     row = steps_lessons.reopen_lesson(lesson=row, user=keeper, why="Un don de la province.")
     lessons.decide(row, Verdict.REFUSED, reason="Le don n’est pas venu.")
     assert emails.notify_witnesses(lesson=lessons.fresh(row)) == 1
-    assert [letter.context["why"] for letter in told()] == ["Deux groupes de plus coûtent 31 000 €."]
+    assert [letter.context["why"] for letter in list_queued_emails()] == ["Deux groupes de plus coûtent 31 000 €."]
     row = steps_lessons.reopen_lesson(lesson=lessons.fresh(row), user=keeper, why="Il est venu.")
     lessons.decide(row)
     lessons.act(row)
     lessons.done(row)
     lessons.check(row)
-    assert [letter.context["end"] for letter in told()] == ["refused", "verified"]
+    assert [letter.context["end"] for letter in list_queued_emails()] == ["refused", "verified"]
 
 
-def test_nothing_is_told_before_the_end_nor_of_a_lesson_that_only_the_staff_reads(place: Territory) -> None:
-    row = taught(place, Stage.DONE, witness(place), is_public=False)
-    assert told() == []
+def test_no_email_is_sent_before_the_outcome_or_for_a_staff_only_lesson(place: Territory) -> None:
+    row = create_lesson(place, Stage.DONE, witness(place), is_public=False)
+    assert list_queued_emails() == []
     lessons.check(row)
-    assert told() == []
-    steps_lessons.publish_lesson(lesson=row, user=lessons.keeper(row))
-    assert [letter.context["end"] for letter in told()] == ["verified"]
+    assert list_queued_emails() == []
+    steps_lessons.publish_lesson(lesson=row, user=lessons.manager(row))
+    assert [letter.context["end"] for letter in list_queued_emails()] == ["verified"]
 
 
-def test_who_took_their_testimony_back_hears_nothing(place: Territory) -> None:
-    made = lessons.brought(place, contact=ContactDetails(email="voisine@exemple.be"))
-    row = taught(place, Stage.DONE, models.Testimony.objects.get(pk=made.contribution.pk))
+def test_a_witness_who_withdrew_is_not_notified(place: Territory) -> None:
+    made = lessons.submit_testimony(place, contact=ContactDetails(email="voisine@exemple.be"))
+    row = create_lesson(place, Stage.DONE, models.Testimony.objects.get(pk=made.contribution.pk))
     lifecycle_actions.withdraw(contribution=made.contribution, by=rules.Principal(secret=made.secret))
     lessons.check(row)
-    assert told() == []
+    assert list_queued_emails() == []
 
 
-def brought(place: Territory, state: State = State.PROPOSED, **fields: Any) -> tuple[models.Testimony, str]:
-    made = lessons.brought(place, **fields)
+def submit_testimony(place: Territory, state: State = State.PROPOSED, **fields: Any) -> tuple[models.Testimony, str]:
+    made = lessons.submit_testimony(place, **fields)
     if state == State.PUBLISHED:
         lifecycle_actions.publish(contribution=made.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     return models.Testimony.objects.get(pk=made.contribution.pk), made.secret
 
 
-def corrected(row: models.Testimony, secret: str, **fields: Any) -> models.Testimony:
+def edit_testimony(row: models.Testimony, secret: str, **fields: Any) -> models.Testimony:
     known = {
         "words": OTHER,
         "speaker": Speaker.FIELD,
@@ -132,8 +132,8 @@ def corrected(row: models.Testimony, secret: str, **fields: Any) -> models.Testi
     return testimonies_actions.correct_testimony(testimony=row, **known)
 
 
-def test_the_author_corrects_what_nobody_has_published_yet(place: Territory) -> None:
-    row, secret = brought(place)
+def test_the_author_edits_an_unpublished_testimony(place: Territory) -> None:
+    row, secret = submit_testimony(place)
     path, client = f"/my-testimony/{secret}/", Client()
     assert f"{path}revise/" in lesson_pages.page(client, path)
     assert lessons.WORDS in lesson_pages.page(client, f"{path}revise/")
@@ -145,9 +145,9 @@ def test_the_author_corrects_what_nobody_has_published_yet(place: Territory) -> 
     assert "Votre correction est arrivée." in client.get(path).content.decode()
 
 
-def test_what_is_public_waits_for_a_referent_and_the_staff_reads_the_new_words(place: Territory) -> None:
-    row, secret = brought(place, State.PUBLISHED)
-    row = corrected(row, secret)
+def test_an_edit_to_a_public_testimony_awaits_review_but_staff_see_the_new_text(place: Territory) -> None:
+    row, secret = submit_testimony(place, State.PUBLISHED)
+    row = edit_testimony(row, secret)
     assert (row.contribution.text, row.words) == (lessons.WORDS, OTHER)
     assert row.contribution.has_waiting_revision
     assert "Votre correction attend un référent" in lesson_pages.page(Client(), f"/my-testimony/{secret}/")
@@ -156,19 +156,19 @@ def test_what_is_public_waits_for_a_referent_and_the_staff_reads_the_new_words(p
     assert (row.contribution.text, row.speaker) == (OTHER, "field")
 
 
-def test_a_consent_that_is_taken_back_leaves_no_word_in_earlier_versions(place: Territory) -> None:
-    row, secret = brought(place)
-    row = corrected(row, secret, may_quote=False)
+def test_revoking_consent_removes_the_text_from_earlier_versions(place: Territory) -> None:
+    row, secret = submit_testimony(place)
+    row = edit_testimony(row, secret, may_quote=False)
     assert row.words == OTHER
     texts = [version.content["text"] for version in row.contribution.revisions.all()]
     assert [lessons.WORDS in text or OTHER in text for text in texts] == [False, False]
 
 
-def test_a_consent_that_waits_and_is_taken_back_is_never_published(place: Territory) -> None:
-    row, secret = brought(place, State.PUBLISHED, may_quote=False)
-    row = corrected(row, secret, speaker=row.speaker)
+def test_a_pending_consent_that_is_revoked_is_never_published(place: Territory) -> None:
+    row, secret = submit_testimony(place, State.PUBLISHED, may_quote=False)
+    row = edit_testimony(row, secret, speaker=row.speaker)
     assert row.contribution.has_waiting_revision
-    row = corrected(row, secret, speaker=row.speaker, may_quote=False)
+    row = edit_testimony(row, secret, speaker=row.speaker, may_quote=False)
     assert not row.contribution.has_waiting_revision
     with pytest.raises(NotAllowedError):
         lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=accounts.coordinator(place)))
@@ -178,10 +178,10 @@ def test_a_consent_that_waits_and_is_taken_back_is_never_published(place: Territ
     assert [words in kept for words in (OTHER, lessons.WORDS)] == [False, False]
 
 
-def test_a_second_correction_begins_with_what_waits_and_undoes_nothing_of_it(place: Territory) -> None:
-    row, secret = brought(place, State.PUBLISHED, may_quote=False)
+def test_a_second_edit_starts_from_the_pending_revision_and_preserves_it(place: Territory) -> None:
+    row, secret = submit_testimony(place, State.PUBLISHED, may_quote=False)
     first = {"speaker": Speaker.FIELD, "pseudonym": "Une infirmière", "seen_on": date(2026, 1, 14)}
-    row = corrected(row, secret, **first)
+    row = edit_testimony(row, secret, **first)
     path = f"/my-testimony/{secret}/revise/"
     form = Client().get(path).context["form"]
     sent = {name: form[name].value() for name in ("words", "seen_on", "speaker", "pseudonym", "may_quote", "seen")}
@@ -193,20 +193,20 @@ def test_a_second_correction_begins_with_what_waits_and_undoes_nothing_of_it(pla
     assert known == {**first, "seen_on": "2026-01-14", "may_quote": True, "text": "Autre chose."}
 
 
-def test_words_that_are_public_are_hidden_by_taking_them_back_not_by_a_correction(place: Territory) -> None:
-    row, secret = brought(place, State.PUBLISHED)
+def test_public_text_is_hidden_by_withdrawal_not_by_an_edit(place: Territory) -> None:
+    row, secret = submit_testimony(place, State.PUBLISHED)
     with pytest.raises(NotAllowedError, match="retirez"):
-        corrected(row, secret, may_quote=False)
+        edit_testimony(row, secret, may_quote=False)
     page = lesson_pages.page(Client(), f"/my-testimony/{secret}/revise/")
     assert 'name="may_quote"' not in page
     assert f"/my-testimony/{secret}/withdraw/" in page
 
 
 def test_a_testimony_under_embargo_is_not_corrected(place: Territory) -> None:
-    row, secret = brought(place)
+    row, secret = submit_testimony(place)
     testimonies_actions.set_embargo(testimony=row, user=accounts.coordinator(place), is_inquired=True)
     with pytest.raises(NotAllowedError, match="embargo"):
-        corrected(row, secret)
+        edit_testimony(row, secret)
     path, client = f"/my-testimony/{secret}/", Client()
     assert f"{path}revise/" not in lesson_pages.page(client, path)
     assert "sous embargo" in lesson_pages.page(client, f"{path}revise/", 409)
@@ -214,36 +214,36 @@ def test_a_testimony_under_embargo_is_not_corrected(place: Territory) -> None:
     assert row.words == lessons.WORDS
 
 
-def test_a_form_that_is_out_of_date_is_told_so_and_loses_nothing(place: Territory) -> None:
-    row, secret = brought(place)
+def test_a_stale_form_shows_an_error_and_preserves_the_input(place: Territory) -> None:
+    row, secret = submit_testimony(place)
     path, client = f"/my-testimony/{secret}/revise/", Client()
     found = re.search(r'name="seen" value="(\d+)"', client.get(path).content.decode())
     assert found is not None
-    corrected(row, secret, words="Autre chose.")
+    edit_testimony(row, secret, words="Autre chose.")
     stale = client.post(path, {"words": OTHER, "speaker": "field", "may_quote": "on", "seen": found[1]})
     assert stale.status_code == 409
     assert OTHER in stale.content.decode()
 
 
 def test_nobody_else_corrects_it_and_an_empty_one_is_refused(place: Territory) -> None:
-    row, secret = brought(place)
+    row, secret = submit_testimony(place)
     with pytest.raises(ForbiddenError):
-        corrected(row, "another")
+        edit_testimony(row, "another")
     with pytest.raises(NotAllowedError):
-        corrected(row, secret, words="  ")
+        edit_testimony(row, secret, words="  ")
     lesson_pages.page(Client(), "/my-testimony/another/revise/", 404)
 
 
-def test_names_of_others_are_pointed_out_in_a_correction_too(place: Territory) -> None:
-    _row, secret = brought(place)
+def test_third_party_names_are_flagged_in_an_edit_too(place: Territory) -> None:
+    _row, secret = submit_testimony(place)
     typed = {"words": "Madame Jeanne Lambert a tout perdu.", "speaker": "resident"}
     answer = Client().post(f"/my-testimony/{secret}/revise/", typed)
     assert answer.status_code == 422
     assert "Jeanne Lambert" in answer.content.decode()
 
 
-def test_one_press_takes_it_back_and_one_brings_it_back(place: Territory) -> None:
-    row, secret = brought(place)
+def test_one_click_withdraws_a_testimony_and_one_restores_it(place: Territory) -> None:
+    row, secret = submit_testimony(place)
     client = Client()
     for what, state in (("withdraw", State.WITHDRAWN), ("restore", State.PROPOSED)):
         path = f"/my-testimony/{secret}/{what}/"

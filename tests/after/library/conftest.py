@@ -1,4 +1,4 @@
-"""What every test of the library starts from: nothing counted against the network, French compiled."""
+"""Library test setup: throttling reset, French translations compiled."""
 
 import pytest
 from django.core.cache import cache

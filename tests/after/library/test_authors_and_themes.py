@@ -1,4 +1,4 @@
-"""A sheet has several authors, who agreed to be named, and may be about several themes."""
+"""An article has several authors, named with their consent, and may have several themes."""
 
 import csv
 import io
@@ -20,7 +20,7 @@ from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.after.library.test_sheets import secret, typed
+from tests.after.library.test_articles import build_form_data, secret
 from tests.factories import accounts, contributions, library, search
 
 pytestmark = pytest.mark.django_db
@@ -40,12 +40,12 @@ def place() -> Territory:
 
 @scenes.scene
 def offered() -> None:
-    """`eau-potable` stands below `eau`."""
+    """`eau-potable` is a child of `eau`."""
     contributions.theme()
 
 
 def propose(place: Territory, status: int = 200, **changes: Any) -> str:
-    answer = Client().post(f"/t/{place.slug}/library/propose/", typed(**changes))
+    answer = Client().post(f"/t/{place.slug}/library/propose/", build_form_data(**changes))
     assert answer.status_code == status
     return answer.content.decode().replace("\xa0", " ")
 
@@ -61,7 +61,7 @@ def read(address: str) -> str:
     return Client().get(address).content.decode().replace("\xa0", " ")
 
 
-def test_a_sheet_names_its_authors_in_their_order_on_its_page_its_tags_and_its_citation(place: Territory) -> None:
+def test_authors_appear_in_order_on_the_page_in_meta_tags_and_in_the_citation(place: Territory) -> None:
     propose(place, authors=AUTHORS)
     sheet = Article.objects.get()
     assert sheet.authors == NAMES
@@ -82,14 +82,16 @@ def test_a_sheet_names_its_authors_in_their_order_on_its_page_its_tags_and_its_c
         ("\n".join(f"Atelier {number}" for number in range(21)), "au plus 20 auteurs"),
     ],
 )
-def test_what_is_no_list_of_authors_is_explained_and_kept(place: Territory, authors: str, said: str) -> None:
+def test_an_invalid_author_list_shows_an_error_and_preserves_the_input(
+    place: Territory, authors: str, said: str
+) -> None:
     page = propose(place, status=422, authors=authors)
     assert said in page
     assert authors.splitlines()[-1] in page
     assert Article.objects.count() == 0
 
 
-def test_a_sheet_about_several_themes_is_found_under_each_and_above_it(place: Territory, offered: None) -> None:
+def test_an_article_is_found_under_each_of_its_themes_and_their_parents(place: Territory, offered: None) -> None:
     propose(place, theme="chaleur", themes=["eau-potable", "chaleur"])
     sheet = Article.objects.get()
     assert (sheet.contribution.theme_id is not None, sheet.themes) == (True, ["eau-potable"])
@@ -102,51 +104,49 @@ def test_a_sheet_about_several_themes_is_found_under_each_and_above_it(place: Te
         return "Une fontaine par quartier" in read(f"/t/{place.slug}/library/?sujet={slug}")
 
     assert [is_listed(slug) for slug in ("chaleur", "eau-potable", "eau")] == [True, True, True]
-    library.sheet(territory=place, title="Sans rapport")
+    library.article(territory=place, title="Sans rapport")
     search.work()
     assert "Sans rapport" not in read(f"/t/{place.slug}/library/?sujet=eau")
 
 
-def about(sheet: Article) -> list[str]:
+def list_theme_slugs(sheet: Article) -> list[str]:
     return sorted(sheet.subjects.values_list("theme__slug", flat=True))
 
 
-def test_the_themes_of_a_sheet_follow_its_corrections_and_leave_out_a_slug_without_a_theme(
-    place: Territory, offered: None
-) -> None:
-    sheet = library.sheet(territory=place, theme="chaleur", themes=["eau", "eau-potable"])
-    assert about(sheet) == ["eau", "eau-potable"]
+def test_article_themes_follow_edits_and_ignore_unknown_slugs(place: Territory, offered: None) -> None:
+    sheet = library.article(territory=place, theme="chaleur", themes=["eau", "eau-potable"])
+    assert list_theme_slugs(sheet) == ["eau", "eau-potable"]
     content.apply_article(sheet.contribution, {"themes": ["eau-potable", "ailleurs"]})
-    assert about(sheet) == ["eau-potable"]
+    assert list_theme_slugs(sheet) == ["eau-potable"]
     content.apply_article(sheet.contribution, {"title": "Autre"})
-    assert about(sheet) == ["eau-potable"]
+    assert list_theme_slugs(sheet) == ["eau-potable"]
     content.apply_article(sheet.contribution, {"themes": []})
-    assert about(sheet) == []
+    assert list_theme_slugs(sheet) == []
 
 
-def test_a_theme_is_looked_for_once_however_many_stand_below_it(place: Territory, offered: None) -> None:
-    sheet = library.sheet(territory=place, theme="chaleur", themes=["eau-potable"])
+def test_a_theme_is_looked_up_once_however_many_children_it_has(place: Territory, offered: None) -> None:
+    sheet = library.article(territory=place, theme="chaleur", themes=["eau-potable"])
     kept = articles_queries.filter_by_subject(Contribution.objects.all(), "eau")
     assert list(kept) == [sheet.contribution]
     assert (str(kept.query).count("EXISTS"), str(kept.query).count("LIKE")) == (1, 0)
 
 
-def test_a_sheet_is_about_a_theme_once(place: Territory, offered: None) -> None:
-    sheet = library.sheet(territory=place, themes=["eau"])
+def test_an_article_cannot_have_the_same_theme_twice(place: Territory, offered: None) -> None:
+    sheet = library.article(territory=place, themes=["eau"])
     with pytest.raises(IntegrityError), transaction.atomic():
         Subject.objects.create(sheet=sheet, theme=sheet.subjects.get().theme)
 
 
-def test_sheets_from_before_keep_the_themes_that_they_are_about(place: Territory, offered: None) -> None:
-    sheets = [library.sheet(territory=place, themes=each) for each in (["eau", "chaleur"], [])]
-    sheets.append(library.sheet(territory=place))
+def test_the_migration_preserves_the_themes_of_existing_articles(place: Territory, offered: None) -> None:
+    sheets = [library.article(territory=place, themes=each) for each in (["eau", "chaleur"], [])]
+    sheets.append(library.article(territory=place))
     Article.objects.filter(pk=sheets[2].pk).update(themes=["eau", "ailleurs", "eau"])
     Subject.objects.all().delete()
     import_module("boucle.after.library.migrations.0007_subjects_of_sheets").fill(apps, None)
-    assert [about(each) for each in sheets] == [["chaleur", "eau"], [], ["eau"]]
+    assert [list_theme_slugs(each) for each in sheets] == [["chaleur", "eau"], [], ["eau"]]
 
 
-def test_a_theme_that_nobody_offers_and_too_many_of_them_are_refused(place: Territory, offered: None) -> None:
+def test_unavailable_themes_and_too_many_themes_are_rejected(place: Territory, offered: None) -> None:
     slugs = ["recharge", "telephones", "manger", "soins", "enfants", "fraicheur", "internet"]
     assert "au plus 6 autres thèmes" in propose(place, status=422, themes=slugs)
     propose(place, status=422, themes=["inconnu"])
@@ -162,7 +162,7 @@ def test_a_correction_of_authors_and_themes_shows_what_changes(place: Territory,
     assert re.search(r'name="themes" value="eau"[^>]* checked', form)
     seen = re.search(r'name="seen" value="(\d+)"', form)
     assert seen is not None
-    sent = typed(authors=AUTHORS, themes=["eau", "chaleur"], seen=seen[1], note="Nous étions trois.")
+    sent = build_form_data(authors=AUTHORS, themes=["eau", "chaleur"], seen=seen[1], note="Nous étions trois.")
     assert Client().post(f"/sheet/{key}/revise/", sent).status_code == 302
     publish(sheet)
     versions = read(f"{address}versions/")
@@ -171,8 +171,8 @@ def test_a_correction_of_authors_and_themes_shows_what_changes(place: Territory,
     assert re.search(r"<ins>.*?Atelier.*?</ins>", versions, re.DOTALL)
 
 
-def test_authors_and_themes_leave_as_columns(place: Territory, offered: None) -> None:
-    sheet = library.sheet(territory=place, theme="chaleur", themes=["eau"], authors=NAMES)
+def test_authors_and_themes_are_exported_as_columns(place: Territory, offered: None) -> None:
+    sheet = library.article(territory=place, theme="chaleur", themes=["eau"], authors=NAMES)
     search.work()
     row = Client().get(f"/t/{place.slug}/library/?format=json").json()["items"][0]
     assert (row["themes"], row["authors"]) == (["chaleur", "eau"], ["Pré, Léa", "Van der Berg, Jan", "Atelier du Pré"])
@@ -186,12 +186,12 @@ def test_authors_and_themes_leave_as_columns(place: Territory, offered: None) ->
     )
 
 
-def test_a_revision_that_waited_with_its_authors_on_one_line_keeps_them(place: Territory) -> None:
-    sheet = library.sheet(territory=place)
+def test_a_pending_revision_with_authors_on_one_line_preserves_them(place: Territory) -> None:
+    sheet = library.article(territory=place)
     content.apply_article(sheet.contribution, {"byline": "Léa Pré, Atelier du Pré"})
     assert Article.objects.get().authors == [{"literal": "Léa Pré"}, {"literal": "Atelier du Pré"}]
 
 
-def test_a_program_sends_authors_as_a_list() -> None:
+def test_the_api_accepts_authors_as_a_list() -> None:
     sent = ["Pré, Léa", {"literal": "Atelier du Pré"}, "Pré, Léa"]
     assert AuthorsField(required=False).clean(sent) == [NAMES[0], NAMES[2]]

@@ -1,4 +1,4 @@
-"""What is brought in and cannot be taken is explained, and nothing of it is lost."""
+"""Invalid imports are explained and none of their input is lost."""
 
 import io
 import zipfile
@@ -32,8 +32,8 @@ def client(place: Territory) -> Client:
     return made
 
 
-def bring(client: Client, place: Territory, words: str) -> str:
-    """The page where what was read is checked."""
+def import_text(client: Client, place: Territory, words: str) -> str:
+    """Import a text and return its review page."""
     answer = client.post(f"/t/{place.slug}/library/import/", {"text": words})
     assert answer.status_code == 302
     return text(client.get(answer["Location"]))
@@ -43,28 +43,28 @@ def text(answer: Any) -> str:
     return str(answer.content.decode()).replace("\xa0", " ").replace("\u202f", " ")
 
 
-def bring_file(client: Client, address: str, name: str, data: bytes) -> str:
+def upload_file(client: Client, address: str, name: str, data: bytes) -> str:
     answer = client.post(address, {"file": SimpleUploadedFile(name, data)})
     assert answer.status_code == 422
     return text(answer)
 
 
-def test_a_report_without_a_day_is_read_whole_and_waits_for_it(place: Territory, client: Client) -> None:
-    page = bring(client, place, UNDATED.replace("5 Février 2031\n", ""))
+def test_a_report_without_a_date_is_fully_parsed_and_awaits_one(place: Territory, client: Client) -> None:
+    page = import_text(client, place, UNDATED.replace("5 Février 2031\n", ""))
     assert "Le texte ne dit pas quel jour" in page
     assert page.count("Le texte ne dit pas quel jour") == 2
     assert [len(each["pieces"]) for each in Draft.objects.get().found["sessions"]] == [6, 3]
 
 
-def test_a_link_without_its_scheme_is_completed_and_pointed_out(place: Territory, client: Client) -> None:
-    page = bring(client, place, library.REPORT)
+def test_a_link_without_a_scheme_is_completed_and_flagged(place: Territory, client: Client) -> None:
+    page = import_text(client, place, library.REPORT)
     assert "n’a pas de https:// dans le texte" in page
     assert "https://www.valbrune.example.fr/fontaine" in page
 
 
-def test_a_session_that_stands_twice_is_told_and_its_pieces_are_together(place: Territory, client: Client) -> None:
+def test_a_duplicated_session_is_reported_and_its_pieces_are_merged(place: Territory, client: Client) -> None:
     again = "\nSESSION 1 – Boire pendant une coupure\n\nPISTES\n\n→ Un ajout de dernière minute.\n"
-    page = bring(client, place, library.REPORT.replace("CONNECTEUR –", f"{again}\nCONNECTEUR –"))
+    page = import_text(client, place, library.REPORT.replace("CONNECTEUR –", f"{again}\nCONNECTEUR –"))
     assert "Cette session figure deux fois" in page
     assert "Un ajout de dernière minute" in page
     assert [each["title"] for each in Draft.objects.get().found["sessions"]] == [
@@ -82,7 +82,7 @@ def test_one_title_on_two_days_is_two_sessions() -> None:
     ]
 
 
-def test_broken_entries_of_a_file_are_there_whole_to_be_mended(place: Territory, client: Client) -> None:
+def test_broken_entries_of_a_file_are_shown_in_full_for_fixing(place: Territory, client: Client) -> None:
     address = f"/t/{place.slug}/library/references/"
     page = text(client.post(address, {"text": BIBTEX}))
     assert "Les corriger ici" in page
@@ -92,7 +92,7 @@ def test_broken_entries_of_a_file_are_there_whole_to_be_mended(place: Territory,
     assert Article.objects.count() == 4
 
 
-def test_a_file_without_a_mistake_offers_nothing_to_mend(place: Territory, client: Client) -> None:
+def test_a_valid_file_offers_nothing_to_fix(place: Territory, client: Client) -> None:
     page = text(client.post(f"/t/{place.slug}/library/references/", {"text": "@misc{a, title={Une page}}"}))
     assert "Les corriger ici" not in page
 
@@ -106,15 +106,13 @@ def document() -> bytes:
 
 @pytest.mark.parametrize("part", ["import", "references"])
 @pytest.mark.parametrize("data", [document(), b"%PDF-1.7\n", b"{\\rtf1 Bonjour}", b"\x00\x01\x02"])
-def test_a_file_that_is_no_text_is_refused_with_what_to_do(
-    place: Territory, client: Client, part: str, data: bytes
-) -> None:
-    page = bring_file(client, f"/t/{place.slug}/library/{part}/", "a.bin", data)
+def test_a_binary_file_is_rejected_with_advice(place: Territory, client: Client, part: str, data: bytes) -> None:
+    page = upload_file(client, f"/t/{place.slug}/library/{part}/", "a.bin", data)
     assert "enregistrez-le en docx, odt ou texte brut" in page
     assert Draft.objects.count() == 0
 
 
-def test_a_text_in_the_letters_of_another_machine_is_read(place: Territory, client: Client) -> None:
+def test_a_text_in_another_encoding_is_decoded(place: Territory, client: Client) -> None:
     for encoding in ("cp1252", "utf-16"):
         words = library.REPORT.replace("→", "-").encode(encoding)
         answer = client.post(f"/t/{place.slug}/library/import/", {"file": SimpleUploadedFile("a.txt", words)})

@@ -1,4 +1,4 @@
-"""The demo's library: a day of sessions read from its text, and a method done again elsewhere."""
+"""The demo library: a day of sessions imported from text, and a method reused elsewhere."""
 
 import pytest
 from django.test import Client
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.django_db
 
 @scenes.scene
 def keeper() -> User:
-    """Who told the demo's library, in the territory that they coordinate."""
+    """The coordinator who seeded the demo library."""
     place = library.place()
     somebody = accounts.coordinator(place)
     demo_library.seed_demo(territory=place, user=somebody)
@@ -24,7 +24,7 @@ def keeper() -> User:
     return somebody
 
 
-def test_the_library_of_the_demo_is_told_once_and_whole(keeper: User) -> None:
+def test_the_demo_library_is_seeded_fully_and_once(keeper: User) -> None:
     counted = Article.objects.count()
     demo_library.seed_demo(territory=keeper.scopes.get().territory, user=keeper)
     assert Article.objects.count() == counted
@@ -48,7 +48,7 @@ def test_nobody_of_the_demo_is_named_without_agreement() -> None:
     assert "Solène Brixhe" not in page
 
 
-def test_a_winter_told_before_the_library_existed_gets_its_sheets_once() -> None:
+def test_a_demo_seeded_before_the_library_existed_gets_its_articles_once() -> None:
     plan = plans.plan()
     accounts.coordinator(plan.territory, email=preparedness.MEMBERS[0].email)
     said: list[object] = []

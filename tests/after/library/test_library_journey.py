@@ -1,4 +1,4 @@
-"""The library in a real browser, with scripts and without: propose, publish, do again; bring in a report."""
+"""The library in a real browser, with and without scripts: propose, publish, reuse; import a report."""
 
 import pytest
 from django.conf import settings
@@ -16,7 +16,7 @@ from boucle.site.registry import navigation
 from tests import scenes
 from tests.factories import accounts, library, search
 from tests.site import axe
-from tests.site.reading import read
+from tests.site.form_delay import backdate_form
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -38,7 +38,7 @@ def share(page: Page, title: str) -> None:
     page.get_by_label("Ce qu’il faut savoir").fill("Elle s’ouvre avec une clé[^1].\n\n[^1]: Chez deux voisins.")
     page.get_by_label("Comment le refaire").fill("Deux personnes, une heure.")
     page.get_by_label("J’accepte que ma fiche").check()
-    read(page)
+    backdate_form(page)
     page.get_by_role("button", name="Envoyer cette fiche").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est arrivée")
 
@@ -51,7 +51,7 @@ def publish(title: str) -> Article:
     return sheet
 
 
-def share_and_do_again(page: Page, place: Territory) -> None:
+def share_and_reuse(page: Page, place: Territory) -> None:
     page.goto(f"/t/{place.slug}/library/")
     page.get_by_role("link", name="Partager ce que vous savez").first.click()
     share(page, "Une fontaine par quartier")
@@ -67,15 +67,15 @@ def share_and_do_again(page: Page, place: Territory) -> None:
     expect(page.get_by_role("heading", name="Refait une fois")).to_be_visible()
 
 
-def test_a_sheet_is_shared_and_done_again(page: Page, place: Territory) -> None:
-    share_and_do_again(page, place)
+def test_an_article_is_shared_and_reused(page: Page, place: Territory) -> None:
+    share_and_reuse(page, place)
 
 
-def test_a_sheet_is_shared_and_done_again_without_scripts(page_without_scripts: Page, place: Territory) -> None:
-    share_and_do_again(page_without_scripts, place)
+def test_an_article_is_shared_and_reused_without_scripts(page_without_scripts: Page, place: Territory) -> None:
+    share_and_reuse(page_without_scripts, place)
 
 
-def test_a_report_is_brought_in_and_checked(page: Page, live_server: LiveServer, place: Territory) -> None:
+def test_a_report_is_imported_and_reviewed(page: Page, live_server: LiveServer, place: Territory) -> None:
     sign_in(page, live_server, accounts.coordinator(place))
     page.goto(f"/t/{place.slug}/library/import/")
     axe.assert_accessible(page)
@@ -95,12 +95,12 @@ def test_a_report_is_brought_in_and_checked(page: Page, live_server: LiveServer,
     expect(page.get_by_text("Octave Grandpré")).to_have_count(0)
 
 
-def test_no_page_of_the_library_shuts_anybody_out(page: Page, place: Territory) -> None:
+def test_every_library_page_is_accessible(page: Page, place: Territory) -> None:
     whole = library.session(territory=place)
-    one = library.sheet(
+    one = library.article(
         territory=place, text="Une clé[^1].\n\n[^1]: Deux voisins.", link="https://a.example.org/", redo="Une heure."
     )
-    library.sheet(territory=place, variety="fieldwork", reuse_of=one.contribution.reference)
+    library.article(territory=place, variety="fieldwork", reuse_of=one.contribution.reference)
     search.work()
     session = whole.parts.order_by("position")[0]
     for address in (
@@ -128,7 +128,7 @@ def test_no_page_of_the_library_shuts_anybody_out(page: Page, place: Territory) 
 
 
 @pytest.mark.usefixtures("own_demo")
-def test_the_demo_holds_a_session_read_from_its_text(page: Page) -> None:
+def test_the_demo_contains_a_session_imported_from_text(page: Page) -> None:
     session = Article.objects.get(contribution__title="Frapper aux portes")
     home = navigation.find_home_territory(session.contribution.territory)
     assert home is not None

@@ -1,4 +1,4 @@
-"""Dead links: visited politely, on a real server of this machine, and said after several failures only."""
+"""Dead link checks against a local server: throttled, and reported only after several failures."""
 
 import socket
 import threading
@@ -49,48 +49,48 @@ def server() -> Iterator[str]:
     thread.join()
 
 
-def here(address: str) -> link_probe.ProbeResult:
-    """A visit to this machine, which the worker never makes."""
+def check_local_url(address: str) -> link_probe.ProbeResult:
+    """Check a localhost URL, which the worker would refuse to do."""
     return link_probe.probe_url(address, allows=lambda _place, _port: True, timeout=5)
 
 
-def test_an_address_that_answers_is_asked_once_without_its_page(server: str) -> None:
-    assert here(f"{server}/a") == link_probe.ProbeResult("answers", "200")
+def test_a_live_url_gets_a_single_head_request(server: str) -> None:
+    assert check_local_url(f"{server}/a") == link_probe.ProbeResult("answers", "200")
     assert [(method, path) for method, path, _name in Pages.asked] == [("HEAD", "/a")]
     assert Pages.asked[0][2].startswith("Boucle")
 
 
-def test_an_address_that_refuses_head_is_asked_for_its_page(server: str) -> None:
-    assert here(f"{server}/head") == link_probe.ProbeResult("answers", "200")
+def test_a_url_that_rejects_head_is_retried_with_get(server: str) -> None:
+    assert check_local_url(f"{server}/head") == link_probe.ProbeResult("answers", "200")
     assert [method for method, _path, _name in Pages.asked] == ["HEAD", "GET"]
 
 
-def test_an_address_that_shuts_programs_out_is_not_dead(server: str) -> None:
-    assert here(f"{server}/shut") == link_probe.ProbeResult("answers", "403")
+def test_a_url_that_blocks_robots_is_not_dead(server: str) -> None:
+    assert check_local_url(f"{server}/shut") == link_probe.ProbeResult("answers", "403")
 
 
-def test_an_address_that_moved_is_said_with_the_new_one(server: str) -> None:
-    assert here(f"{server}/moved") == link_probe.ProbeResult("moved", f"{server}/a")
+def test_a_redirected_url_is_reported_with_its_target(server: str) -> None:
+    assert check_local_url(f"{server}/moved") == link_probe.ProbeResult("moved", f"{server}/a")
 
 
-def test_an_address_that_is_gone_is_said(server: str) -> None:
-    assert here(f"{server}/nothing") == link_probe.ProbeResult("gone", "404")
+def test_a_missing_url_is_reported_as_gone(server: str) -> None:
+    assert check_local_url(f"{server}/nothing") == link_probe.ProbeResult("gone", "404")
 
 
-def test_a_port_where_nobody_listens_is_gone() -> None:
+def test_a_closed_port_is_reported_as_gone() -> None:
     with socket.socket() as silent:
         silent.bind(("127.0.0.1", 0))
-        assert here(f"http://127.0.0.1:{silent.getsockname()[1]}/").state == "gone"
+        assert check_local_url(f"http://127.0.0.1:{silent.getsockname()[1]}/").state == "gone"
 
 
-def test_the_inner_network_is_never_visited(server: str) -> None:
+def test_private_networks_are_never_contacted(server: str) -> None:
     assert link_probe.probe_url(f"{server}/a") == link_probe.ProbeResult("gone", "inner address")
     assert Pages.asked == []
 
 
 @pytest.mark.django_db
-def test_nothing_leaves_while_the_setting_is_off() -> None:
-    library.sheet(link="https://a.example.org/")
+def test_no_request_is_sent_while_the_setting_is_off() -> None:
+    library.article(link="https://a.example.org/")
     assert jobs.check_links() == 0
     assert Check.objects.count() == 0
 
@@ -99,29 +99,29 @@ def test_nothing_leaves_while_the_setting_is_off() -> None:
 def test_links_are_visited_one_per_host_then_left_alone_for_a_month(server: str) -> None:
     place = library.place()
     for path in ("/a", "/nothing"):
-        library.sheet(territory=place, link=server + path)
-    assert references_actions.check_links(limit=20, visit=here) == 1
-    assert references_actions.check_links(limit=20, visit=here) == 1
-    assert references_actions.check_links(limit=20, visit=here) == 0
+        library.article(territory=place, link=server + path)
+    assert references_actions.check_links(limit=20, visit=check_local_url) == 1
+    assert references_actions.check_links(limit=20, visit=check_local_url) == 1
+    assert references_actions.check_links(limit=20, visit=check_local_url) == 0
     assert dict(Check.objects.values_list("address", "answer")) == {f"{server}/a": "200", f"{server}/nothing": "404"}
 
 
 @pytest.mark.django_db
-def test_a_link_is_said_dead_after_three_failures_and_alive_after_one_answer(server: str) -> None:
-    sheet = library.sheet(link=f"{server}/nothing")
+def test_a_link_is_dead_after_three_failures_and_alive_after_one_response(server: str) -> None:
+    sheet = library.article(link=f"{server}/nothing")
     states = []
     for _time in range(3):
-        references_actions.check_links(limit=20, visit=here)
+        references_actions.check_links(limit=20, visit=check_local_url)
         states.append(Check.objects.get().state)
         Check.objects.update(at=clock.now() - timedelta(days=3))
     assert states == ["answers", "answers", "gone"]
     Check.objects.update(address=f"{server}/a")
     type(sheet).objects.update(link=f"{server}/a")
-    references_actions.check_links(limit=20, visit=here)
+    references_actions.check_links(limit=20, visit=check_local_url)
     assert (Check.objects.get().state, Check.objects.get().failures) == ("answers", 0)
 
 
-# Addresses in a text
+# URLs in a text
 
 
 @pytest.mark.parametrize(
@@ -135,11 +135,11 @@ def test_a_link_is_said_dead_after_three_failures_and_alive_after_one_answer(ser
         ("lea@exemple.fr, le 2.5 et v1.2", []),
     ],
 )
-def test_addresses_are_found_with_or_without_their_scheme(text: str, addresses: list[str]) -> None:
+def test_urls_are_found_with_or_without_their_scheme(text: str, addresses: list[str]) -> None:
     assert [each.url for each in links.find_links(text)] == addresses
 
 
-def test_addresses_become_links_once() -> None:
+def test_urls_are_linkified_once() -> None:
     said = "Voir www.exemple.fr, et <https://a.example.org>."
     assert links.linkify(said) == "Voir <https://www.exemple.fr>, et <https://a.example.org>."
     assert links.linkify(links.linkify(said)) == links.linkify(said)

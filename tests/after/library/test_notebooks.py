@@ -1,4 +1,4 @@
-"""Watch notebooks: gathered by those who coordinate, read by everybody, taken away whole."""
+"""Watch notebooks: compiled by coordinators, public to read, downloadable in full."""
 
 import io
 import re
@@ -23,7 +23,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.after.library.test_sheets import typed
+from tests.after.library.test_articles import build_form_data
 from tests.factories import accounts, contributions, lessons, library
 
 pytestmark = pytest.mark.django_db
@@ -50,14 +50,14 @@ def notebook(place: Territory, keeper: User, *, is_open: bool = True) -> Noteboo
 
 def filled(place: Territory, keeper: User) -> Notebook:
     made = notebook(place, keeper)
-    first = library.sheet(territory=place, title="Mesurer", text="Un mètre ruban.")
+    first = library.article(territory=place, title="Mesurer", text="Un mètre ruban.")
     other = contributions.contribution(State.PUBLISHED, territory=place, title="La fontaine du Pré")
     for row, why in ((first.contribution, "Pour commencer."), (other, "")):
         notebooks_actions.add_entry(notebook=made, user=keeper, reference=row.reference, chapter="Premier pas", why=why)
     return made
 
 
-def test_a_notebook_gathers_contributions_of_any_room(place: Territory, keeper: User) -> None:
+def test_a_notebook_gathers_contributions_of_any_kind(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     page = Client().get(f"/notebooks/{made.slug}/").content.decode()
     for said in ("Premier pas", "Mesurer", "Pour commencer.", "La fontaine du Pré"):
@@ -65,7 +65,7 @@ def test_a_notebook_gathers_contributions_of_any_room(place: Territory, keeper: 
     assert [entry.contribution.kind for entry in made.entries.all()] == ["sheet", "initiative"]
 
 
-def test_what_is_no_longer_public_leaves_the_page_of_a_notebook(place: Territory, keeper: User) -> None:
+def test_an_entry_that_is_no_longer_public_disappears_from_the_notebook(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     row = made.entries.all()[0].contribution
     lifecycle_actions.archive(contribution=row, by=rules.Principal(user=keeper), reason="outdated")
@@ -74,7 +74,7 @@ def test_what_is_no_longer_public_leaves_the_page_of_a_notebook(place: Territory
 
 def test_editors_see_what_is_outdated(place: Territory, keeper: User) -> None:
     made = notebook(place, keeper)
-    sheet = library.sheet(territory=place, title="Remplir les citernes")
+    sheet = library.article(territory=place, title="Remplir les citernes")
     notebooks_actions.add_entry(notebook=made, user=keeper, reference=sheet.contribution.reference)
     editor = Client()
     editor.force_login(keeper)
@@ -84,7 +84,7 @@ def test_editors_see_what_is_outdated(place: Territory, keeper: User) -> None:
     assert page.index("Périmé") < page.index("Remplir les citernes")
 
 
-def test_a_notebook_in_preparation_is_for_its_editors(place: Territory, keeper: User) -> None:
+def test_a_draft_notebook_is_visible_to_its_editors_only(place: Territory, keeper: User) -> None:
     made = notebook(place, keeper, is_open=False)
     assert Client().get(f"/notebooks/{made.slug}/").status_code == 404
     client = Client()
@@ -103,9 +103,9 @@ def test_nobody_else_writes_a_notebook(place: Territory, keeper: User) -> None:
     assert client.post(f"/notebooks/{made.slug}/add/", {"reference": "X"}).status_code == 403
 
 
-def test_a_reference_that_leads_nowhere_public_is_refused_with_a_sentence(place: Territory, keeper: User) -> None:
+def test_a_reference_to_nothing_public_is_rejected_with_a_message(place: Territory, keeper: User) -> None:
     made = notebook(place, keeper)
-    waiting = library.sheet(State.PROPOSED, territory=place)
+    waiting = library.article(State.PROPOSED, territory=place)
     client = Client()
     client.force_login(keeper)
     for reference in ("NULLE", waiting.contribution.reference):
@@ -115,7 +115,7 @@ def test_a_reference_that_leads_nowhere_public_is_refused_with_a_sentence(place:
     assert made.entries.count() == 0
 
 
-def test_what_is_of_an_exercise_does_not_enter_a_notebook(place: Territory, keeper: User) -> None:
+def test_exercise_data_cannot_be_added_to_a_notebook(place: Territory, keeper: User) -> None:
     made = notebook(place, keeper)
     exercise = contributions.situation(place, nature=Nature.EXERCISE)
     row = contributions.contribution(State.PUBLISHED, territory=place, situation=exercise)
@@ -123,7 +123,7 @@ def test_what_is_of_an_exercise_does_not_enter_a_notebook(place: Territory, keep
         notebooks_actions.add_entry(notebook=made, user=keeper, reference=row.reference)
 
 
-def test_entries_go_up_and_out_through_the_page(place: Territory, keeper: User) -> None:
+def test_entries_are_reordered_and_removed_on_the_page(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     first, second = made.entries.all()
     client = Client()
@@ -134,7 +134,7 @@ def test_entries_go_up_and_out_through_the_page(place: Territory, keeper: User) 
     assert list(made.entries.values_list("pk", flat=True)) == [second.pk]
 
 
-def test_a_notebook_is_begun_and_written_through_its_pages(place: Territory, keeper: User) -> None:
+def test_a_notebook_is_created_and_edited_through_its_pages(place: Territory, keeper: User) -> None:
     client = Client()
     client.force_login(keeper)
     assert client.post(f"/t/{place.slug}/library/notebooks/new/", {"title": ""}).status_code == 422
@@ -147,7 +147,7 @@ def test_a_notebook_is_begun_and_written_through_its_pages(place: Territory, kee
 
 
 @pytest.mark.parametrize("name", ["html", "pdf", "odt", "epub"])
-def test_a_notebook_is_taken_away_whole(place: Territory, keeper: User, name: str) -> None:
+def test_a_notebook_is_downloaded_in_full(place: Territory, keeper: User, name: str) -> None:
     made = filled(place, keeper)
     answer = Client().get(f"/notebooks/{made.slug}/document/{name}/")
     assert answer.status_code == 200
@@ -159,7 +159,7 @@ def test_a_notebook_is_taken_away_whole(place: Territory, keeper: User, name: st
     assert Client().get(f"/notebooks/{made.slug}/document/docx/").status_code == 404
 
 
-def test_a_lesson_leaves_in_a_book_with_its_decision_its_diff_and_its_proof(place: Territory, keeper: User) -> None:
+def test_a_lesson_is_exported_with_its_decision_diff_and_evidence(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     section = lessons.changed_section(place, keeper)
     row = lessons.lesson(Stage.VERIFIED, place, section=section, user=keeper)
@@ -173,11 +173,11 @@ def test_a_lesson_leaves_in_a_book_with_its_decision_its_diff_and_its_proof(plac
         assert documents.render_document(booklet, name).body
 
 
-def test_a_notebook_of_several_licences_says_each_below_its_text(place: Territory, keeper: User) -> None:
+def test_a_notebook_with_several_licences_shows_each_below_its_text(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     one = notebooks_queries.build_notebook_booklet(made)
     assert one.licence == "Licence Ouverte 2.0" and "Licence" not in one.chapters[1].text
-    reference = library.sheet(territory=place, title="La soif des villes", variety="reference", licence="NOASSERTION")
+    reference = library.article(territory=place, title="La soif des villes", variety="reference", licence="NOASSERTION")
     notebooks_actions.add_entry(
         notebook=made, user=keeper, reference=reference.contribution.reference, chapter="", why=""
     )
@@ -187,11 +187,11 @@ def test_a_notebook_of_several_licences_says_each_below_its_text(place: Territor
     assert said.count("Licence Ouverte 2") == 2 and said.count("Licence non précisée") == 1
 
 
-def test_two_notebooks_of_one_title_have_two_addresses(place: Territory, keeper: User) -> None:
+def test_two_notebooks_with_the_same_title_have_different_urls(place: Territory, keeper: User) -> None:
     assert notebook(place, keeper).slug != notebook(place, keeper).slug
 
 
-def test_an_entry_stands_once_and_a_notebook_has_a_title(place: Territory, keeper: User) -> None:
+def test_entries_are_unique_and_a_notebook_requires_a_title(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     fields: dict[str, Any] = {"notebook": made, "contribution": made.entries.all()[0].contribution, "position": 9}
     with pytest.raises(IntegrityError), transaction.atomic():
@@ -205,32 +205,32 @@ def test_a_notebook_takes_as_many_queries_for_ten_entries_as_for_two(
 ) -> None:
     made = filled(place, keeper)
     for _time in range(8):
-        row = library.sheet(territory=place).contribution
+        row = library.article(territory=place).contribution
         notebooks_actions.add_entry(notebook=made, user=keeper, reference=row.reference)
     with django_assert_max_num_queries(12):
         Client().get(f"/notebooks/{made.slug}/")
 
 
-# What readers propose for it
+# Reader proposals
 
 
 def proposed(made: Notebook, **changes: Any) -> Article:
-    answer = Client().post(f"/notebooks/{made.slug}/propose/", typed(**changes))
+    answer = Client().post(f"/notebooks/{made.slug}/propose/", build_form_data(**changes))
     assert answer.status_code == 200
     return Article.objects.get(contribution__title="Une fontaine par quartier")
 
 
-def desk_of(keeper: User) -> Client:
+def login_client(keeper: User) -> Client:
     client = Client()
     client.force_login(keeper)
     return client
 
 
-def test_a_reader_proposes_a_sheet_for_a_notebook_and_its_editors_put_it_in(place: Territory, keeper: User) -> None:
+def test_a_reader_proposes_an_article_and_the_editors_add_it_to_the_notebook(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     assert f'href="/notebooks/{made.slug}/propose/"' in Client().get(f"/notebooks/{made.slug}/").content.decode()
     sheet = proposed(made)
-    client, address = desk_of(keeper), f"/notebooks/{made.slug}/edit/"
+    client, address = login_client(keeper), f"/notebooks/{made.slug}/edit/"
     assert "1 fiche proposée par un lecteur" in client.get(f"/notebooks/{made.slug}/").content.decode()
     assert "Un référent la lit d’abord." in client.get(address).content.decode()
     lifecycle_actions.publish(contribution=sheet.contribution, by=rules.Principal(user=keeper))
@@ -244,15 +244,15 @@ def test_a_reader_proposes_a_sheet_for_a_notebook_and_its_editors_put_it_in(plac
     assert "Ce que des lecteurs proposent" not in client.get(address).content.decode()
 
 
-def test_editors_see_as_many_proposals_as_a_page_holds_the_public_ones_first_and_how_many_more(
+def test_editors_see_one_page_of_proposals_public_first_and_the_remaining_count(
     place: Territory, keeper: User, monkeypatch: pytest.MonkeyPatch, django_assert_max_num_queries: Any
 ) -> None:
     monkeypatch.setattr(notebooks_queries, "MAX_SUGGESTIONS", 2)
     made = filled(place, keeper)
     for title, state in (("Une", State.PROPOSED), ("Deux", State.PROPOSED), ("Trois", State.PUBLISHED)):
-        row = library.sheet(state, territory=place, title=title).contribution
+        row = library.article(state, territory=place, title=title).contribution
         notebooks_actions.suggest_entry(notebook=made, contribution=row)
-    client = desk_of(keeper)
+    client = login_client(keeper)
     page = client.get(f"/notebooks/{made.slug}/edit/").content.decode()
     assert re.findall(r">(Une|Deux|Trois)</a>", page) == ["Trois", "Une"]
     assert "1 autre attend derrière" in page
@@ -264,39 +264,39 @@ def test_what_is_left_out_of_a_notebook_stays_in_the_library(place: Territory, k
     made = filled(place, keeper)
     sheet = proposed(made)
     entry = made.entries.get(is_kept=False)
-    assert desk_of(keeper).post(f"/notebooks/{made.slug}/entries/{entry.pk}/", {"remove": "1"}).status_code == 302
+    assert login_client(keeper).post(f"/notebooks/{made.slug}/entries/{entry.pk}/", {"remove": "1"}).status_code == 302
     assert (made.entries.count(), Article.objects.filter(pk=sheet.pk).exists()) == (2, True)
 
 
-def test_nobody_proposes_for_a_notebook_in_preparation(place: Territory, keeper: User) -> None:
+def test_a_draft_notebook_accepts_no_proposals(place: Territory, keeper: User) -> None:
     made = notebook(place, keeper, is_open=False)
     assert Client().get(f"/notebooks/{made.slug}/propose/").status_code == 404
 
 
-def test_a_form_in_error_keeps_what_was_typed_and_the_notebook(place: Territory, keeper: User) -> None:
+def test_an_invalid_form_preserves_the_input_and_the_notebook(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
-    answer = Client().post(f"/notebooks/{made.slug}/propose/", typed(consent=""))
+    answer = Client().post(f"/notebooks/{made.slug}/propose/", build_form_data(consent=""))
     assert answer.status_code == 422
     page = answer.content.decode()
     assert 'value="Une fontaine par quartier"' in page
     assert made.title in page
 
 
-def test_the_count_of_a_notebook_is_what_everybody_reads_of_it(place: Territory, keeper: User) -> None:
+def test_a_notebook_counts_only_its_public_entries(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     proposed(made)
     assert [each.size for each in notebooks_queries.list_notebooks(place, is_editor=False)] == [2]
 
 
-# On paper
+# Print
 
 
-def test_a_sheet_stands_whole_in_a_notebook_on_paper_and_its_notes_keep_to_themselves(
+def test_a_printed_notebook_includes_each_article_in_full_with_its_own_footnotes(
     place: Territory, keeper: User
 ) -> None:
     made = notebook(place, keeper)
     for number in (1, 2):
-        row = library.sheet(
+        row = library.article(
             territory=place,
             title=f"Fiche {number}",
             text=f"Un texte[^1].\n\n[^1]: Note {number}.",
@@ -311,7 +311,7 @@ def test_a_sheet_stands_whole_in_a_notebook_on_paper_and_its_notes_keep_to_thems
             assert page.count(said) == 1
 
 
-def test_a_session_in_a_notebook_brings_all_that_hangs_on_it(place: Territory, keeper: User) -> None:
+def test_a_session_in_a_notebook_includes_all_its_parts(place: Territory, keeper: User) -> None:
     first = library.session(territory=place).parts.order_by("position")[0]
     made = notebook(place, keeper)
     notebooks_actions.add_entry(notebook=made, user=keeper, reference=first.contribution.reference)
@@ -320,7 +320,7 @@ def test_a_session_in_a_notebook_brings_all_that_hangs_on_it(place: Territory, k
         assert said in page
 
 
-def test_an_e_book_begins_with_what_it_is(place: Territory, keeper: User) -> None:
+def test_an_ebook_starts_with_its_title_page(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     book = zipfile.ZipFile(io.BytesIO(Client().get(f"/notebooks/{made.slug}/document/epub/").content))
     first = book.read("EPUB/title.xhtml").decode()

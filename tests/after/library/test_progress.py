@@ -1,4 +1,4 @@
-"""How far a report is: counted once, seen every second; a session costs what it holds, not what the report weighs."""
+"""Report progress: counted once, polled every second; the cost of a session is independent of the report's size."""
 
 import re
 from importlib import import_module
@@ -45,8 +45,8 @@ def client_of(user: User) -> Client:
     return client
 
 
-def set_aside(made: Draft, keeper: User) -> Draft:
-    """Without the first piece of the first session."""
+def exclude_first_piece(made: Draft, keeper: User) -> Draft:
+    """Exclude the first piece of the first session."""
     sessions: list[dict[str, Any]] = [
         {"title": each["title"], "date": each["date"], "agreed": set(), "aside": {0} if number == 0 else set()}
         for number, each in enumerate(made.found["sessions"])
@@ -54,7 +54,7 @@ def set_aside(made: Draft, keeper: User) -> Draft:
     return drafts.correct_draft(draft=made, user=keeper, title=made.title, preface="", sessions=sessions)
 
 
-def test_the_progress_of_a_report_is_seen_and_sends_the_page_on_once_it_is_done(asked: Draft, keeper: User) -> None:
+def test_report_progress_is_displayed_and_redirects_when_done(asked: Draft, keeper: User) -> None:
     client = client_of(keeper)
     publish.publish_next(draft_id=asked.pk)
     part = client.get(f"/library/drafts/{asked.key}/progress/")
@@ -68,28 +68,28 @@ def test_nobody_else_sees_the_progress_of_a_report(asked: Draft) -> None:
     assert client_of(accounts.user()).get(f"/library/drafts/{asked.key}/progress/").status_code == 404
 
 
-def test_what_is_set_aside_counts_no_more(place: Territory, keeper: User) -> None:
+def test_excluded_pieces_are_no_longer_counted(place: Territory, keeper: User) -> None:
     made = library.draft(territory=place, user=keeper)
     assert made.total == 12
-    assert set_aside(made, keeper).total == 11
+    assert exclude_first_piece(made, keeper).total == 11
 
 
-def test_drafts_from_before_they_were_counted_are_counted(place: Territory, keeper: User) -> None:
-    set_aside(library.draft(territory=place, user=keeper), keeper)
+def test_the_migration_counts_existing_drafts(place: Territory, keeper: User) -> None:
+    exclude_first_piece(library.draft(territory=place, user=keeper), keeper)
     Draft.objects.update(total=0)
     import_module("boucle.after.library.migrations.0005_total").count(apps, None)
     assert [each.total for each in Draft.objects.all()] == [11]
 
 
-def test_a_session_planned_apart_is_the_one_of_the_whole_plan(place: Territory, keeper: User) -> None:
-    found = set_aside(library.draft(territory=place, user=keeper), keeper).found
+def test_a_session_planned_alone_matches_the_full_plan(place: Territory, keeper: User) -> None:
+    found = exclude_first_piece(library.draft(territory=place, user=keeper), keeper).found
     whole = report_articles.build_import_plan(found, WORDS)
     assert [each.number for each in whole.articles] == list(range(1, 12))
     reader = report_articles.ArticlePlanner(found, WORDS)
     assert [reader.plan_session(1), reader.plan_session(0)] == [whole.sessions[1], whole.sessions[0]]
 
 
-def test_the_bar_and_the_list_of_drafts_read_neither_the_text_nor_what_was_found(
+def test_the_progress_bar_and_draft_list_load_neither_text_nor_parsed_content(
     asked: Draft, place: Territory, keeper: User
 ) -> None:
     client = client_of(keeper)
@@ -100,7 +100,7 @@ def test_the_bar_and_the_list_of_drafts_read_neither_the_text_nor_what_was_found
         assert (asked._meta.db_table in said, TEXT in said, FOUND in said) == (True, False, False)
 
 
-def test_publishing_a_session_writes_the_report_no_second_time(asked: Draft) -> None:
+def test_publishing_a_session_does_not_rewrite_the_report(asked: Draft) -> None:
     with CaptureQueriesContext(connection) as noted:
         publish.publish_next(draft_id=asked.pk)
     written = [each["sql"] for each in noted if each["sql"].startswith('UPDATE "library_draft"')]

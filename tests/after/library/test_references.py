@@ -1,4 +1,4 @@
-"""References in and out: what is broken is said row by row, the rest is taken; citations in French."""
+"""Reference import and export: broken entries are reported by row, the rest imported; French citations."""
 
 from importlib import import_module
 
@@ -37,7 +37,7 @@ XX  - rien
 """
 
 
-def test_a_bibtex_file_gives_what_can_be_read_and_says_the_rest() -> None:
+def test_bibtex_parsing_returns_valid_entries_and_reports_the_rest() -> None:
     found = formats.FORMATS["bibtex"].parse(BIBTEX)
     assert [(each.line, each.item["title"]) for each in found.entries] == [
         (1, "La soif des Villes"),
@@ -47,7 +47,7 @@ def test_a_bibtex_file_gives_what_can_be_read_and_says_the_rest() -> None:
     assert [(each.line, each.why) for each in found.rejected] == [(3, "syntax"), (7, "title"), (8, "twice")]
 
 
-def test_latex_and_braces_become_plain_words() -> None:
+def test_latex_and_braces_become_plain_text() -> None:
     article = formats.FORMATS["bibtex"].parse(BIBTEX).items[0]
     assert article == {
         "id": "soif",
@@ -61,13 +61,13 @@ def test_latex_and_braces_become_plain_words() -> None:
     }
 
 
-def test_a_ris_file_gives_what_can_be_read_and_says_the_rest() -> None:
+def test_ris_parsing_returns_valid_entries_and_reports_the_rest() -> None:
     found = formats.FORMATS["ris"].parse(RIS)
     assert [each.item["title"] for each in found.entries] == ["La soif des villes"]
     assert [each.why for each in found.rejected] == ["title", "syntax"]
 
 
-def test_a_csl_file_gives_what_can_be_read_and_says_the_rest() -> None:
+def test_csl_parsing_returns_valid_entries_and_reports_the_rest() -> None:
     found = formats.FORMATS["csl"].parse('[{"title": "Une page", "type": "inconnu"}, 3, {}]')
     assert found.items == [{"id": "ref", "type": "document", "title": "Une page", "language": "fr"}]
     assert [each.why for each in found.rejected] == ["syntax", "title"]
@@ -75,7 +75,7 @@ def test_a_csl_file_gives_what_can_be_read_and_says_the_rest() -> None:
 
 
 @pytest.mark.parametrize("name", sorted(formats.FORMATS))
-def test_what_is_written_in_a_format_is_read_again(name: str) -> None:
+def test_each_exported_format_can_be_parsed_back(name: str) -> None:
     form = formats.FORMATS[name]
     given = formats.FORMATS["bibtex"].parse(BIBTEX).items
     again = form.parse(form.serialize(given))
@@ -83,7 +83,7 @@ def test_what_is_written_in_a_format_is_read_again(name: str) -> None:
     assert [{**each, "id": ""} for each in again.items] == [{**each, "id": ""} for each in given]
 
 
-def test_the_format_of_a_text_is_found_by_its_first_signs() -> None:
+def test_the_format_is_detected_from_the_first_characters() -> None:
     assert [formats.detect_format(each).name for each in (BIBTEX, RIS, '\ufeff [{"title": "x"}]')] == [
         "bibtex",
         "ris",
@@ -91,7 +91,7 @@ def test_the_format_of_a_text_is_found_by_its_first_signs() -> None:
     ]
 
 
-def test_a_text_without_any_reference_says_so() -> None:
+def test_a_text_without_any_reference_is_reported() -> None:
     _form, found = formats.parse_references("Bonjour à tous.")
     assert [(each.why, each.excerpt) for each in found.rejected] == [("empty", "Bonjour à tous.")]
 
@@ -100,7 +100,7 @@ def test_a_text_without_any_reference_says_so() -> None:
     ("typed", "parts"),
     [("2020-05-12", [2020, 5, 12]), ("2020/05", [2020, 5]), ("2020-13", [2020]), ("mai 2020", [2020]), ("s. d.", [])],
 )
-def test_dates_are_read_as_far_as_they_are_known(typed: str, parts: list[int]) -> None:
+def test_partial_dates_are_parsed(typed: str, parts: list[int]) -> None:
     assert items.parse_date(typed) == parts
 
 
@@ -113,18 +113,18 @@ def test_a_citation_follows_iso_690_in_french() -> None:
     assert other.startswith("LORIOT, Barnabé, [sans date]")
 
 
-def test_a_citation_keeps_the_capitals_of_a_french_title_whatever_its_language_says() -> None:
+def test_a_citation_preserves_french_title_case_whatever_the_declared_language() -> None:
     english = {"id": "a", "type": "book", "title": "Tenir sans pompe", "language": "en"}
     assert "Tenir sans pompe" in citations.format_citations([english])[0]
 
 
-def test_a_citation_holds_no_markup_of_whoever_typed_it() -> None:
+def test_a_citation_escapes_user_markup() -> None:
     evil = {"id": "a", "type": "book", "title": "<script>alert(1)</script> <img src=x>"}
     assert "<script" not in citations.format_citations([evil])[0]
     assert "<img" not in citations.format_citations([evil])[0]
 
 
-def test_coins_and_tags_say_what_reference_managers_read() -> None:
+def test_coins_and_meta_tags_carry_what_reference_managers_read() -> None:
     article = formats.FORMATS["bibtex"].parse(BIBTEX).items[0]
     said = citations.build_coins(article, "boucle")
     assert said.startswith("ctx_ver=Z39.88-2004&rft_val_fmt=info%3Aofi%2Ffmt%3Akev%3Amtx%3Ajournal")
@@ -151,7 +151,7 @@ def keeper(place: Territory) -> Client:
     return client
 
 
-def test_a_file_of_references_is_taken_and_told_row_by_row(place: Territory) -> None:
+def test_a_reference_file_is_imported_and_reported_row_by_row(place: Territory) -> None:
     page = keeper(place).post(f"/t/{place.slug}/library/references/", {"text": BIBTEX}).content.decode()
     assert "3 références prises" in page
     assert "3 ont été écartées, chacune avec sa raison." in page
@@ -166,7 +166,7 @@ def test_a_file_of_references_is_taken_and_told_row_by_row(place: Territory) -> 
     assert 'value="NOASSERTION" selected' in str(form["licence"]), "correcting a reference gives it no licence"
 
 
-def test_the_same_file_again_brings_nothing_twice(place: Territory) -> None:
+def test_reimporting_a_file_creates_no_duplicates(place: Territory) -> None:
     client = keeper(place)
     client.post(f"/t/{place.slug}/library/references/", {"text": BIBTEX})
     page = client.post(f"/t/{place.slug}/library/references/", {"text": BIBTEX}).content.decode()
@@ -174,8 +174,8 @@ def test_the_same_file_again_brings_nothing_twice(place: Territory) -> None:
     assert Article.objects.count() == 3
 
 
-def test_the_notes_of_whoever_kept_a_reference_stay_with_them(place: Territory) -> None:
-    """In a file that is brought, and in what was brought before, as the migration mends it."""
+def test_private_notes_on_a_reference_are_not_published(place: Territory) -> None:
+    """Both in a new import and, through the migration, in earlier ones."""
     text = "TY  - BOOK\nTI  - La soif\nN1  - zzsecret : son auteur se trompe\nER  -\n"
     keeper(place).post(f"/t/{place.slug}/library/references/", {"text": text})
     sheet = Article.objects.select_related("contribution").get()
@@ -190,19 +190,19 @@ def test_the_notes_of_whoever_kept_a_reference_stay_with_them(place: Territory) 
     assert sheet.contribution.revisions.get().content == {"item": sheet.item}
 
 
-def test_an_empty_form_is_told_so(place: Territory) -> None:
+def test_an_empty_form_shows_an_error(place: Territory) -> None:
     answer = keeper(place).post(f"/t/{place.slug}/library/references/", {"text": " "})
     assert answer.status_code == 422
     assert "Choisissez un fichier, ou collez son texte." in answer.content.decode()
 
 
-def test_whoever_does_not_coordinate_brings_no_reference(place: Territory) -> None:
+def test_only_coordinators_can_import_references(place: Territory) -> None:
     client = Client()
     client.force_login(accounts.user())
     assert client.get(f"/t/{place.slug}/library/references/").status_code == 403
 
 
-def test_the_references_of_a_list_leave_in_each_format(place: Territory) -> None:
+def test_the_references_of_a_list_are_exported_in_each_format(place: Territory) -> None:
     user = accounts.coordinator(place)
     for entry in formats.FORMATS["bibtex"].parse(BIBTEX).entries:
         references_actions.import_reference(territory=place, user=user, item=entry.item)
@@ -221,7 +221,7 @@ def test_a_session_is_cited_with_the_references_given_there(db: None) -> None:
     assert "La soif des villes" in written
 
 
-def test_a_bibliography_of_zotero_and_of_hal_is_read_whole() -> None:
+def test_zotero_and_hal_bibliographies_are_fully_parsed() -> None:
     reading = formats.FORMATS["bibtex"].parse(
         r"""@article{morel:hal-09999901,
   TITLE = {{Tenir au chaud}},

@@ -1,4 +1,4 @@
-"""The report of a day of sessions, read from its text: everything in it is accounted for."""
+"""Parsing the report of a day of sessions: everything in it is accounted for."""
 
 import re
 import time
@@ -14,8 +14,8 @@ SHARED = Path(__file__).parents[4] / "shared" / "seeds" / "001_5443ef7ba8d0d898.
 HAS_SHARED = SHARED.exists()
 
 
-def everything(found: report_parser.Report) -> str:
-    """All the words that were kept, folded."""
+def get_parsed_text(found: report_parser.Report) -> str:
+    """Return all the parsed text, normalised."""
     said = [found.preface]
     for session in found.sessions:
         said += [session.title, session.introduction]
@@ -24,9 +24,9 @@ def everything(found: report_parser.Report) -> str:
     return " ".join(core_text.tokenize(links.strip_links(" ".join(said))))
 
 
-def lost(words: str, found: report_parser.Report) -> list[int]:
-    """The numbers of the lines of which nothing was kept."""
-    kept = everything(found)
+def list_lost_lines(words: str, found: report_parser.Report) -> list[int]:
+    """List the numbers of the lines missing from the parsed report."""
+    kept = get_parsed_text(found)
     lines = [(number, links.strip_links(line)) for number, line in enumerate(words.split("\n"), 1)]
     return [
         number for number, line in lines if core_text.tokenize(line) and " ".join(core_text.tokenize(line)) not in kept
@@ -58,7 +58,7 @@ def test_the_speakers_of_a_session_have_their_role() -> None:
     assert [each.name for each in second.speakers] == ["Barnabé Loriot"]
 
 
-def test_the_pieces_of_a_session_stand_under_their_sub_theme() -> None:
+def test_the_pieces_of_a_session_are_grouped_by_sub_theme() -> None:
     first = report_parser.parse_report(REPORT).sessions[0]
     assert [(each.variety, each.part, each.title) for each in first.pieces] == [
         ("lead", "Garder de l'eau chez soi", "Six litres par personne suffisent pour deux jours."),
@@ -70,14 +70,14 @@ def test_the_pieces_of_a_session_stand_under_their_sub_theme() -> None:
     ]
 
 
-def test_a_list_that_a_lead_announces_stays_with_it() -> None:
+def test_a_list_stays_with_the_sentence_that_introduces_it() -> None:
     announced = report_parser.parse_report(REPORT).sessions[0].pieces[1]
     assert announced.text == (
         "Ce que Zélie Tournebride propose :\n\n- une fontaine par quartier ;\n- une clé chez deux voisins."
     )
 
 
-def test_a_reference_is_read_as_far_as_it_can_be() -> None:
+def test_a_reference_is_parsed_as_far_as_possible() -> None:
     article, book = report_parser.parse_report(REPORT).sessions[0].pieces[4:]
     assert article.item == {
         "id": "ref",
@@ -103,7 +103,7 @@ def test_no_line_of_a_report_is_lost() -> None:
     headings = [number for number, line in enumerate(REPORT.split("\n"), 1) if line.isupper() or line == SPEAKERS]
     found = report_parser.parse_report(REPORT)
     titles = [session.line for session in found.sessions]
-    assert set(lost(REPORT, found)) <= {*contents, *announced, *headings, *titles}
+    assert set(list_lost_lines(REPORT, found)) <= {*contents, *announced, *headings, *titles}
 
 
 DAYS = ("4 février 2031", "5 Février 2031")
@@ -115,7 +115,7 @@ def test_every_link_of_a_report_is_in_one_of_its_pieces() -> None:
     assert (found.link_count, placed_links(found)) == (5, 5)
 
 
-def test_a_link_without_its_scheme_gets_one_and_is_said() -> None:
+def test_a_link_without_a_scheme_gets_one_and_is_reported() -> None:
     found = report_parser.parse_report(REPORT)
     fieldwork = found.sessions[0].pieces[3]
     assert fieldwork.links == ["https://www.valbrune.example.fr/fontaine"]
@@ -124,11 +124,11 @@ def test_a_link_without_its_scheme_gets_one_and_is_said() -> None:
     ]
 
 
-def test_the_addresses_of_people_in_the_preface_are_said() -> None:
+def test_email_addresses_in_the_preface_are_reported() -> None:
     assert [each.code for each in report_parser.parse_report(REPORT).warnings if each.code == "mail"] == ["mail"]
 
 
-def test_a_session_without_a_date_is_read_and_said() -> None:
+def test_a_session_without_a_date_is_parsed_and_reported() -> None:
     undated = re.sub(r"(?im)^\d février 2031$|^CONNECTEUR.*$", "", REPORT)
     found = report_parser.parse_report(undated)
     assert [session.date for session in found.sessions] == ["", ""]
@@ -138,7 +138,7 @@ def test_a_session_without_a_date_is_read_and_said() -> None:
     ]
 
 
-def test_a_session_that_stands_twice_becomes_one_and_nothing_is_lost() -> None:
+def test_a_duplicated_session_is_merged_without_loss() -> None:
     again = "SESSION 1 – Boire pendant une coupure\n\nPISTES\n\n→ Qui compte les bidons qui restent ?\n\n→ Un ajout.\n"
     found = report_parser.parse_report(f"{REPORT}\n{again}")
     first, second = found.sessions
@@ -153,7 +153,7 @@ def test_two_sessions_of_one_number_on_two_days_are_two() -> None:
     assert [each.title for each in found.sessions] == ["Boire pendant une coupure", "Qui prévient qui"]
 
 
-def test_a_text_without_any_session_says_so() -> None:
+def test_a_text_without_any_session_is_reported() -> None:
     found = report_parser.parse_report("Bonjour,\n\nvoici le compte rendu.")
     assert (found.sessions, [each.code for each in found.warnings]) == ([], ["empty"])
     assert found.preface == "Bonjour,\n\nvoici le compte rendu."
@@ -170,7 +170,7 @@ def test_names_are_masked_whole_and_longest_first() -> None:
 
 @pytest.fixture
 def real() -> str:
-    """The report of seven sessions that the project was asked to read; without it, an invented one of its length."""
+    """The real report of seven sessions or, if absent, an invented one of the same length."""
     if HAS_SHARED:
         return SHARED.read_text(encoding="utf-8")
     sessions = REPORT.partition("SESSION 1")[2]
@@ -201,7 +201,7 @@ def test_no_line_of_a_long_report_is_lost(real: str) -> None:
     found = report_parser.parse_report(real)
     named = {each.line for each in found.sessions}
     lines = real.split("\n")
-    gone = [number for number in lost(real, found) if number not in named]
+    gone = [number for number in list_lost_lines(real, found) if number not in named]
     structure = re.compile(
         r"(?i)^(sommaire|intervenant\.e\.s :|pistes de réflexion|terrains|ressources)$|\.{5}\s*\d+$|20\d\d$"
     )
@@ -225,8 +225,8 @@ def test_a_long_report_is_read_in_well_under_two_seconds(real: str) -> None:
         ("Animation : Fresque du Climat", []),
     ],
 )  # fmt: skip
-def test_people_said_on_one_line_are_asked_like_the_others(line: str, named: list[tuple[str, str]]) -> None:
-    """Before anything else of the session, or in the middle of its fieldwork."""
+def test_speakers_listed_on_one_line_need_consent_like_the_others(line: str, named: list[tuple[str, str]]) -> None:
+    """At the start of the session, or in the middle of its fieldwork."""
     for text in (f"SESSION 1 : L'eau\n{line}\n", f"SESSION 1 : L'eau\nTERRAINS\n- Une fontaine\n{line}\n"):
         [session] = report_parser.parse_report(text).sessions
         assert [(each.name, each.role, each.agreed) for each in session.speakers] == [(*each, False) for each in named]

@@ -1,4 +1,4 @@
-"""What is written in a format is read back with nothing lost: any title, any people, any date as far as it is known."""
+"""Lossless round trips through each reference format, for any title, authors and partial date."""
 
 import string
 from typing import Any
@@ -62,7 +62,7 @@ TYPED: Item = items.normalize_item(
 )
 
 
-def there_and_back(name: str, given_items: list[Item]) -> list[Item]:
+def round_trip(name: str, given_items: list[Item]) -> list[Item]:
     form = formats.FORMATS[name]
     found = form.parse(form.serialize(given_items))
     assert found.rejected == []
@@ -73,22 +73,22 @@ def there_and_back(name: str, given_items: list[Item]) -> list[Item]:
 @given(item=ITEMS)
 @example(item=TYPED)
 @settings(max_examples=60)
-def test_a_reference_comes_back_as_it_went(name: str, item: Item) -> None:
+def test_a_reference_survives_a_round_trip(name: str, item: Item) -> None:
     if item.get("title"):
-        assert there_and_back(name, [item]) == [{**item, "id": ""}]
+        assert round_trip(name, [item]) == [{**item, "id": ""}]
 
 
 @pytest.mark.parametrize("name", sorted(formats.FORMATS))
 @given(several=some.lists(ITEMS, max_size=5, unique_by=lambda item: items.get_fingerprint(item)[0]))
 @settings(max_examples=15)
-def test_several_references_come_back_in_their_order(name: str, several: list[Item]) -> None:
+def test_several_references_preserve_their_order(name: str, several: list[Item]) -> None:
     told = [each for each in several if each.get("title") and not each.get("DOI") and items.get_fingerprint(each)[0]]
-    assert there_and_back(name, told) == [{**each, "id": ""} for each in told]
+    assert round_trip(name, told) == [{**each, "id": ""} for each in told]
 
 
 @given(item=ITEMS)
 @settings(max_examples=50)
-def test_what_is_tidy_stays_as_it_is(item: Item) -> None:
+def test_normalisation_is_idempotent(item: Item) -> None:
     assert items.normalize_item(item) == item
 
 
@@ -101,12 +101,12 @@ def test_what_is_tidy_stays_as_it_is(item: Item) -> None:
         ({"family": "d’ormesson", "given": "jean"}, (None, "d’ormesson", "jean")),
     ],
 )
-def test_a_name_has_one_shape_whoever_wrote_it(person: Any, kept: tuple[str | None, str, str]) -> None:
+def test_a_name_has_one_normal_form_whatever_its_source(person: Any, kept: tuple[str | None, str, str]) -> None:
     found = names.normalize_name(person)
     assert (found.get("non-dropping-particle"), found["family"], found["given"]) == kept
 
 
-def test_a_percent_sign_is_no_comment_and_an_address_is_left_as_it_stands() -> None:
+def test_a_percent_sign_is_not_a_comment_and_a_url_is_left_unchanged() -> None:
     read = formats.FORMATS["bibtex"].parse(
         "@misc{a, title={Moins 50 % d'eau}, url={https://a.example.org/%C3%A9_~b--c}}\n"
     )

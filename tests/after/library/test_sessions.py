@@ -1,4 +1,4 @@
-"""A report becomes a draft, then sheets; then one document again."""
+"""A report becomes a draft, then articles, then one document again."""
 
 import io
 import uuid
@@ -34,7 +34,7 @@ def whole() -> Article:
     return library.session()
 
 
-def test_reading_a_report_publishes_nothing() -> None:
+def test_parsing_a_report_publishes_nothing() -> None:
     made = library.draft()
     assert (made.title, made.published_at) == ("Rencontres de l'eau", None)
     assert Contribution.objects.count() == 0
@@ -47,18 +47,18 @@ def test_the_same_form_sent_twice_makes_one_draft(place: Territory) -> None:
     assert Draft.objects.count() == 1
 
 
-def test_a_text_without_a_session_is_explained_and_not_kept() -> None:
+def test_a_text_without_a_session_is_explained_and_not_stored() -> None:
     with pytest.raises(NotAllowedError, match="SESSION 1"):
         library.draft("Bonjour.")
     assert Draft.objects.count() == 0
 
 
-def test_whoever_does_not_coordinate_brings_no_report() -> None:
+def test_only_coordinators_can_import_a_report() -> None:
     with pytest.raises(PermissionDenied):
         library.draft(user=accounts.user())
 
 
-def test_a_report_becomes_linked_sheets(whole: Article) -> None:
+def test_a_report_becomes_linked_articles(whole: Article) -> None:
     first, second = whole.parts.order_by("position")
     assert (whole.variety, str(whole.held_on), whole.contribution.state) == ("session", "2031-02-04", "published")
     assert [str(each.held_on) for each in (first, second)] == ["2031-02-04", "2031-02-05"]
@@ -84,7 +84,7 @@ def test_a_report_is_published_once(place: Territory) -> None:
     assert Article.objects.filter(variety="session", session=None).count() == 1
 
 
-def test_a_report_with_a_session_of_no_day_waits_for_it_and_publishes_nothing(place: Territory) -> None:
+def test_a_report_with_an_undated_session_publishes_nothing(place: Territory) -> None:
     keeper = accounts.coordinator(place)
     made = library.draft(
         library.REPORT.replace("5 FÉVRIER 2031", "").replace("5 Février 2031", ""), territory=place, user=keeper
@@ -96,7 +96,7 @@ def test_a_report_with_a_session_of_no_day_waits_for_it_and_publishes_nothing(pl
     assert Contribution.objects.count() == 0
 
 
-def test_a_piece_too_long_for_a_sheet_is_named_and_nothing_is_cut(place: Territory) -> None:
+def test_a_piece_too_long_for_an_article_is_reported_and_not_truncated(place: Territory) -> None:
     keeper = accounts.coordinator(place)
     made = library.draft(territory=place, user=keeper)
     made.found["sessions"][0]["pieces"][0] |= {"title": "Une piste sans fin", "text": "eau " * 2001}
@@ -125,11 +125,11 @@ def test_those_who_agreed_are_named() -> None:
     ]
 
 
-def test_the_address_of_a_person_in_the_preface_is_not_published() -> None:
+def test_an_email_address_in_the_preface_is_not_published() -> None:
     assert "zelie@" not in library.session().contribution.text
 
 
-def test_what_is_set_aside_does_not_come(place: Territory) -> None:
+def test_excluded_pieces_are_not_published(place: Territory) -> None:
     keeper = accounts.coordinator(place)
     made = library.draft(territory=place, user=keeper)
     made.found["sessions"][0]["pieces"][0]["kept"] = False
@@ -148,14 +148,14 @@ def test_a_draft_is_deleted_on_its_date_and_what_was_published_stays(whole: Arti
 # Pages
 
 
-def keeper_client(place: Territory) -> Client:
+def coordinator_client(place: Territory) -> Client:
     client = Client()
     client.force_login(accounts.coordinator(place))
     return client
 
 
-def test_a_report_is_read_checked_and_published_through_its_pages(place: Territory) -> None:
-    client = keeper_client(place)
+def test_a_report_is_imported_reviewed_and_published_through_its_pages(place: Territory) -> None:
+    client = coordinator_client(place)
     answer = client.post(f"/t/{place.slug}/library/import/", {"text": library.REPORT})
     assert answer.status_code == 302
     page = client.get(answer["Location"]).content.decode()
@@ -186,8 +186,8 @@ def test_a_report_is_read_checked_and_published_through_its_pages(place: Territo
     assert Article.objects.count() == 1 + 2 + 5 + 3
 
 
-def test_a_draft_without_a_day_says_so_and_keeps_what_was_typed(place: Territory) -> None:
-    client = keeper_client(place)
+def test_a_draft_without_a_date_shows_an_error_and_preserves_the_input(place: Territory) -> None:
+    client = coordinator_client(place)
     made = library.draft(territory=place)
     sent = {
         "title": "T",
@@ -212,9 +212,9 @@ def test_a_draft_shows_nothing_to_a_stranger() -> None:
     assert Client().get(f"/library/drafts/{made.key}/").status_code == 302
 
 
-def test_a_draft_is_thrown_away(place: Territory) -> None:
+def test_a_draft_is_discarded(place: Territory) -> None:
     made = library.draft(territory=place)
-    assert keeper_client(place).post(f"/library/drafts/{made.key}/discard/").status_code == 302
+    assert coordinator_client(place).post(f"/library/drafts/{made.key}/discard/").status_code == 302
     assert Draft.objects.count() == 0
 
 
@@ -250,6 +250,6 @@ def test_the_documents_hold_every_piece(whole: Article) -> None:
         assert [said in each for each in (odt, book, html)] == [True, True, True]
 
 
-def test_only_a_session_is_a_document() -> None:
-    one = library.sheet()
+def test_only_a_session_can_be_downloaded_as_a_document() -> None:
+    one = library.article()
     assert Client().get(f"/b/{one.contribution.reference}/document/pdf/").status_code == 404

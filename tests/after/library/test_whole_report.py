@@ -1,7 +1,7 @@
-"""A whole report through the pages: brought in, checked, published by the worker, read; everything is accounted for.
+"""A full report through the pages: imported, reviewed, published by the worker, read; nothing is lost.
 
-The invented report always; the one that the project was asked to read where the shared texts stand beside it. Nobody
-in that one is named here: their agreement is not ours to give.
+The invented report always runs; the real one too when the shared texts are present. Nobody in the real one is named
+here, since we do not have their consent.
 """
 
 import re
@@ -28,8 +28,8 @@ TEXTS = {"invented": library.REPORT} | ({"001": SHARED.read_text(encoding="utf-8
 
 
 @dataclass
-class Brought:
-    """A report in the library: its text, its draft, and a window of whoever brought it."""
+class ImportedReport:
+    """A report in the library: its text, its draft and the importer's client."""
 
     words: str
     draft: Draft
@@ -37,14 +37,14 @@ class Brought:
     place: Any
 
 
-def bring(client: Client, place: Any, words: str) -> Draft:
-    """Brings a file in, ticks every other speaker, publishes, and lets the worker do it."""
+def import_report(client: Client, place: Any, words: str) -> Draft:
+    """Upload a file, tick every other speaker, request publication and run the worker."""
     file = SimpleUploadedFile("compte-rendu.txt", words.encode(), "text/plain")
     answer = client.post(f"/t/{place.slug}/library/import/", {"file": file})
     assert answer.status_code == 302
     draft = Draft.objects.order_by("-pk")[0]
     assert client.get(answer["Location"]).status_code == 200
-    done = client.post(answer["Location"], {**typed(draft), "publish": "1"})
+    done = client.post(answer["Location"], {**build_form_data(draft), "publish": "1"})
     assert done.status_code == 302
     while jobs.publish_drafts():
         pass
@@ -52,7 +52,7 @@ def bring(client: Client, place: Any, words: str) -> Draft:
     return draft
 
 
-def typed(draft: Draft) -> dict[str, Any]:
+def build_form_data(draft: Draft) -> dict[str, Any]:
     sent: dict[str, Any] = {"title": draft.title, "preface": draft.found["preface"]}
     for number, session in enumerate(draft.found["sessions"]):
         sent[f"s{number}-title"], sent[f"s{number}-date"] = session["title"], session["date"]
@@ -61,15 +61,15 @@ def typed(draft: Draft) -> dict[str, Any]:
 
 
 @pytest.fixture(params=sorted(TEXTS))
-def brought(request: pytest.FixtureRequest) -> Brought:
+def brought(request: pytest.FixtureRequest) -> ImportedReport:
     place = library.place()
     client = Client()
     client.force_login(accounts.coordinator(place))
     words = TEXTS[request.param]
-    return Brought(words, bring(client, place, words), client, place)
+    return ImportedReport(words, import_report(client, place, words), client, place)
 
 
-def test_a_whole_report_ends_as_linked_sheets_and_comes_once(brought: Brought) -> None:
+def test_a_full_report_becomes_linked_articles_and_is_imported_once(brought: ImportedReport) -> None:
     assert (brought.draft.stage, brought.draft.known) == ("done", 0)
     check_sessions(brought)
     check_speakers(brought)
@@ -78,11 +78,11 @@ def test_a_whole_report_ends_as_linked_sheets_and_comes_once(brought: Brought) -
     check_pages(brought)
     check_references(brought)
     written = Article.objects.count()
-    again = bring(brought.client, brought.place, brought.words)
+    again = import_report(brought.client, brought.place, brought.words)
     assert (again.written, again.known, Article.objects.count()) == (written, written, written)
 
 
-def check_sessions(brought: Brought) -> None:
+def check_sessions(brought: ImportedReport) -> None:
     """Each heading of the text is one session, in its order, with a day."""
     top = Article.objects.get(variety="session", session=None)
     sessions = top.parts.order_by("position")
@@ -91,9 +91,11 @@ def check_sessions(brought: Brought) -> None:
     assert all(each.held_on for each in sessions)
 
 
-def check_speakers(brought: Brought) -> None:
-    """Every speaker stands in their session with what they do: by name when they agreed, without it otherwise, and
-    then in no other sheet either but for the works that they signed."""
+def check_speakers(brought: ImportedReport) -> None:
+    """Each speaker appears in their session with their role, by name only if they agreed.
+
+    Those who did not are named in no other article, except as the authors of works.
+    """
     parts = re.findall(r"(?ms)^Intervenant\.e\.s :$(.*?)^PISTES", brought.words)
     shown = [
         each.speakers for each in Article.objects.filter(variety="session").exclude(session=None).order_by("position")
@@ -109,8 +111,8 @@ def check_speakers(brought: Brought) -> None:
     assert [name for name in silent if re.search(rf"(?<!\w){re.escape(name)}(?!\w)", said)] == []
 
 
-def check_links(brought: Brought) -> None:
-    """Every address of the text is in one sheet, as often as it stands there, and a reference leads to its own."""
+def check_links(brought: ImportedReport) -> None:
+    """Each URL is in one article, as often as in the text, and each reference links to its own."""
     said = " ".join(Contribution.objects.order_by("pk").values_list("text", flat=True))
     expected = sorted(each.url for each in links.find_links(brought.words))
     assert sorted(each.url for each in links.find_links(said)) == expected
@@ -118,8 +120,8 @@ def check_links(brought: Brought) -> None:
         assert sheet.link in {each.url for each in links.find_links(sheet.contribution.text)}
 
 
-def check_joined(brought: Brought) -> None:
-    """Each piece hangs on its session twice: as a part of it, and by a link of the platform."""
+def check_joined(brought: ImportedReport) -> None:
+    """Each piece is attached to its session twice: as a part, and by a `Link`."""
     pieces = Article.objects.exclude(variety="session")
     assert pieces.filter(session=None).count() == 0
     joined = Link.objects.filter(type__in=[LinkType.LEARNT_FROM, LinkType.SUPPORTS])
@@ -127,26 +129,26 @@ def check_joined(brought: Brought) -> None:
     assert set(Contribution.objects.values_list("state", flat=True)) == {"published"}
 
 
-def check_pages(brought: Brought) -> None:
-    """The page of each session shows all that hangs on it, to anybody."""
+def check_pages(brought: ImportedReport) -> None:
+    """Each session page shows all its parts to anybody."""
     for sheet in Article.objects.filter(variety="session").select_related("contribution"):
         page = Client().get(f"/b/{sheet.contribution.reference}/").content.decode()
         assert page.count('href="/b/') >= sheet.parts.count()
         assert text.tokenize(sheet.contribution.title)[0] in text.fold(page)
 
 
-def check_references(brought: Brought) -> None:
-    """The references of the report leave in each format and are read back as they were read in the text."""
+def check_references(brought: ImportedReport) -> None:
+    """The report's references are exported in each format and parse back unchanged."""
     search.work()
     pieces = [piece for session in brought.draft.found["sessions"] for piece in session["pieces"]]
-    expected = [bare(piece["item"]) for piece in pieces if piece["variety"] == "reference"]
+    expected = [strip_id(piece["item"]) for piece in pieces if piece["variety"] == "reference"]
     for name, form in formats.FORMATS.items():
         written = Client().get(f"/t/{brought.place.slug}/library/references/{name}/?type=reference")
         found = form.parse(written.content.decode())
         assert found.rejected == []
-        assert sorted(map(bare, found.items), key=str) == sorted(expected, key=str)
+        assert sorted(map(strip_id, found.items), key=str) == sorted(expected, key=str)
 
 
-def bare(item: items.Item) -> list[tuple[str, Any]]:
-    """Without its key, which each file gives anew; a reference that only has an address is a page."""
+def strip_id(item: items.Item) -> list[tuple[str, Any]]:
+    """Drop the key, which each file generates anew; a reference with only a URL is a web page."""
     return sorted((name, value) for name, value in item.items() if name != "id")

@@ -1,4 +1,4 @@
-"""What is written to an inventory: by hand, from files, by the library, by an answer."""
+"""Inventory writes: manual edits, file imports, library rules, answers to challenges."""
 
 import io
 from datetime import date
@@ -43,7 +43,7 @@ def town() -> Inventory:
 def test_the_same_form_sent_twice_makes_one_inventory(made: Inventory) -> None:
     again = [
         inventory_actions.create_inventory(
-            territory=made.territory, user=dominos.keeper(made), name="Deux fois", form_key=KEY
+            territory=made.territory, user=dominos.manager(made), name="Deux fois", form_key=KEY
         )
         for _ in range(2)
     ]
@@ -54,17 +54,17 @@ def test_the_same_form_sent_twice_makes_one_inventory(made: Inventory) -> None:
 KEY = UUID(int=7)
 
 
-def test_a_stranger_begins_no_inventory(made: Inventory) -> None:
+def test_a_stranger_cannot_create_an_inventory(made: Inventory) -> None:
     with pytest.raises(PermissionDenied):
         inventory_actions.create_inventory(territory=made.territory, user=accounts.stranger(), name="Ailleurs")
 
 
 def test_an_inventory_needs_a_name(made: Inventory) -> None:
     with pytest.raises(NotAllowedError):
-        inventory_actions.update_inventory(inventory=made, user=dominos.keeper(made), name="  ", introduction="")
+        inventory_actions.update_inventory(inventory=made, user=dominos.manager(made), name="  ", introduction="")
 
 
-def test_each_write_moves_the_revision_and_what_is_compiled_follows(made: Inventory) -> None:
+def test_each_write_bumps_the_revision_and_refreshes_the_compiled_model(made: Inventory) -> None:
     before = inventory_queries.get_town(made, is_whole=False)
     dominos.service(made, "a")
     made.refresh_from_db()
@@ -80,7 +80,7 @@ def test_a_figure_that_changes_keeps_its_history(made: Inventory) -> None:
     assert list(lines.values_list("value", "source")) == [("10", "visite inventée"), ("12", "visite inventée")]
 
 
-def test_a_figure_that_stays_writes_no_line(made: Inventory) -> None:
+def test_an_unchanged_figure_adds_no_history_row(made: Inventory) -> None:
     service = dominos.service(made, "a", people=10)
     dominos.service(made, "a", people=10)
     assert Provenance.objects.filter(service=service, figure="people").count() == 1
@@ -92,7 +92,7 @@ def test_a_service_does_not_depend_on_itself(made: Inventory) -> None:
         dominos.need(service, service)
 
 
-def test_a_gate_does_not_ask_for_more_suppliers_than_it_has(made: Inventory) -> None:
+def test_a_gate_cannot_require_more_suppliers_than_it_has(made: Inventory) -> None:
     service, one, two = (dominos.service(made, code) for code in "abc")
     with pytest.raises(NotAllowedError, match="3"):
         dominos.need(service, one, two, gate=Gate.SOME, need=3, group="g")
@@ -104,7 +104,7 @@ def test_a_gate_does_not_lose_the_suppliers_that_it_needs(made: Inventory) -> No
     service, one, two = (dominos.service(made, code) for code in "abc")
     row = dominos.need(service, one, two, gate=Gate.SOME, need=2, group="g")
     with pytest.raises(NotAllowedError):
-        inventory_actions.delete_dependency(dependency=row, user=dominos.keeper(made))
+        inventory_actions.delete_dependency(dependency=row, user=dominos.manager(made))
 
 
 def test_a_likely_autonomy_outside_its_bounds_is_refused(made: Inventory) -> None:
@@ -117,31 +117,33 @@ def test_two_cuts_of_one_tranche_do_not_overlap(town: Inventory) -> None:
     made = town
     schedule = dominos.schedule(made)
     with pytest.raises(NotAllowedError):
-        schedules_actions.add_cut(schedule=schedule, user=dominos.keeper(made), tranche="4", start=19 * 60, end=21 * 60)
+        schedules_actions.add_cut(
+            schedule=schedule, user=dominos.manager(made), tranche="4", start=19 * 60, end=21 * 60
+        )
 
 
-def test_a_cut_names_a_tranche_that_is_there(town: Inventory) -> None:
+def test_a_cut_requires_an_existing_tranche(town: Inventory) -> None:
     made = town
     schedule = dominos.schedule(made)
     with pytest.raises(NotAllowedError):
-        schedules_actions.add_cut(schedule=schedule, user=dominos.keeper(made), tranche="8", start=0, end=60)
+        schedules_actions.add_cut(schedule=schedule, user=dominos.manager(made), tranche="8", start=0, end=60)
 
 
 def test_a_belgian_rotation_writes_one_evening_for_each_day(town: Inventory) -> None:
     made = town
     found = schedules_actions.add_rotation(
-        inventory=made, user=dominos.keeper(made), country="BE", first=date(2026, 11, 16), days=3, season="hiver"
+        inventory=made, user=dominos.manager(made), country="BE", first=date(2026, 11, 16), days=3, season="hiver"
     )
     cuts = [(one.day.day, [(cut.tranche, cut.start, cut.end) for cut in one.cuts.all()]) for one in found]
     assert cuts == [(16, [("5", 1020, 1200)]), (17, [("4", 1020, 1200)]), (18, [("5", 1020, 1200)])]
 
 
-def test_a_measure_behind_a_supply_that_is_not_there_would_change_nothing(town: Inventory) -> None:
+def test_a_measure_on_a_missing_supply_would_have_no_effect(town: Inventory) -> None:
     made = town
     services = {one.code: one for one in made.services.all()}
     piece = measures_actions.MeasureChange(services["mast"], "autonomy", 4, services["pump"])
     with pytest.raises(NotAllowedError):
-        measures_actions.save_measure(inventory=made, user=dominos.keeper(made), name="Rien", changes=[piece])
+        measures_actions.save_measure(inventory=made, user=dominos.manager(made), name="Rien", changes=[piece])
 
 
 # Files
@@ -155,19 +157,19 @@ def read(made: Inventory, services: str = "", needs: str = "") -> ParsedFiles:
 SERVICES = "id,name,kind,people,restart,source,date,confidence\na,Antenne,mast,100,0:40,visite,2026-10-06,measured\n"
 
 
-def test_files_are_taken_once_and_the_same_again_change_nothing(made: Inventory) -> None:
+def test_reimporting_the_same_files_changes_nothing(made: Inventory) -> None:
     services, needs = SERVICES + "b,Courant,feeder,200,,,,\n", "service,supplier,autonomy\na,b,0:30\n"
-    first = files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
-    again = files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
+    first = files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, services, needs))
+    again = files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, services, needs))
     assert (first.new_services, first.new_needs) == (2, 1)
     assert (again.new_services, again.changed_services, again.new_needs, again.changed_needs) == (0, 0, 0, 0)
     source = Provenance.objects.get(service__code="a", figure="people")
     assert (source.source, source.confidence, source.dated_on) == ("visite", "measured", date(2026, 10, 6))
 
 
-def test_nobody_is_said_to_have_given_a_figure_that_no_file_holds(made: Inventory) -> None:
+def test_a_figure_absent_from_the_files_gets_no_source(made: Inventory) -> None:
     services, needs = SERVICES + "b,Courant,feeder,200,,,,\n", "service,supplier,autonomy\na,b,0:30\n"
-    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, needs))
+    files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, services, needs))
     told = {(one.service_id is None, one.figure): one for one in Provenance.objects.exclude(service__code="a")}
     sure = {key: (one.confidence, one.source == "fichier.csv") for key, one in told.items()}
     assert sure == {
@@ -179,7 +181,7 @@ def test_nobody_is_said_to_have_given_a_figure_that_no_file_holds(made: Inventor
     }
 
 
-def test_rows_that_cannot_be_taken_are_told_with_their_line_and_the_others_are_taken(made: Inventory) -> None:
+def test_invalid_rows_are_reported_with_their_line_and_the_others_imported(made: Inventory) -> None:
     services = SERVICES + "b,Deux,mast,-3,,,,\nc,Trois,fusée,1,,,,\nd,Quatre,mast,1,,v,hier,\n"
     needs = "service,supplier,gate,k,autonomy_min,autonomy,autonomy_max\na,a,,,,,\na,nulle part,,,,,\na,a2,,,2,1,3\n"
     found = read(made, services, needs)
@@ -194,14 +196,14 @@ def test_rows_that_cannot_be_taken_are_told_with_their_line_and_the_others_are_t
     ]
 
 
-def test_a_file_without_its_columns_is_refused_in_one_sentence() -> None:
+def test_a_file_without_its_columns_is_rejected_with_one_message() -> None:
     assert "id" in read(dominos.inventory(), "réseau;genre\nx;y\n").refusal
 
 
-def test_dependencies_alone_join_services_that_are_there(town: Inventory) -> None:
+def test_a_dependencies_file_alone_links_existing_services(town: Inventory) -> None:
     made = town
     found = read(made, needs="service,supplier,autonomy\nschool,feeder,1:30\n")
-    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=found)
+    files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=found)
     row = Dependency.objects.get(service__code="school", supplier__code="feeder")
     assert (row.low, row.likely, row.high) == (90, 90, 90)
 
@@ -211,7 +213,7 @@ def test_points_come_from_geojson(made: Inventory) -> None:
         '{"type": "FeatureCollection", "features": [{"type": "Feature", "properties": {"id": "a", "kind": "mast"},'
         ' "geometry": {"type": "Point", "coordinates": [4.91, 45.73]}}]}'
     )
-    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, text))
+    files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, text))
     service = made.services.get()
     assert (service.code, service.kind, service.lat, service.lon) == ("a", "mast", 45.73, 4.91)
 
@@ -219,9 +221,9 @@ def test_points_come_from_geojson(made: Inventory) -> None:
 def test_what_is_exported_can_be_read_back_whole(town: Inventory) -> None:
     made = town
     town = inventory_queries.get_town(made, is_whole=True)
-    other = dominos.inventory(made.territory, user=dominos.keeper(made))
+    other = dominos.inventory(made.territory, user=dominos.manager(made))
     found = read(other, downloads.render_services_csv(town), downloads.render_dependencies_csv(town))
-    files_actions.import_files(inventory=other, user=dominos.keeper(made), parsed=found)
+    files_actions.import_files(inventory=other, user=dominos.manager(made), parsed=found)
     other.refresh_from_db()
     copy = inventory_queries.get_town(other, is_whole=True)
     assert found.problems == []
@@ -251,13 +253,13 @@ def test_a_rule_takes_the_feeder_of_the_same_tranche_before_a_nearer_one(made: I
     assert [one.supplier.code for one in library.preview_rules(made, pumps(made))] == ["same"]
 
 
-def test_rules_write_once_with_their_source_and_never_over_what_is_written_by_hand(made: Inventory) -> None:
+def test_rules_apply_once_with_their_source_and_never_overwrite_manual_input(made: Inventory) -> None:
     feeder = dominos.service(made, "f", "feeder", lat=45.73, lon=4.91)
     dominos.service(made, "p", "pump", lat=45.731, lon=4.911)
     by_hand = dominos.service(made, "q", "pump", lat=45.731, lon=4.912)
     dominos.need(by_hand, feeder, likely=99)
     counts = [
-        inventory_actions.apply_rules(inventory=made, user=dominos.keeper(made), codes=["pump-feeder"])
+        inventory_actions.apply_rules(inventory=made, user=dominos.manager(made), codes=["pump-feeder"])
         for _ in range(2)
     ]
     assert counts == [1, 0]
@@ -280,16 +282,16 @@ def contested(made: Inventory) -> Challenge:
     brought = challenges_actions.submit_challenge(
         row=row, figure="autonomy", value="10/15/20", text="Un quart d’heure.", source="J’y étais"
     )
-    by = lifecycle_rules.Principal(user=dominos.keeper(made))
+    by = lifecycle_rules.Principal(user=dominos.manager(made))
     lifecycle_actions.publish(contribution=brought.contribution, by=by)
     return Challenge.objects.select_related("contribution", "service__inventory").get(pk=brought.contribution.pk)
 
 
-def test_a_figure_that_is_changed_takes_its_value_with_who_brought_it_as_source(town: Inventory) -> None:
+def test_an_accepted_challenge_sets_the_value_and_credits_its_author_as_source(town: Inventory) -> None:
     made = town
     row = contested(made)
     challenges_actions.answer_challenge(
-        challenge=row, user=dominos.keeper(made), fate=Fate.CHANGED, reason="L’opérateur le confirme."
+        challenge=row, user=dominos.manager(made), fate=Fate.CHANGED, reason="L’opérateur le confirme."
     )
     need = Dependency.objects.get(service__code="mast")
     last = need.provenances.filter(figure="autonomy").first()
@@ -298,18 +300,18 @@ def test_a_figure_that_is_changed_takes_its_value_with_who_brought_it_as_source(
     assert last.source == f"J’y étais (contestation {row.contribution.reference})"
 
 
-def test_a_contested_figure_leaves_with_what_it_is_about(town: Inventory) -> None:
+def test_a_challenge_is_removed_with_its_subject(town: Inventory) -> None:
     row = contested(town)
     Service.objects.filter(pk=row.service_id).update(is_open=True)
     left = columns.serialize_record(records.get_record(row.contribution))
     assert (left["inventory"], left["service"], left["figure"]) == (row.service.inventory.slug, "mast", "autonomy")
 
 
-def test_a_figure_that_is_kept_says_why_and_stays(town: Inventory) -> None:
+def test_a_declined_challenge_has_a_reason_and_leaves_the_figure_unchanged(town: Inventory) -> None:
     made = town
     row = contested(made)
     challenges_actions.answer_challenge(
-        challenge=row, user=dominos.keeper(made), fate=Fate.KEPT, reason="Les batteries sont neuves."
+        challenge=row, user=dominos.manager(made), fate=Fate.KEPT, reason="Les batteries sont neuves."
     )
     assert Dependency.objects.get(service__code="mast").likely == 30
     assert (row.fate, row.answer) == (Fate.KEPT, "Les batteries sont neuves.")
@@ -319,12 +321,12 @@ def test_an_answer_needs_its_reason_and_the_right_to_give_it(town: Inventory) ->
     made = town
     row = contested(made)
     with pytest.raises(NotAllowedError):
-        challenges_actions.answer_challenge(challenge=row, user=dominos.keeper(made), fate=Fate.KEPT, reason=" ")
+        challenges_actions.answer_challenge(challenge=row, user=dominos.manager(made), fate=Fate.KEPT, reason=" ")
     with pytest.raises(PermissionDenied):
         challenges_actions.answer_challenge(challenge=row, user=accounts.stranger(), fate=Fate.KEPT, reason="Non.")
 
 
-def test_a_closed_figure_is_contested_by_nobody() -> None:
+def test_a_private_figure_cannot_be_contested() -> None:
     dominos.town()
     hidden = Service.objects.select_related("inventory__territory").get(code="secret1")
     with pytest.raises(NotAllowedError):

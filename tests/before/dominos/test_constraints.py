@@ -1,4 +1,4 @@
-"""What the database refuses, whoever writes."""
+"""Database constraints of inventories."""
 
 from collections.abc import Callable
 from datetime import date
@@ -31,8 +31,8 @@ def services() -> tuple[Service, Service]:
     return dominos.service(made, "a"), dominos.service(made, "b")
 
 
-def refused(name: str, write: Callable[[], Any]) -> None:
-    """SQLite names the columns of a uniqueness, PostgreSQL its name."""
+def assert_rejected(name: str, write: Callable[[], Any]) -> None:
+    """SQLite reports the columns of a unique constraint, PostgreSQL its name."""
     with pytest.raises(IntegrityError) as refusal, transaction.atomic():
         write()
     assert name in str(refusal.value) or "UNIQUE constraint failed" in str(refusal.value)
@@ -41,7 +41,7 @@ def refused(name: str, write: Callable[[], Any]) -> None:
 def test_an_inventory_has_a_name() -> None:
     place = contributions.commune()
     values = {"territory": place, "slug": "x", "name": "", "created_at": clock.now()}
-    refused("inventory_named", lambda: Inventory.objects.create(**values))
+    assert_rejected("inventory_named", lambda: Inventory.objects.create(**values))
 
 
 @pytest.mark.parametrize(
@@ -53,14 +53,14 @@ def test_an_inventory_has_a_name() -> None:
         ("service_restarts", {"restart": 10**6}),
     ],
 )
-def test_a_service_is_whole(name: str, change: dict[str, Any]) -> None:
+def test_a_service_must_be_valid(name: str, change: dict[str, Any]) -> None:
     one, _other = services()
-    refused(name, lambda: Service.objects.filter(pk=one.pk).update(**change))
+    assert_rejected(name, lambda: Service.objects.filter(pk=one.pk).update(**change))
 
 
-def test_a_code_is_there_once() -> None:
+def test_a_code_is_unique() -> None:
     one, other = services()
-    refused("service_code_once", lambda: Service.objects.filter(pk=other.pk).update(code=one.code))
+    assert_rejected("service_code_once", lambda: Service.objects.filter(pk=other.pk).update(code=one.code))
 
 
 @pytest.mark.parametrize(
@@ -71,58 +71,66 @@ def test_a_code_is_there_once() -> None:
         ("gate_known", {"gate": "maybe"}),
     ],
 )
-def test_a_dependency_is_possible(name: str, change: dict[str, Any]) -> None:
+def test_a_dependency_must_be_valid(name: str, change: dict[str, Any]) -> None:
     row = dominos.need(*services())
-    refused(name, lambda: Dependency.objects.filter(pk=row.pk).update(**change))
+    assert_rejected(name, lambda: Dependency.objects.filter(pk=row.pk).update(**change))
 
 
 def test_a_service_never_needs_itself() -> None:
     one, _other = services()
-    refused("dependency_not_on_itself", lambda: Dependency.objects.create(service=one, supplier=one))
+    assert_rejected("dependency_not_on_itself", lambda: Dependency.objects.create(service=one, supplier=one))
 
 
-def test_a_dependency_is_there_once() -> None:
+def test_a_dependency_is_unique() -> None:
     row = dominos.need(*services())
-    refused("dependency_once", lambda: Dependency.objects.create(service=row.service, supplier=row.supplier, group=""))
+    assert_rejected(
+        "dependency_once", lambda: Dependency.objects.create(service=row.service, supplier=row.supplier, group="")
+    )
 
 
-def test_a_source_is_of_one_figure_and_says_something() -> None:
+def test_a_source_refers_to_one_figure_and_is_not_empty() -> None:
     one, _other = services()
     values = {"service": one, "value": "1", "confidence": "measured", "written_at": clock.now()}
-    refused("provenance_of_one_figure", lambda: Provenance.objects.create(**values, figure="autonomy", source="visite"))
-    refused("provenance_sourced", lambda: Provenance.objects.create(**values, figure="people", source=""))
+    assert_rejected(
+        "provenance_of_one_figure", lambda: Provenance.objects.create(**values, figure="autonomy", source="visite")
+    )
+    assert_rejected("provenance_sourced", lambda: Provenance.objects.create(**values, figure="people", source=""))
 
 
-def test_a_schedule_has_a_name_and_an_address_of_its_own() -> None:
+def test_a_schedule_has_a_name_and_a_unique_slug() -> None:
     made = dominos.inventory()
     values = {"inventory": made, "day": date(2026, 11, 18)}
-    refused("schedule_named", lambda: Schedule.objects.create(**values, slug="x", name=""))
+    assert_rejected("schedule_named", lambda: Schedule.objects.create(**values, slug="x", name=""))
     Schedule.objects.create(**values, slug="x", name="X")
-    refused("schedule_slug_once", lambda: Schedule.objects.create(**values, slug="x", name="Y"))
+    assert_rejected("schedule_slug_once", lambda: Schedule.objects.create(**values, slug="x", name="Y"))
 
 
-def test_a_cut_is_of_something_for_a_while() -> None:
+def test_a_cut_has_a_target_and_a_duration() -> None:
     schedule = dominos.schedule(dominos.town())
-    refused("cut_of_something", lambda: Cut.objects.create(schedule=schedule, start=0, end=1))
-    refused("cut_ends_after_it_begins", lambda: Cut.objects.create(schedule=schedule, tranche="4", start=5, end=5))
+    assert_rejected("cut_of_something", lambda: Cut.objects.create(schedule=schedule, start=0, end=1))
+    assert_rejected(
+        "cut_ends_after_it_begins", lambda: Cut.objects.create(schedule=schedule, tranche="4", start=5, end=5)
+    )
 
 
-def test_a_measure_has_one_name_and_possible_changes() -> None:
+def test_a_measure_has_a_unique_name_and_valid_changes() -> None:
     made = dominos.town()
     measure = made.measures.get()
-    refused("domino_measure_named", lambda: Measure.objects.create(inventory=made, name=""))
-    refused("domino_measure_once", lambda: Measure.objects.create(inventory=made, name=measure.name))
+    assert_rejected("domino_measure_named", lambda: Measure.objects.create(inventory=made, name=""))
+    assert_rejected("domino_measure_once", lambda: Measure.objects.create(inventory=made, name=measure.name))
     service = made.services.first()
-    refused("part_possible", lambda: Part.objects.create(measure=measure, service=service, change="failure", value=2))
+    assert_rejected(
+        "part_possible", lambda: Part.objects.create(measure=measure, service=service, change="failure", value=2)
+    )
 
 
-def test_a_computation_is_dated_bounded_and_asked_once() -> None:
+def test_a_computation_is_dated_bounded_and_unique() -> None:
     schedule = dominos.schedule(dominos.town())
     values = {"schedule": schedule, "revision": 1, "seed": 1, "asked_at": clock.now()}
-    refused("computed_draws", lambda: Computed.objects.create(**values, draws=1))
-    refused("computed_dated", lambda: Computed.objects.create(**values, draws=100, stage="done"))
+    assert_rejected("computed_draws", lambda: Computed.objects.create(**values, draws=1))
+    assert_rejected("computed_dated", lambda: Computed.objects.create(**values, draws=100, stage="done"))
     Computed.objects.create(**values, draws=100)
-    refused("computed_once", lambda: Computed.objects.create(**values, draws=100))
+    assert_rejected("computed_once", lambda: Computed.objects.create(**values, draws=100))
 
 
 def test_a_section_shows_a_run_once() -> None:
@@ -130,7 +138,7 @@ def test_a_section_shows_a_run_once() -> None:
     schedule, section = dominos.schedule(made), plans.section(plans.plan(made.territory))
     values = {"schedule": schedule, "section": section, "attached_at": clock.now()}
     Attachment.objects.create(**values)
-    refused("attachment_once", lambda: Attachment.objects.create(**values))
+    assert_rejected("attachment_once", lambda: Attachment.objects.create(**values))
 
 
 @pytest.mark.parametrize(
@@ -143,4 +151,4 @@ def test_a_section_shows_a_run_once() -> None:
 )
 def test_a_challenge_is_answered_with_a_date_and_a_reason(name: str, change: dict[str, Any]) -> None:
     row = contributions.proposed(kind="challenge").contribution
-    refused(name, lambda: Challenge.objects.filter(pk=row.pk).update(**change))
+    assert_rejected(name, lambda: Challenge.objects.filter(pk=row.pk).update(**change))

@@ -1,4 +1,4 @@
-"""The demo's winter: told once, whole, on real communes."""
+"""The demo inventory: seeded fully and once, on real communes."""
 
 import pytest
 
@@ -34,7 +34,7 @@ def told() -> Inventory:
     return made
 
 
-def test_it_holds_what_it_says(told: Inventory) -> None:
+def test_the_demo_inventory_has_the_expected_contents(told: Inventory) -> None:
     public, whole = (inventory_queries.get_town(told, is_whole=is_whole) for is_whole in (False, True))
     assert (len(public.services), len(whole.services), len(whole.needs)) == (65, 68, 118)
     assert (told.schedules.count(), told.measures.count()) == (9, 6)

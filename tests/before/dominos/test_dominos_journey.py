@@ -9,7 +9,7 @@ from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.factories import dominos
 from tests.site import axe
-from tests.site.reading import read
+from tests.site.form_delay import backdate_form
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -38,7 +38,7 @@ def read_measures(page: Page) -> None:
     expect(page.get_by_role("rowheader", name="Batteries au relais")).to_be_visible()
 
 
-def test_a_run_is_read_the_slider_moves_and_nothing_is_loaded_again(page: Page, run: str) -> None:
+def test_the_slider_updates_a_run_without_reloading(page: Page, run: str) -> None:
     page.goto(run)
     expect(page.get_by_role("heading", level=1)).to_have_text("Si la tranche 4 est coupée de 17 h à 20 h")
     axe.assert_accessible(page)
@@ -76,7 +76,7 @@ def test_a_figure_is_contested_without_an_account(page_without_scripts: Page, ru
     page.get_by_label("Ce que vous savez").fill("Il s’est tu au bout d’un quart d’heure.")
     page.get_by_label("L’autonomie probable, selon vous").fill("0:15")
     page.get_by_label("Comment vous le savez").fill("J’habite en face")
-    read(page)
+    backdate_form(page)
     page.get_by_role("button", name="Envoyer").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci : c’est arrivé")
     page.get_by_role("link", name="page de suivi").click()

@@ -1,4 +1,4 @@
-"""Inventories as people keep them: French words, a spreadsheet's cells, a workbook."""
+"""Real-world inventory files: French labels, spreadsheet cells, workbooks."""
 
 import io
 from datetime import date
@@ -18,7 +18,7 @@ from boucle.before.dominos.runs import simulation
 from boucle.foundation.files.cells import kinds
 from tests import scenes
 from tests.factories import addresses, dominos, initiatives
-from tests.foundation.files.sheets import write_xlsx
+from tests.foundation.files.workbooks import write_xlsx
 
 pytestmark = pytest.mark.django_db
 
@@ -44,7 +44,7 @@ def figures(contents: ParsedFiles) -> list[tuple[object, ...]]:
     return [(one.kind, one.people, one.vulnerability, one.restart) for one in contents.services]
 
 
-def told(contents: ParsedFiles) -> list[tuple[int, str, bool]]:
+def list_problems(contents: ParsedFiles) -> list[tuple[int, str, bool]]:
     return [(problem.line, str(problem), problem.is_kept) for _file, problem in contents.problems]
 
 
@@ -52,10 +52,10 @@ READ = [("school", 180, "children", 0), ("care_home", 64, "elderly", 0), ("pump"
 THOUSANDS = "“8.400” is read as 8400: the sign between its digits marks thousands."
 
 
-def test_french_headers_kinds_and_thousands_are_read_and_told(made: Inventory) -> None:
+def test_french_headers_kinds_and_thousands_are_parsed_and_reported(made: Inventory) -> None:
     contents = read(made, FRENCH)
     assert figures(contents) == READ
-    assert told(contents) == [(4, THOUSANDS, True)]
+    assert list_problems(contents) == [(4, THOUSANDS, True)]
 
 
 def test_a_workbook_gives_the_same_services_as_a_csv(made: Inventory) -> None:
@@ -63,7 +63,7 @@ def test_a_workbook_gives_the_same_services_as_a_csv(made: Inventory) -> None:
     assert figures(read(made, write_xlsx({"Services": rows}))) == READ
 
 
-def test_a_service_without_an_identifier_goes_by_its_name(made: Inventory) -> None:
+def test_a_service_without_an_identifier_is_identified_by_its_name(made: Inventory) -> None:
     contents = read(made, "nom;type\nÉcole de Prayon;école\nPompage de Ry;pompage\n")
     assert [(one.code, one.kind) for one in contents.services] == [
         ("École de Prayon", "school"),
@@ -71,13 +71,13 @@ def test_a_service_without_an_identifier_goes_by_its_name(made: Inventory) -> No
     ]
 
 
-def test_a_kind_that_nobody_knows_is_taken_closed_and_told(made: Inventory) -> None:
+def test_an_unknown_kind_is_imported_as_private_and_reported(made: Inventory) -> None:
     contents = read(made, "id;type;personnes\nx;fusée;1\n")
     assert [(one.kind, one.is_open) for one in contents.services] == [(Kind.OTHER, False)]
-    assert [(line, is_kept) for line, _said, is_kept in told(contents)] == [(2, True)]
+    assert [(line, is_kept) for line, _said, is_kept in list_problems(contents)] == [(2, True)]
 
 
-def test_what_an_export_says_is_read_again_after_a_spreadsheet_saved_it(made: Inventory) -> None:
+def test_an_export_can_be_reimported_after_a_spreadsheet_saved_it(made: Inventory) -> None:
     services = (
         "id;name;kind;people;restart;vital;lat;lon;open;source;date;confidence\n"
         "m;Antenne;mast;900;0:30;1;50,60668;5,6966;1;relevé;06/10/2026;declared\n"
@@ -89,7 +89,7 @@ def test_what_an_export_says_is_read_again_after_a_spreadsheet_saved_it(made: In
     )
     cuts = "event;day;season;service;from;to\nSoir;24/11/2026;Hiver;f;17:00;20:00\n"
     contents = read(made, services, needs, cuts)
-    assert told(contents) == []
+    assert list_problems(contents) == []
     assert [(one.restart, one.is_vital, one.lat, one.lon, one.is_open) for one in contents.services] == [
         (30, True, 50.60668, 5.6966, True),
         (0, False, None, None, False),
@@ -101,10 +101,10 @@ def test_what_an_export_says_is_read_again_after_a_spreadsheet_saved_it(made: In
     assert (schedule.day, [(cut.start, cut.end) for cut in schedule.cuts]) == (date(2026, 11, 24), [(1020, 1200)])
 
 
-def test_a_schedule_with_a_header_alone_is_told(made: Inventory) -> None:
+def test_a_schedule_with_only_a_header_is_reported(made: Inventory) -> None:
     header = "event,day,season,tranche,service,from,to\n"
     contents = read(made, "", cuts=header)
-    assert (contents.refusal, told(contents)) == ("", [(1, "This file holds no cut.", True)])
+    assert (contents.refusal, list_problems(contents)) == ("", [(1, "This file holds no cut.", True)])
     services, _lines = reading.parse_services(io.BytesIO(b"id,people\na,1\n"), [])
     plan = reading_plan.schedule(io.BytesIO(header.encode()), services)
     assert (len(plan.outages), [str(problem) for problem in plan.problems]) == (0, ["This file holds no cut."])
@@ -118,19 +118,19 @@ def test_a_storm_during_a_rotation_counts_once_on_the_page_and_by_the_command(ma
     town = model.compile(territory.services, territory.dependencies)
     assert tally.tally(town, run.run(town, plan.outages, 48 * 60)).total == 100 * 6 + 300 * 1.5
     assert plan.problems == []
-    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, services, cuts=cuts))
+    files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, services, cuts=cuts))
     assert simulation.run_schedule(Schedule.objects.get(), is_whole=True).tally.total == 1050
 
 
-def test_every_kind_is_known_by_its_french_name() -> None:
+def test_every_kind_is_recognised_by_its_french_name() -> None:
     labels = {kind.value: str(kind.label) for kind in Kind}
     assert {code: kinds.find_kind(label, reading.KIND_SYNONYMS) for code, label in labels.items()} == {
         code: code for code in labels
     }
 
 
-def test_a_workbook_is_taken_on_the_page(made: Inventory, client: Client) -> None:
-    client.force_login(dominos.keeper(made))
+def test_a_workbook_is_imported_on_the_page(made: Inventory, client: Client) -> None:
+    client.force_login(dominos.manager(made))
     rows = [line.split(";") for line in FRENCH.splitlines()]
     file = SimpleUploadedFile("services.xlsx", write_xlsx({"Services": rows}))
     checked = client.post(reverse("dominos:import", args=[made.slug]), {"services": file})["Location"]
@@ -144,7 +144,7 @@ def test_a_workbook_is_taken_on_the_page(made: Inventory, client: Client) -> Non
     ]
 
 
-def test_an_address_gives_its_point_and_commune_when_it_is_sure() -> None:
+def test_an_unambiguous_address_is_geocoded_to_its_point_and_commune() -> None:
     inventory = dominos.inventory(initiatives.metropole())
     addresses.load()
     contents = read(
@@ -157,4 +157,4 @@ def test_an_address_gives_its_point_and_commune_when_it_is_sure() -> None:
     points = [(one.name, one.lat, one.lon, one.place.name if one.place else "") for one in contents.services]
     assert points == [("École", 45.772, 4.882, "Villeurbanne"), ("Pompage", None, None, ""), ("Antenne", 45.7, 4.8, "")]
     unsure = "“10 rue gambetta” is not one sure address: the service has no point on the map."
-    assert told(contents) == [(3, unsure, True)]
+    assert list_problems(contents) == [(3, unsure, True)]

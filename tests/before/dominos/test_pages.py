@@ -1,4 +1,4 @@
-"""Public pages, those of the crisis staff, those of whoever keeps an inventory."""
+"""Inventory pages for the public, the crisis staff and the inventory's manager."""
 
 import gzip
 import uuid
@@ -45,7 +45,7 @@ def url(name: str, *args: object) -> str:
     return reverse(f"dominos:{name}", args=args)
 
 
-def signed(client: Client, user: User) -> Client:
+def log_in(client: Client, user: User) -> Client:
     client.force_login(user)
     return client
 
@@ -71,31 +71,29 @@ def every_public_page(made: Inventory, schedule: Schedule) -> list[str]:
     ]
 
 
-def test_every_public_page_answers_everybody(client: Client, made: Inventory, schedule: Schedule) -> None:
+def test_every_public_page_is_open_to_everybody(client: Client, made: Inventory, schedule: Schedule) -> None:
     assert {page: client.get(page).status_code for page in every_public_page(made, schedule)} == dict.fromkeys(
         every_public_page(made, schedule), 200
     )
 
 
-def test_no_public_page_names_places_or_codes_a_closed_service(
+def test_no_public_page_reveals_the_name_place_or_code_of_a_private_service(
     client: Client, made: Inventory, schedule: Schedule
 ) -> None:
-    """Whoever reads: a stranger, and the crisis staff on the public address."""
-    for reader in (client, signed(Client(), dominos.keeper(made))):
+    """For a stranger, and for the crisis staff on the public URL."""
+    for reader in (client, log_in(Client(), dominos.manager(made))):
         for page in every_public_page(made, schedule):
             text = reader.get(page).content.decode()
-            asked = text.replace("why=secret1", "").replace("why%3Dsecret1", "")  # what they typed
+            asked = text.replace("why=secret1", "").replace("why%3Dsecret1", "")  # their input
             assert ("Personne cachée" in asked, "secret1" in asked, "45.7333" in asked) == (False, False, False), page
 
 
-def test_a_closed_service_has_no_public_page(client: Client, made: Inventory) -> None:
+def test_a_private_service_has_no_public_page(client: Client, made: Inventory) -> None:
     assert client.get(url("service", made.slug, "secret1")).status_code == 404
     assert client.get(url("contest", made.slug, "secret1") + "?figure=people").status_code == 404
 
 
-def test_the_crisis_staff_reads_closed_services_and_nobody_else(
-    client: Client, made: Inventory, schedule: Schedule
-) -> None:
+def test_only_the_crisis_staff_sees_private_services(client: Client, made: Inventory, schedule: Schedule) -> None:
     pages = [
         url("run_whole", made.slug, schedule.slug),
         url("services_whole", made.slug),
@@ -104,22 +102,22 @@ def test_the_crisis_staff_reads_closed_services_and_nobody_else(
         url("ranking_whole", made.slug, schedule.slug),
         url("moment_whole", made.slug, schedule.slug),
     ]
-    staff = signed(Client(), accounts.referent(made.territory))
+    staff = log_in(Client(), accounts.referent(made.territory))
     for page in pages:
         assert client.get(page).status_code == 403
-        assert signed(Client(), accounts.stranger()).get(page).status_code == 403
+        assert log_in(Client(), accounts.stranger()).get(page).status_code == 403
         answer = staff.get(page)
         assert (answer.status_code, "no-store" in answer["Cache-Control"]) == (200, True)
     assert "Personne cachée 1" in staff.get(pages[1]).content.decode()
 
 
-def test_an_inventory_in_preparation_is_for_its_staff(client: Client) -> None:
+def test_a_draft_inventory_is_visible_to_its_staff_only(client: Client) -> None:
     draft = dominos.town(is_open=False)
     assert client.get(url("inventory", draft.slug)).status_code == 404
-    assert signed(client, accounts.referent(draft.territory)).get(url("inventory", draft.slug)).status_code == 200
+    assert log_in(client, accounts.referent(draft.territory)).get(url("inventory", draft.slug)).status_code == 200
 
 
-def test_a_run_is_told_in_a_bounded_number_of_queries(
+def test_a_run_is_rendered_in_a_bounded_number_of_queries(
     client: Client, made: Inventory, schedule: Schedule, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     page = url("run", made.slug, schedule.slug)
@@ -135,7 +133,7 @@ def test_the_services_of_a_page_are_read_in_few_queries(
         client.get(url("services", made.slug))
 
 
-def test_a_minute_outside_the_picture_shows_its_edge(client: Client, made: Inventory, schedule: Schedule) -> None:
+def test_a_minute_outside_the_chart_is_clamped_to_its_edge(client: Client, made: Inventory, schedule: Schedule) -> None:
     page = url("run", made.slug, schedule.slug)
     for typed in ("99999", "-5", "abc", "9" * 20, "²"):
         assert client.get(page, {"t": typed}).status_code == 200
@@ -164,12 +162,12 @@ def test_anybody_contests_a_public_figure_and_follows_it(client: Client, made: I
     assert client.get(url("challenge", row.contribution.reference)).status_code == 404
 
 
-def test_a_doubt_without_a_value_is_taken(client: Client, made: Inventory) -> None:
+def test_a_challenge_without_a_value_is_accepted(client: Client, made: Inventory) -> None:
     assert contest(client, made, likely="")[0] == 200
     assert Challenge.objects.get().value == ""
 
 
-def test_what_is_wrong_is_said_and_what_was_typed_stays(client: Client, made: Inventory) -> None:
+def test_an_invalid_challenge_shows_errors_and_preserves_the_input(client: Client, made: Inventory) -> None:
     status, text = contest(client, made, likely="beaucoup", text="Je garde ceci.")
     assert status == 422
     assert "Je garde ceci." in text
@@ -182,7 +180,7 @@ def test_a_challenge_sent_twice_is_one(client: Client, made: Inventory) -> None:
     assert Challenge.objects.count() == 1
 
 
-def test_a_challenge_that_a_robot_fills_in_is_refused_with_a_sentence(client: Client, made: Inventory) -> None:
+def test_a_challenge_filled_in_by_a_robot_is_rejected_with_a_message(client: Client, made: Inventory) -> None:
     hasty = guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp())))
     assert "C’était très rapide." in contest(client, made, stamp=hasty)[1]
     assert "Un champ que les gens ne voient pas" in contest(client, made, website="http://spam.example")[1]
@@ -190,7 +188,7 @@ def test_a_challenge_that_a_robot_fills_in_is_refused_with_a_sentence(client: Cl
     assert Challenge.objects.count() == 0
 
 
-def test_a_network_that_sends_much_shows_that_it_is_no_robot_then_waits(client: Client, made: Inventory) -> None:
+def test_a_busy_network_must_pass_the_robot_check_then_is_throttled(client: Client, made: Inventory) -> None:
     sent = guard_rules.build_throttle_key(guard_rules.hash_network("127.0.0.1"))
     cache.set(sent, guard_rules.PROOF_THRESHOLD)
     page = client.get(url("contest", made.slug, "mast") + "?figure=people").content.decode()
@@ -208,36 +206,36 @@ def test_each_challenge_counts_for_its_network(client: Client, made: Inventory) 
     assert cache.get(guard_rules.build_throttle_key(network)) == before + 1
 
 
-def test_a_figure_that_is_none_is_not_contested(client: Client, made: Inventory) -> None:
+def test_an_unknown_figure_cannot_be_contested(client: Client, made: Inventory) -> None:
     assert client.get(url("contest", made.slug, "mast") + "?figure=couleur").status_code == 404
 
 
-# Keep
+# Management
 
 
-def keep(made: Inventory) -> Client:
-    return signed(Client(), dominos.keeper(made))
+def manager_client(made: Inventory) -> Client:
+    return log_in(Client(), dominos.manager(made))
 
 
 KEPT = ("keep", "keep_services", "new_service", "import", "library", "schedules", "measures", "challenges")
 
 
 @pytest.mark.parametrize("name", KEPT)
-def test_pages_of_the_keeper_are_for_the_keeper(client: Client, made: Inventory, name: str) -> None:
+def test_management_pages_are_for_the_manager_only(client: Client, made: Inventory, name: str) -> None:
     page = url(name, made.slug)
     assert client.get(page).status_code == 302
-    assert signed(client, accounts.stranger()).get(page).status_code == 403
-    assert keep(made).get(page).status_code == 200
+    assert log_in(client, accounts.stranger()).get(page).status_code == 403
+    assert manager_client(made).get(page).status_code == 200
 
 
-def test_an_inventory_begins_with_a_form(made: Inventory) -> None:
-    answer = keep(made).post(url("new", made.territory.slug), {"name": "Autre inventaire"})
+def test_an_inventory_is_created_by_a_form(made: Inventory) -> None:
+    answer = manager_client(made).post(url("new", made.territory.slug), {"name": "Autre inventaire"})
     found = Inventory.objects.get(name="Autre inventaire")
     assert (answer.status_code, answer["Location"]) == (302, url("keep", found.slug))
 
 
 def test_a_service_is_added_and_its_needs_too(made: Inventory) -> None:
-    client = keep(made)
+    client = manager_client(made)
     typed = {
         "code": "lift", "name": "Ascenseur", "kind": "lift", "people": "40", "vulnerability": "disabled",
         "restart": "0:05", "point": "45.7334, 4.9117", "source": "visite", "confidence": "measured",
@@ -252,10 +250,10 @@ def test_a_service_is_added_and_its_needs_too(made: Inventory) -> None:
     assert (row.likely, row.service.restart, row.service.lat) == (30, 5, 45.7334)
 
 
-def test_a_service_with_a_point_elsewhere_is_refused_with_a_sentence(made: Inventory) -> None:
+def test_a_service_located_elsewhere_is_rejected_with_a_message(made: Inventory) -> None:
     typed = {"code": "x", "name": "X", "kind": "lift", "people": "1", "vulnerability": "everybody"}
     typed |= {"point": "48.85, 2.35", "source": "v", "confidence": "measured"}
-    answer = keep(made).post(url("new_service", made.slug), typed)
+    answer = manager_client(made).post(url("new_service", made.slug), typed)
     assert (answer.status_code, "hors du territoire" in answer.content.decode()) == (422, True)
 
 
@@ -268,20 +266,22 @@ def test_the_point_of_a_service_may_be_its_address(made: Inventory) -> None:
     ])  # fmt: skip
     typed = {"code": "x", "name": "X", "kind": "lift", "people": "20", "vulnerability": "everybody"}
     typed |= {"restart": "0:05", "source": "v", "confidence": "measured"}
-    unknown = keep(made).post(url("new_service", made.slug), {**typed, "point": "99 rue de nulle part"})
+    unknown = manager_client(made).post(url("new_service", made.slug), {**typed, "point": "99 rue de nulle part"})
     assert unknown.status_code == 422
     assert 'value="99 rue de nulle part"' in unknown.content.decode()
-    unsure = keep(made).post(url("new_service", made.slug), {**typed, "point": "3 république"}).content.decode()
+    unsure = (
+        manager_client(made).post(url("new_service", made.slug), {**typed, "point": "3 république"}).content.decode()
+    )
     assert (unsure.count('name="spot"'), "choisissez la bonne" in unsure) == (2, True)
-    keep(made).post(url("new_service", made.slug), {**typed, "point": "3 r de la republique"})
+    manager_client(made).post(url("new_service", made.slug), {**typed, "point": "3 r de la republique"})
     service = made.services.get(code="x")
     assert (service.lat, service.lon) == (45.7334, 4.9117)
-    listed = keep(made).get(url("services", made.slug)).content.decode()
+    listed = manager_client(made).get(url("services", made.slug)).content.decode()
     assert 'data-lat="45.7334" data-lon="4.9117"' in listed
 
 
-def test_files_are_read_before_they_are_taken(made: Inventory) -> None:
-    client = keep(made)
+def test_files_are_previewed_before_import(made: Inventory) -> None:
+    client = manager_client(made)
     file = SimpleUploadedFile("s.csv", b"id,name,people\nnew,Nouveau,3\nbad,Mauvais,-1\n")
     checked = client.post(url("import", made.slug), {"services": file})["Location"]
     assert made.services.filter(code="new").count() == 0
@@ -292,8 +292,8 @@ def test_files_are_read_before_they_are_taken(made: Inventory) -> None:
     assert client.get(checked).status_code == 404
 
 
-def test_rules_are_seen_before_they_are_written(made: Inventory) -> None:
-    client = keep(made)
+def test_rules_are_previewed_before_they_are_applied(made: Inventory) -> None:
+    client = manager_client(made)
     dominos.service(made, "p2", "pump", name="Pompe neuve", lat=45.732, lon=4.912)
     seen = client.get(url("library", made.slug), {"rule": "pump-feeder"}).content.decode()
     assert ("Pompe neuve" in seen, Dependency.objects.filter(service__code="p2").count()) == (True, 0)
@@ -301,8 +301,8 @@ def test_rules_are_seen_before_they_are_written(made: Inventory) -> None:
     assert Dependency.objects.get(service__code="p2").by_rule == "pump-feeder"
 
 
-def test_a_schedule_gets_its_cuts_and_goes_away(made: Inventory) -> None:
-    client = keep(made)
+def test_a_schedule_gets_its_cuts_and_is_deleted(made: Inventory) -> None:
+    client = manager_client(made)
     page = client.post(url("schedules", made.slug), {"name": "Un soir", "day": "2026-12-01"})["Location"]
     client.post(page, {"what": "t:4", "start": "17:00", "end": "20:00"})
     row = Schedule.objects.get(name="Un soir")
@@ -313,7 +313,7 @@ def test_a_schedule_gets_its_cuts_and_goes_away(made: Inventory) -> None:
 
 
 def test_a_measure_is_written_and_removed(made: Inventory) -> None:
-    client = keep(made)
+    client = manager_client(made)
     typed = {"name": "Groupe", "service": "pump", "change": "autonomy", "value": "6", "supplier": "feeder"}
     client.post(url("measures", made.slug), typed)
     row = made.measures.get(name="Groupe")
@@ -322,8 +322,8 @@ def test_a_measure_is_written_and_removed(made: Inventory) -> None:
     assert not made.measures.filter(name="Groupe").exists()
 
 
-def test_a_measure_may_come_at_an_hour_which_every_page_says(made: Inventory, schedule: Schedule) -> None:
-    client = keep(made)
+def test_a_measure_may_have_a_start_time_which_every_page_displays(made: Inventory, schedule: Schedule) -> None:
+    client = manager_client(made)
     typed = {"name": "Groupe", "service": "mast", "change": "autonomy", "value": "6", "supplier": "feeder"}
     client.post(url("measures", made.slug), {**typed, "start": "18:00"})
     row = made.measures.get(name="Groupe")
@@ -337,10 +337,12 @@ def test_a_measure_may_come_at_an_hour_which_every_page_says(made: Inventory, sc
 # The plan
 
 
-def test_a_run_joins_a_section_which_shows_it_and_takes_its_measures(made: Inventory, schedule: Schedule) -> None:
-    plan = plans.plan(made.territory, user=dominos.keeper(made))
+def test_a_run_is_attached_to_a_section_which_shows_it_and_imports_its_measures(
+    made: Inventory, schedule: Schedule
+) -> None:
+    plan = plans.plan(made.territory, user=dominos.manager(made))
     section = plans.section(plan, title="Délestage")
-    client = keep(made)
+    client = manager_client(made)
     answer = client.post(url("join", made.slug, schedule.slug), {"section": section.pk})
     row = Attachment.objects.get()
     assert answer["Location"] == url("discuss", made.slug, schedule.slug, row.pk)
@@ -356,16 +358,16 @@ def test_a_run_joins_a_section_which_shows_it_and_takes_its_measures(made: Inven
 
 
 def attached(made: Inventory, schedule: Schedule) -> tuple[str, Section, Section]:
-    """The address where a run is discussed; its section; another one of the same plan."""
-    plan = plans.plan(made.territory, user=dominos.keeper(made))
+    """Return the URL of the run's discussion, its section and another section of the same plan."""
+    plan = plans.plan(made.territory, user=dominos.manager(made))
     section, other = plans.section(plan, title="Délestage"), plans.section(plan, title="Eau potable")
-    answer = keep(made).post(url("join", made.slug, schedule.slug), {"section": section.pk})
+    answer = manager_client(made).post(url("join", made.slug, schedule.slug), {"section": section.pk})
     return answer["Location"], section, other
 
 
-def test_a_secondary_risk_is_noted_on_a_section_that_is_there_once(made: Inventory, schedule: Schedule) -> None:
+def test_a_secondary_risk_is_noted_once_on_an_existing_section(made: Inventory, schedule: Schedule) -> None:
     page, _section, other = attached(made, schedule)
-    client = keep(made)
+    client = manager_client(made)
     for _ in range(2):
         client.post(page, {"note": "Eau du Thier", "section": other.pk})
     row = Note.objects.get()
@@ -376,20 +378,20 @@ def test_a_secondary_risk_is_noted_on_a_section_that_is_there_once(made: Invento
     assert ("Noté sur « Eau potable »" in text.replace("\xa0", " "), text.count("<option")) == (True, 3)
 
 
-def test_a_risk_or_a_section_that_is_none_writes_no_note(made: Inventory, schedule: Schedule) -> None:
+def test_an_unknown_risk_or_section_creates_no_note(made: Inventory, schedule: Schedule) -> None:
     page, section, _other = attached(made, schedule)
-    elsewhere = plans.section(plans.plan(made.territory, user=dominos.keeper(made)), title="Ailleurs")
+    elsewhere = plans.section(plans.plan(made.territory, user=dominos.manager(made)), title="Ailleurs")
     for typed in ({"note": "Rien", "section": section.pk}, {"note": "Eau du Thier", "section": elsewhere.pk}):
-        assert keep(made).post(page, typed, follow=True).status_code == 200
+        assert manager_client(made).post(page, typed, follow=True).status_code == 200
     assert (
-        signed(Client(), accounts.stranger()).post(page, {"note": "Eau du Thier", "section": section.pk}).status_code
+        log_in(Client(), accounts.stranger()).post(page, {"note": "Eau du Thier", "section": section.pk}).status_code
         == 403
     )
     assert Note.objects.count() == 0
 
 
-def test_a_stranger_joins_nothing(client: Client, made: Inventory, schedule: Schedule) -> None:
-    plan = plans.plan(made.territory, user=dominos.keeper(made))
+def test_a_stranger_cannot_attach_a_run(client: Client, made: Inventory, schedule: Schedule) -> None:
+    plan = plans.plan(made.territory, user=dominos.manager(made))
     section = plans.section(plan, title="Délestage")
-    answer = signed(client, accounts.stranger()).post(url("join", made.slug, schedule.slug), {"section": section.pk})
+    answer = log_in(client, accounts.stranger()).post(url("join", made.slug, schedule.slug), {"section": section.pk})
     assert (answer.status_code, Attachment.objects.count()) == (404, 0)

@@ -25,7 +25,7 @@ def recompute(*words: str | Path) -> dict[str, Any]:
         return dominos.run(vars(parser.parse_args([str(word) for word in words])))
 
 
-def refusal(*words: str | Path) -> str:
+def get_error(*words: str | Path) -> str:
     with pytest.raises(CommandError) as caught:
         recompute(*words)
     return str(caught.value)
@@ -67,7 +67,7 @@ def test_every_key_and_every_column_is_on_the_page(files: dict[str, Path]) -> No
             assert f"`{column}`" in text
 
 
-def test_a_loss_says_from_when_to_when_and_because_of_what(files: dict[str, Path]) -> None:
+def test_a_loss_reports_its_start_end_and_cause(files: dict[str, Path]) -> None:
     found = recompute(*three(files), "--why", "home")
     assert found["services"]["mast"] == {"lost": [[18.5, 20.25]], "wave": 1, "because": "feeder-a"}
     assert found["services"]["feeder-a"] == {"lost": [[18.0, 20.0]], "wave": 0, "because": "tranche A"}
@@ -87,7 +87,7 @@ def test_an_outage_that_is_not_restored_lasts_to_the_end(files: dict[str, Path])
     assert recompute(*three(files))["horizon"] == 26
 
 
-def test_rows_in_any_order_lose_the_same(files: dict[str, Path]) -> None:
+def test_row_order_does_not_change_the_losses(files: dict[str, Path]) -> None:
     first = recompute(*three(files))
     for path in three(files):
         header, *rows = path.read_text(encoding="utf-8").splitlines()
@@ -123,7 +123,7 @@ def test_a_loop_that_cannot_restart_is_named(files: dict[str, Path]) -> None:
     assert found["services"]["mast"]["lost"] == [[18.5, None]]
 
 
-def test_what_is_set_aside_is_told(files: dict[str, Path]) -> None:
+def test_skipped_rows_are_reported(files: dict[str, Path]) -> None:
     with files["dependencies"].open("a", encoding="utf-8") as file:
         file.write("mast,mast,all,,,,,,,\n")
     assert recompute(*three(files))["set_aside"]["dependencies"] == [
@@ -131,17 +131,19 @@ def test_what_is_set_aside_is_told(files: dict[str, Path]) -> None:
     ]
 
 
-def test_a_file_that_cannot_be_read_is_told_in_a_sentence(files: dict[str, Path], tmp_path: Path) -> None:
+def test_an_unreadable_file_is_reported_in_one_message(files: dict[str, Path], tmp_path: Path) -> None:
     none = tmp_path / "none.csv"
-    assert refusal(files["services"], none, files["schedule"]) == f"“{none}” cannot be read: No such file or directory."
+    assert (
+        get_error(files["services"], none, files["schedule"]) == f"“{none}” cannot be read: No such file or directory."
+    )
     files["schedule"].write_text("service,to\nmast,2\n", encoding="utf-8")
-    assert refusal(*three(files)) == f"“{files['schedule']}”: The column “from” is missing from the first line."
+    assert get_error(*three(files)) == f"“{files['schedule']}”: The column “from” is missing from the first line."
 
 
 def test_a_file_that_lacks_a_column_is_named(files: dict[str, Path]) -> None:
     files["dependencies"].write_text("service,other\nmast,2\n", encoding="utf-8")
     said = f"“{files['dependencies']}”: The column “supplier” is missing from the first line."
-    assert refusal(*three(files)) == said
+    assert get_error(*three(files)) == said
 
 
 @pytest.mark.parametrize(
@@ -153,7 +155,7 @@ def test_a_file_that_lacks_a_column_is_named(files: dict[str, Path]) -> None:
         (("--draws", "many"), "“many” is not a whole number, 0 or more."),
     ],
 )
-def test_options_that_make_no_sense_are_told(
+def test_invalid_options_are_reported(
     files: dict[str, Path], capsys: pytest.CaptureFixture[str], words: tuple[str, str], said: str
 ) -> None:
     with pytest.raises(SystemExit):
@@ -161,5 +163,5 @@ def test_options_that_make_no_sense_are_told(
     assert said in capsys.readouterr().err
 
 
-def test_a_chain_of_nobody_is_refused(files: dict[str, Path]) -> None:
-    assert refusal(*three(files), "--why", "moon") == "No service has the id “moon”."
+def test_a_chain_for_an_unknown_service_is_rejected(files: dict[str, Path]) -> None:
+    assert get_error(*three(files), "--why", "moon") == "No service has the id “moon”."

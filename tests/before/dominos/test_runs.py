@@ -1,4 +1,4 @@
-"""A schedule run through an inventory: what the page tells of it."""
+"""Running a schedule against an inventory: the results shown on the page."""
 
 import io
 
@@ -24,7 +24,7 @@ def made() -> Inventory:
     return dominos.town()
 
 
-def evening(made: Inventory | None = None, *, is_whole: bool = False) -> Run:
+def run_demo_schedule(made: Inventory | None = None, *, is_whole: bool = False) -> Run:
     made = made or dominos.town()
     schedule = dominos.schedule(made)
     made.refresh_from_db()
@@ -36,8 +36,8 @@ def spans(found: Run) -> dict[str, tuple[list[simulation.Span], list[simulation.
     return {one.service.code: (one.reserve, one.lost) for one in losses.list_affected(found)}
 
 
-def test_the_story_of_the_reference_page_to_the_minute() -> None:
-    assert spans(evening()) == {
+def test_the_timeline_matches_the_reference_page_to_the_minute() -> None:
+    assert spans(run_demo_schedule()) == {
         "feeder": ([], [(1020, 1200)]),
         "pump": ([], [(1020, 1220)]),
         "mast": ([(1020, 1050)], [(1050, 1240)]),
@@ -45,14 +45,14 @@ def test_the_story_of_the_reference_page_to_the_minute() -> None:
     }
 
 
-def test_ricochet_is_told_apart_from_the_cut_itself() -> None:
-    found = evening()
+def test_knock_on_losses_are_distinguished_from_the_cut_itself() -> None:
+    found = run_demo_schedule()
     assert found.direct == 11_900 * 3
     assert round(found.ricochet, 6) == round(7_400 * 190 / 60 + 5_200 * 185 / 60, 6)
 
 
-def test_sentences_are_made_from_the_figures() -> None:
-    found = evening()
+def test_summaries_are_generated_from_the_figures() -> None:
+    found = run_demo_schedule()
     assert losses.format_run_title(found.schedule) == "Si la tranche 4 est coupée de 17\xa0h à 20\xa0h"
     assert losses.summarise_run(found, losses.list_affected(found)) == (
         "Par ricochet, 7\xa0400 personnes perdent le téléphone et 5\xa0200 l’eau. La première fonction vitale cède à"
@@ -60,8 +60,8 @@ def test_sentences_are_made_from_the_figures() -> None:
     ).replace("7\xa0400", formatting.format_number(7400)).replace("5\xa0200", formatting.format_number(5200))
 
 
-def test_a_moment_says_what_is_stopped_what_holds_and_what_breaks_next() -> None:
-    found = evening()
+def test_a_snapshot_shows_what_is_down_what_holds_and_what_fails_next() -> None:
+    found = run_demo_schedule()
     at = snapshot.build_snapshot(found, 17 * 60 + 40)
     names = [found.town.services[row].code for row in at.lost]
     assert sorted(names) == ["feeder", "mast", "pump"]
@@ -70,8 +70,8 @@ def test_a_moment_says_what_is_stopped_what_holds_and_what_breaks_next() -> None
     assert (at.next_clock, at.next_names) == ("18\xa0h\xa010", "Eau du Thier")
 
 
-def test_why_goes_back_to_the_cut_and_names_the_source_of_each_delay() -> None:
-    found = evening()
+def test_the_causal_chain_reaches_the_cut_and_names_the_source_of_each_delay() -> None:
+    found = run_demo_schedule()
     why = causes.explain_loss(found, losses.list_affected(found), "water")
     assert why is not None
     assert [row[0] for row in why.figure.table.rows] == ["Courant de Bron", "Pompage", "Courant de Bron"]
@@ -83,7 +83,7 @@ def test_why_goes_back_to_the_cut_and_names_the_source_of_each_delay() -> None:
     )
 
 
-def test_a_service_that_holds_has_no_why(made: Inventory) -> None:
+def test_a_service_that_holds_has_no_causal_chain(made: Inventory) -> None:
     schedule = dominos.schedule(made, tranche="5")
     schedule.inventory.refresh_from_db()
     found = simulation.run_schedule(schedule, is_whole=False)
@@ -103,7 +103,7 @@ def test_a_rotation_is_fair_when_everybody_is_cut_alike(made: Inventory) -> None
 
 def test_the_public_files_give_the_figures_of_the_public_page() -> None:
     """What anybody computes from the files is what the page shows, draw for draw."""
-    found = evening()
+    found = run_demo_schedule()
     services, needs, cuts = (
         io.BytesIO(text.encode())
         for text in (
@@ -120,7 +120,7 @@ def test_the_public_files_give_the_figures_of_the_public_page() -> None:
     assert town.autonomy.tolist() == found.town.model.autonomy.tolist()
 
 
-def test_closed_services_are_counted_together_and_only_from_five_people(made: Inventory) -> None:
+def test_private_services_are_aggregated_and_only_from_five_people(made: Inventory) -> None:
     schedule = dominos.schedule(made)
     made.refresh_from_db()
     schedule.inventory = made
@@ -131,7 +131,7 @@ def test_closed_services_are_counted_together_and_only_from_five_people(made: In
     assert fairness.summarize_private_groups(schedule) == []
 
 
-def test_a_gate_of_which_a_closed_supplier_is_left_out_asks_for_no_more_than_it_has() -> None:
+def test_a_gate_without_its_private_supplier_requires_no_more_than_it_has() -> None:
     made = dominos.inventory()
     service, shown = dominos.service(made, "a"), dominos.service(made, "b")
     hidden = dominos.service(made, "c", is_open=False)
@@ -144,20 +144,20 @@ def test_a_gate_of_which_a_closed_supplier_is_left_out_asks_for_no_more_than_it_
 # The worker
 
 
-def asked(made: Inventory) -> Computed:
+def request_computation(made: Inventory) -> Computed:
     schedule = dominos.schedule(made)
     runs_actions.queue_missing()
     return Computed.objects.get(schedule=schedule)
 
 
-def test_the_worker_asks_for_what_is_missing_once() -> None:
-    row = asked(dominos.town())
+def test_the_worker_queues_missing_computations_once() -> None:
+    row = request_computation(dominos.town())
     runs_actions.queue_missing()
     assert list(Computed.objects.values_list("pk", "stage")) == [(row.pk, Stage.WAITING)]
 
 
 def test_what_is_computed_holds_bands_measures_and_rankings(made: Inventory) -> None:
-    row = asked(made)
+    row = request_computation(made)
     runs_actions.run_computation(row.pk)
     row.refresh_from_db()
     assert row.stage == Stage.DONE
@@ -170,13 +170,13 @@ def test_what_is_computed_holds_bands_measures_and_rankings(made: Inventory) -> 
 
 
 def test_the_same_seed_gives_the_same_bands(made: Inventory) -> None:
-    row = asked(made)
+    row = request_computation(made)
     found = Computed.objects.select_related("schedule__inventory").get(pk=row.pk)
     assert results.compute_results(found)["bands"] == results.compute_results(found)["bands"]
 
 
 def test_what_was_computed_from_another_revision_is_not_shown(made: Inventory) -> None:
-    row = asked(made)
+    row = request_computation(made)
     runs_actions.run_computation(row.pk)
     schedule = row.schedule
     dominos.service(made, "new")
@@ -188,8 +188,8 @@ def test_what_was_computed_from_another_revision_is_not_shown(made: Inventory) -
     assert Computed.objects.count() == 1
 
 
-def test_a_computation_that_fails_says_so(monkeypatch: pytest.MonkeyPatch) -> None:
-    row = asked(dominos.town())
+def test_a_failed_computation_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
+    row = request_computation(dominos.town())
 
     def fail(*_args: object) -> None:
         raise MemoryError
@@ -199,6 +199,6 @@ def test_a_computation_that_fails_says_so(monkeypatch: pytest.MonkeyPatch) -> No
     row.refresh_from_db()
     assert row.stage == Stage.FAILED
     again = runs_actions.queue_computation(
-        schedule=row.schedule, user=dominos.keeper(row.schedule.inventory), draws=row.draws, seed=row.seed
+        schedule=row.schedule, user=dominos.manager(row.schedule.inventory), draws=row.draws, seed=row.seed
     )
     assert (again.pk, again.stage) == (row.pk, Stage.WAITING)

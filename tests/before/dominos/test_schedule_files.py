@@ -1,4 +1,4 @@
-"""Schedules of cuts from a CSV file: tried row by row, taken whole, and again without a double."""
+"""Importing cut schedules from CSV: validated by row, imported atomically, without duplicates."""
 
 import io
 
@@ -34,8 +34,8 @@ def read(made: Inventory, text: str) -> ParsedFiles:
     return parser.parse_files(made, None, None, "hiver.csv", io.BytesIO(text.encode()))
 
 
-def take(made: Inventory, text: str) -> int:
-    return files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=read(made, text)).new_cuts
+def import_schedule(made: Inventory, text: str) -> int:
+    return files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, text)).new_cuts
 
 
 def cuts(made: Inventory) -> list[tuple[object, ...]]:
@@ -50,27 +50,27 @@ EVENINGS = [
 ]
 
 
-def test_a_file_is_taken_once_and_the_same_again_writes_no_double(made: Inventory) -> None:
-    assert (take(made, WINTER), take(made, WINTER)) == (3, 0)
+def test_reimporting_a_file_creates_no_duplicates(made: Inventory) -> None:
+    assert (import_schedule(made, WINTER), import_schedule(made, WINTER)) == (3, 0)
     assert cuts(made) == EVENINGS
     assert read(made, WINTER).unchanged_cuts == 3
 
 
-def test_what_was_read_before_another_took_the_same_file_writes_no_double(made: Inventory) -> None:
-    take(made, WINTER.replace("Mardi", "Lundi"))
+def test_concurrent_imports_of_the_same_file_create_no_duplicates(made: Inventory) -> None:
+    import_schedule(made, WINTER.replace("Mardi", "Lundi"))
     early = read(made, WINTER + "Lundi soir,2026-12-07,,4,,21:00,22:00\n")
-    take(made, WINTER + "Lundi soir,2026-12-07,,4,,21:00,22:00\n")
-    files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=early)
+    import_schedule(made, WINTER + "Lundi soir,2026-12-07,,4,,21:00,22:00\n")
+    files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=early)
     assert Schedule.objects.filter(inventory=made, name="Lundi soir", day="2026-12-07").count() == 1
     assert Cut.objects.filter(tranche="4", start=1260).count() == 1
 
 
 def test_a_file_that_grew_adds_only_what_is_new(made: Inventory) -> None:
-    take(made, WINTER)
-    assert take(made, WINTER + "Mardi soir,2026-12-08,hiver,4,,20:00,22:00\n") == 1
+    import_schedule(made, WINTER)
+    assert import_schedule(made, WINTER + "Mardi soir,2026-12-08,hiver,4,,20:00,22:00\n") == 1
 
 
-def test_rows_that_cannot_be_taken_are_told_and_the_others_are_taken(made: Inventory) -> None:
+def test_invalid_rows_are_reported_and_the_others_imported(made: Inventory) -> None:
     text = WINTER + (
         ",2026-12-07,,4,,21:00,22:00\n"  # no name
         "Sans jour,,,4,,17:00,18:00\n"
@@ -88,14 +88,14 @@ def test_rows_that_cannot_be_taken_are_told_and_the_others_are_taken(made: Inven
     )
     found = read(made, text)
     assert [(file, one.line) for file, one in found.problems] == [("schedules", line) for line in range(5, 18)]
-    assert take(made, text) == 3
+    assert import_schedule(made, text) == 3
     assert cuts(made) == EVENINGS
 
 
-def test_a_schedule_that_is_there_is_found_by_its_name_and_by_its_day_where_two_have_it(made: Inventory) -> None:
-    take(made, WINTER)
-    assert take(made, "event,tranche,from,to\nLundi soir,5,21:00,22:00\n") == 1
-    take(made, "event,day,tranche,from,to\nLundi soir,2026-12-14,5,21:00,22:00\n")
+def test_an_existing_schedule_is_matched_by_name_then_by_date(made: Inventory) -> None:
+    import_schedule(made, WINTER)
+    assert import_schedule(made, "event,tranche,from,to\nLundi soir,5,21:00,22:00\n") == 1
+    import_schedule(made, "event,day,tranche,from,to\nLundi soir,2026-12-14,5,21:00,22:00\n")
     found = read(made, "event,tranche,from,to\nLundi soir,4,22:00,23:00\n")
     assert ([one.line for _file, one in found.problems], found.schedules) == ([2], [])
 
@@ -106,11 +106,11 @@ def test_cuts_may_name_services_of_the_same_import(made: Inventory) -> None:
         b"event,day,tranche,service,from,to\nN,2026-12-01,9,,17:00,18:00\nN,2026-12-01,,nouveau,18:00,19:00\n"
     )
     found = parser.parse_files(made, services, None, "deux.csv", rows)
-    taken = files_actions.import_files(inventory=made, user=dominos.keeper(made), parsed=found)
+    taken = files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=found)
     assert (taken.new_services, taken.new_cuts, found.problems) == (1, 2, [])
 
 
-def test_a_file_without_hours_is_refused_in_one_sentence() -> None:
+def test_a_file_without_hours_is_rejected_with_one_message() -> None:
     assert "from" in read(dominos.town(), "event;tranche\nx;4\n").refusal
 
 
@@ -129,9 +129,9 @@ def send(client: Client, made: Inventory, text: str) -> str:
     return str(client.post(reverse("dominos:import", args=[made.slug]), {"cuts": file})["Location"])
 
 
-def test_the_page_says_what_the_file_would_add_before_it_is_written() -> None:
+def test_the_page_previews_what_the_file_would_add() -> None:
     made, client = dominos.town(), Client()
-    client.force_login(dominos.keeper(made))
+    client.force_login(dominos.manager(made))
     checked = send(client, made, WINTER + "Lundi soir,2026-12-07,,8,,21:00,22:00\n")
     page = client.get(checked).content.decode()
     said = ("2 nouveaux horaires", "3 nouvelles coupures", "1 ligne est mise de côté", "dans la tranche", "Mardi soir")
@@ -143,7 +143,7 @@ def test_the_page_says_what_the_file_would_add_before_it_is_written() -> None:
     assert ("3 coupures sont déjà là" in again, "nouvel" in again) == (True, False)
 
 
-def test_a_stranger_brings_no_schedule() -> None:
+def test_a_stranger_cannot_import_a_schedule() -> None:
     made, client = dominos.town(), Client()
     client.force_login(accounts.stranger())
     file = SimpleUploadedFile("hiver.csv", WINTER.encode())
@@ -151,7 +151,7 @@ def test_a_stranger_brings_no_schedule() -> None:
     assert Schedule.objects.count() == 0
 
 
-def test_a_long_file_is_tried_in_few_queries(
+def test_a_long_file_is_validated_in_few_queries(
     made: Inventory, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     rows = "".join(f"Jour {day},2026-12-{day:02},,4,,17:00,20:00\n" for day in range(1, 31))

@@ -1,4 +1,4 @@
-"""What every test of plans starts from: nothing counted against the network, French compiled."""
+"""Plan test setup: throttling reset, French translations compiled."""
 
 import pytest
 from django.core.cache import cache

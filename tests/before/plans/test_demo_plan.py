@@ -1,4 +1,4 @@
-"""The demo's winter: told once, whole; its pages open for a visitor and for its coordinator, and leak nothing."""
+"""The demo plan: seeded fully and once; its pages open for a visitor and its coordinator, and leak nothing."""
 
 from collections import Counter
 from datetime import timedelta
@@ -33,7 +33,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def plan(demo: None, db: None) -> Plan:
-    return demo_factories.winter_plan()
+    return demo_factories.get_demo_plan()
 
 
 def coordinator() -> User:
@@ -44,14 +44,14 @@ def section(plan: Plan, title: str) -> Section:
     return preparedness.get_section(plan, title)
 
 
-def test_it_is_told_once(plan: Plan) -> None:
+def test_the_demo_plan_is_seeded_once(plan: Plan) -> None:
     before = (Contribution.objects.count(), Task.objects.count(), User.objects.count())
     assert preparedness.seed_plan() == plan
     assert plans.seed_demo(territory=plan.territory, basin=plan.territory, users=(coordinator(), coordinator())) == plan
     assert (Contribution.objects.count(), Task.objects.count(), User.objects.count()) == before
 
 
-def test_nineteen_sections_stand_as_on_the_reference_page(plan: Plan) -> None:
+def test_nineteen_sections_match_the_reference_page(plan: Plan) -> None:
     found = tree.build_tree(plan, is_staff=True)
     assert found.counts == {Mark.CURRENT: 13, Mark.SOON: 2, Mark.LATE: 1, Mark.DRAFT: 3}
     assert [node.label for node in found.late] == ["2.2 Fiche inondation"]
@@ -60,7 +60,7 @@ def test_nineteen_sections_stand_as_on_the_reference_page(plan: Plan) -> None:
     assert set(plan.sections.values_list("content", flat=True)) == set(Content)
 
 
-def test_the_law_and_the_ways_are_at_a_real_state_of_progress(plan: Plan) -> None:
+def test_legal_coverage_and_planning_approaches_show_realistic_progress(plan: Plan) -> None:
     assert [each.counts for each in coverage.list_coverage(plan)] == [
         {Verdict.COVERED: 29, Verdict.PARTIAL: 4, Verdict.LATE: 1, Verdict.MISSING: 2}
     ]
@@ -71,7 +71,7 @@ def test_the_law_and_the_ways_are_at_a_real_state_of_progress(plan: Plan) -> Non
     assert set(Counter(plan.placements.values_list("model", flat=True)).values()) == {plans.approaches.PEOPLE}
 
 
-def test_notes_show_every_fate(plan: Plan) -> None:
+def test_notes_cover_every_outcome(plan: Plan) -> None:
     states = Note.objects.values_list("contribution__state", "fate")
     assert Counter(states) == Counter(
         [
@@ -127,8 +127,7 @@ def test_the_next_exercise_is_foreseen_with_its_scenario(plan: Plan) -> None:
     ]
 
 
-def addresses(plan: Plan) -> list[str]:
-    """The pages that everybody reads."""
+def list_public_urls(plan: Plan) -> list[str]:
     published = plan.sections.filter(contribution__state=State.PUBLISHED)
     notes = Note.objects.filter(contribution__state=State.PUBLISHED)
     past = Activation.objects.get(situation__closed_at__isnull=False)
@@ -145,8 +144,8 @@ def addresses(plan: Plan) -> list[str]:
     ]
 
 
-def closed_words(plan: Plan) -> list[str]:
-    """What the public never reads: people, their numbers, what is closed, drafts, staff texts."""
+def list_private_strings(plan: Plan) -> list[str]:
+    """List what the public must never see: people, phone numbers, private entries, drafts, staff texts."""
     people = Contact.objects.filter(purpose=Purpose.DIRECTORY).values_list("name", "phone")
     lines = [str(row) for model in PUBLIC_MODELS for row in model._default_manager.filter(is_open=False)]
     drafts = plan.sections.filter(contribution__state=State.PROPOSED).values_list("contribution__title", flat=True)
@@ -154,17 +153,17 @@ def closed_words(plan: Plan) -> list[str]:
     return [*(word for pair in people for word in pair), *lines, *drafts, *(text[:30] for text in staff)]
 
 
-def test_a_visitor_reads_every_page_and_nothing_that_is_closed(plan: Plan) -> None:
-    client = plan_pages_factories.signed()
-    closed = closed_words(plan)
+def test_a_visitor_reads_every_page_and_nothing_private(plan: Plan) -> None:
+    client = plan_pages_factories.client_for()
+    closed = list_private_strings(plan)
     assert len(closed) > 40
-    for address in addresses(plan):
+    for address in list_public_urls(plan):
         html = unescape(plan_pages_factories.page(client, address))
         assert [word for word in closed if word in html] == [], address
 
 
 def test_its_coordinator_reads_every_page(plan: Plan) -> None:
-    client = plan_pages_factories.signed(coordinator())
+    client = plan_pages_factories.client_for(coordinator())
     today = Activation.objects.get(ended_at=None, plays_alone=False)
     drafts = plan.sections.filter(contribution__state=State.PROPOSED)
     work = [
@@ -173,20 +172,22 @@ def test_its_coordinator_reads_every_page(plan: Plan) -> None:
         *(f"/plans/{plan.slug}/{part}/" for part in ("scenarios", "notes")),
         *(reverse(f"plans:{name}", args=[today.pk]) for name in ("board", "conduct")),
     ]
-    for address in (*addresses(plan), *work):
+    for address in (*list_public_urls(plan), *work):
         plan_pages_factories.page(client, address)
 
 
-def test_the_keeper_ticks_a_task_of_the_open_board(plan: Plan) -> None:
+def test_the_manager_ticks_a_task_of_the_open_board(plan: Plan) -> None:
     keeper = User.objects.get(email=preparedness.MEMBERS[1].email)
     activation = Activation.objects.get(ended_at=None, plays_alone=False)
-    html = plan_pages_factories.page(plan_pages_factories.signed(keeper), reverse("plans:board", args=[activation.pk]))
+    html = plan_pages_factories.page(
+        plan_pages_factories.client_for(keeper), reverse("plans:board", args=[activation.pk])
+    )
     rows = Task.objects.filter(situation=activation.situation)
     assert [row.title for row in rows if row.title not in unescape(html)] == []
     standings = Counter(rows.values_list("standing", flat=True))
     assert standings == {TaskStatus.TO_DO: 7, TaskStatus.UNDER_WAY: 2, TaskStatus.DONE: 2}
 
 
-def test_the_board_is_not_a_visitors(plan: Plan) -> None:
+def test_a_visitor_cannot_open_the_board(plan: Plan) -> None:
     address = reverse("plans:board", args=[Activation.objects.get(ended_at=None, plays_alone=False).pk])
-    assert plan_pages_factories.signed().get(address).status_code in (302, 403)
+    assert plan_pages_factories.client_for().get(address).status_code in (302, 403)

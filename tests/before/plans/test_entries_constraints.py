@@ -1,4 +1,4 @@
-"""What the database refuses, whatever the code above it does."""
+"""Database constraints of plan entries."""
 
 from typing import Any
 
@@ -13,7 +13,7 @@ from tests.factories import contributions, plan_entries
 
 
 def insert(content: Content, **fields: Any) -> None:
-    """A row of its own, past every form and every action."""
+    """Insert a row directly, bypassing forms and actions."""
     section = plan_entries.section(content)
     model = types.BY_CONTENT[content].model
     with transaction.atomic():
@@ -41,7 +41,7 @@ def insert(content: Content, **fields: Any) -> None:
         (Content.MESSAGES, {"channel": "pigeon"}, "message_said_how"),
     ],
 )
-def test_the_database_refuses(content: Content, fields: dict[str, Any], name: str, db: None) -> None:
+def test_the_database_rejects_invalid_entries(content: Content, fields: dict[str, Any], name: str, db: None) -> None:
     with pytest.raises(IntegrityError, match=name):
         insert(content, **fields)
 
@@ -52,7 +52,7 @@ def test_nobody_stands_in_for_themselves(db: None) -> None:
         Person.objects.filter(pk=person.pk).update(stands_in_for=person.pk)
 
 
-def test_a_risk_of_a_commune_is_there_once(db: None) -> None:
+def test_a_risk_is_unique_per_commune(db: None) -> None:
     section = plan_entries.section(Content.RISKS)
     place = contributions.commune("Bron")
     plan_entries.entry(section, code="11", territory=place)
@@ -60,7 +60,7 @@ def test_a_risk_of_a_commune_is_there_once(db: None) -> None:
         Risk.objects.create(section=section, label="Encore", code="11", territory=place)
 
 
-def test_a_form_key_makes_one_line(db: None) -> None:
+def test_a_form_key_creates_one_entry(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     key = "018f4f4e-0000-7000-8000-000000000001"
     Return.objects.create(section=section, title="Un", form_key=key)
@@ -68,7 +68,7 @@ def test_a_form_key_makes_one_line(db: None) -> None:
         Return.objects.create(section=section, title="Deux", form_key=key)
 
 
-def test_a_line_of_history_uses_the_words_of_the_house(db: None) -> None:
+def test_a_history_row_requires_a_known_verb(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     with pytest.raises(IntegrityError, match="entry_change_words_known"), transaction.atomic():
         EntryChange.objects.create(section=section, content="return", entry=1, verb="burnt", at=clock.now())

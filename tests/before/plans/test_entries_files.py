@@ -1,4 +1,4 @@
-"""Files and neighbours: open lines for everybody, all of them for the crisis staff who may take them out."""
+"""Entry exports and pooled means: public entries for everybody, all entries for staff with the export right."""
 
 import csv
 import io
@@ -36,7 +36,7 @@ def names(response: Any) -> list[str]:
     return [feature["properties"]["name"] for feature in response.json()["features"]]
 
 
-def test_the_public_file_holds_open_stakes_and_the_staffs_holds_all(plan: Plan) -> None:
+def test_the_public_export_has_public_stakes_and_the_staff_export_has_all(plan: Plan) -> None:
     section = plan_entries.section(Content.STAKES, of=plan)
     plan_entries.entry(section, lat=45.73, lon=4.91)
     plan_entries.entry(section, name="Station de pompage", variety="priority", is_open=False)
@@ -46,13 +46,13 @@ def test_the_public_file_holds_open_stakes_and_the_staffs_holds_all(plan: Plan) 
     [feature] = response.json()["features"]
     assert feature["geometry"] == {"type": "Point", "coordinates": [4.91, 45.73]}
     assert feature["properties"]["name"] == "Maison des Aulnes"
-    assert names(get("staff_stakes_geojson", plan, plans.keeper(plan))) == [
+    assert names(get("staff_stakes_geojson", plan, plans.manager(plan))) == [
         "Maison des Aulnes", "Station de pompage", "École",
     ]  # fmt: skip
-    assert names(get("stakes_geojson", plan, plans.keeper(plan))) == ["Maison des Aulnes"]
+    assert names(get("stakes_geojson", plan, plans.manager(plan))) == ["Maison des Aulnes"]
 
 
-def test_a_draft_and_a_closed_plan_give_nothing_to_the_public(plan: Plan) -> None:
+def test_a_draft_and_a_private_plan_export_nothing_to_the_public(plan: Plan) -> None:
     plan_entries.entry(plans.draft(plan, content="stakes"))
     assert names(get("stakes_geojson", plan)) == []
     closed = plans.plan(plan.territory, is_open=False)
@@ -63,7 +63,7 @@ def test_a_draft_and_a_closed_plan_give_nothing_to_the_public(plan: Plan) -> Non
 
 
 @pytest.mark.parametrize("route", STAFF)
-def test_files_of_the_staff_ask_for_the_right_to_export(plan: Plan, route: str) -> None:
+def test_staff_exports_require_the_export_right(plan: Plan, route: str) -> None:
     exporter = accounts.referent(plan.territory, rights=frozenset({Right.SEE, Right.EXPORT}))
     assert get(route, plan, exporter).status_code == 200
     assert "no-store" in get(route, plan, exporter)["Cache-Control"]
@@ -75,15 +75,15 @@ def test_files_of_the_staff_ask_for_the_right_to_export(plan: Plan, route: str) 
 @pytest.mark.parametrize("route", [*STAFF, "stakes_geojson", "means_geojson", "neighbours"])
 def test_a_plan_that_does_not_exist_is_not_found(plan: Plan, route: str) -> None:
     client = Client()
-    client.force_login(plans.keeper(plan))
+    client.force_login(plans.manager(plan))
     assert client.get(reverse(f"plans:{route}", args=["nulle-part"])).status_code == 404
 
 
-def test_the_directory_is_a_file_that_runs_no_formula(plan: Plan) -> None:
+def test_the_directory_export_escapes_formulas(plan: Plan) -> None:
     section = plan_entries.section(Content.DIRECTORY, of=plan)
     mayor = plan_entries.entry(section, contact=plan_entries.SOMEBODY, rank=1)
     plan_entries.entry(section, function="=HYPERLINK(1)", stands_in_for=mayor)
-    keeper = plans.keeper(plan)
+    keeper = plans.manager(plan)
     rows = list(csv.DictReader(io.StringIO(get("directory_csv", plan, keeper).content.decode())))
     assert [row["function"] for row in rows] == ["Bourgmestre", "'=HYPERLINK(1)"]
     assert [row["contact_phone"] for row in rows] == ["06 00 00 00 01", ""]
@@ -93,10 +93,10 @@ def test_the_directory_is_a_file_that_runs_no_formula(plan: Plan) -> None:
     assert spreadsheet.startswith("\ufeffrank;function;organisation")
 
 
-def test_means_are_a_file_with_whom_to_call(plan: Plan) -> None:
+def test_the_means_export_includes_contacts(plan: Plan) -> None:
     section = plan_entries.section(Content.MEANS, of=plan)
     plan_entries.entry(section, contact=plan_entries.SOMEBODY, ownership="private")
-    [row] = csv.DictReader(io.StringIO(get("means_csv", plan, plans.keeper(plan)).content.decode()))
+    [row] = csv.DictReader(io.StringIO(get("means_csv", plan, plans.manager(plan)).content.decode()))
     assert (row["name"], row["quantity"], row["contact_name"]) == ("Groupe de 15 kVA", "2", "Anne Inventée")
 
 
@@ -122,7 +122,7 @@ def test_neighbours_who_share_the_plan_show_together_what_they_pool(plan: Plan) 
     assert lent(plan, is_staff=False) == [("Oullins", ["Citerne"]), ("Bron", ["Tentes"])]
     assert lent(plan, is_staff=True) == [("Oullins", ["Groupe fermé", "Citerne"]), ("Bron", ["Tentes"])]
     assert lent(beside, is_staff=False) == [("Bron", ["Tentes"]), ("Oullins", ["Citerne"])]
-    page = get("neighbours", plan, plans.keeper(plan)).content.decode()
+    page = get("neighbours", plan, plans.manager(plan)).content.decode()
     assert ("Groupe fermé" in page, "90" in page, "Anne Inventée" in page) == (True, True, False)
     page = get("neighbours", plan, accounts.stranger()).content.decode()
     assert ("Groupe fermé" in page, "Citerne" in page) == (False, True)
@@ -137,5 +137,5 @@ def test_plans_of_one_basin_are_neighbours_and_others_are_not(plan: Plan) -> Non
     assert lent(plan, is_staff=False) == [("Oullins", ["Citerne"])]
 
 
-def test_nothing_pooled_says_how_to_begin(plan: Plan) -> None:
+def test_an_empty_pool_explains_how_to_start(plan: Plan) -> None:
     assert "Personne ne met rien en commun" in get("neighbours", plan).content.decode()

@@ -1,4 +1,4 @@
-"""A directory or an inventory comes in from a spreadsheet: guessed, tried, then written; again, no double."""
+"""Importing a directory or an inventory from a spreadsheet: column guessing, dry run, no duplicates."""
 
 import io
 
@@ -14,7 +14,7 @@ from boucle.before.plans.models import EntryChange, Means, Person, Refuge, Secti
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from tests.factories import accounts, addresses, plan_entries, plans
-from tests.foundation.files.sheets import write_xlsx
+from tests.foundation.files.workbooks import write_xlsx
 
 DIRECTORY = (
     "Ordre;Fonction;Service;Nom;Portable;Courriel;Remarque\n"
@@ -32,10 +32,10 @@ MEANS = (
 )
 
 
-def bring(section: Section, text: str, *, is_trial: bool = False, **options: dict[str, str]) -> ImportReport:
+def run_import(section: Section, text: str, *, is_trial: bool = False, **options: dict[str, str]) -> ImportReport:
     return importer.import_entries(
         section=section,
-        user=plans.keeper(section.plan),
+        user=plans.manager(section.plan),
         file=io.BytesIO(text.encode()),
         is_trial=is_trial,
         **options,  # type: ignore[arg-type]  # columns
@@ -55,9 +55,9 @@ def test_columns_are_guessed_from_their_names() -> None:
     assert list(guessed.values()) == ["name", "variety", "quantity", "ownership", "holder", "place", "minutes"]
 
 
-def test_a_directory_comes_in_with_its_order_and_its_people(db: None) -> None:
+def test_a_directory_is_imported_with_its_order_and_its_people(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
-    report = bring(section, DIRECTORY)
+    report = run_import(section, DIRECTORY)
     assert outcomes(report) == ["taken", "taken", "aside", "aside", "known"]
     assert list(Person.objects.values_list("function", "rank")) == [("Bourgmestre", 1), ("Échevine", 2)]
     assert sorted(Contact.objects.values_list("name", flat=True)) == ["Anne Inventée", "Bob Inventé"]
@@ -65,7 +65,7 @@ def test_a_directory_comes_in_with_its_order_and_its_people(db: None) -> None:
     assert EntryChange.objects.filter(verb="added").count() == 2
 
 
-def test_an_address_that_is_sure_gives_the_point_and_no_other_is_refused(db: None) -> None:
+def test_an_unambiguous_address_is_geocoded_and_no_other_is_rejected(db: None) -> None:
     section = plan_entries.section(Content.REFUGES)
     town = section.plan.territory
     place = ("69500", town.code, town.name)
@@ -74,22 +74,22 @@ def test_an_address_that_is_sure_gives_the_point_and_no_other_is_refused(db: Non
         ("3", "", "Place de la République", *place, 45.735, 4.915),
     ])  # fmt: skip
     lines = "Nom;Adresse\nGymnase;3 r de la republique\nSalle;3 république\nÉcole;12 rue de nulle part\n"
-    assert outcomes(bring(section, lines)) == ["taken"] * 3
+    assert outcomes(run_import(section, lines)) == ["taken"] * 3
     assert dict(Refuge.objects.values_list("name", "lat")) == {"Gymnase": 45.7334, "Salle": None, "École": None}
 
 
-def test_again_it_makes_no_double_and_a_trial_writes_nothing(db: None) -> None:
+def test_a_reimport_creates_no_duplicates_and_a_dry_run_writes_nothing(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
-    assert outcomes(bring(section, DIRECTORY, is_trial=True)).count("taken") == 2
+    assert outcomes(run_import(section, DIRECTORY, is_trial=True)).count("taken") == 2
     assert Person.objects.count() == 0
-    bring(section, DIRECTORY)
-    assert outcomes(bring(section, DIRECTORY)).count("taken") == 0
+    run_import(section, DIRECTORY)
+    assert outcomes(run_import(section, DIRECTORY)).count("taken") == 0
     assert (Person.objects.count(), Contact.objects.count()) == (2, 2)
 
 
-def test_means_come_in_closed_and_a_kind_that_does_not_exist_is_read_from_the_name(db: None) -> None:
+def test_means_are_imported_as_private_and_an_unknown_kind_is_guessed_by_name(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
-    report = bring(section, MEANS)
+    report = run_import(section, MEANS)
     assert outcomes(report) == ["taken"] * 3
     assert list(Means.objects.values_list("name", "ownership", "minutes", "is_open")) == [
         ("Groupe de 15 kVA", "own", 40, False),
@@ -99,44 +99,44 @@ def test_means_come_in_closed_and_a_kind_that_does_not_exist_is_read_from_the_na
     assert report.rows[2].sentence == "Pas de type connu\u00a0: repris comme «\u00a0transport\u00a0»."
 
 
-def test_choices_are_read_in_the_words_of_people() -> None:
+def test_choices_are_parsed_from_everyday_labels() -> None:
     known = {"energy": ["électricité, chaleur", "electricity, heat"]}
     assert engine.find_choice("Electricité, chaleur", known) == "energy"
     assert engine.find_choice("ENERGY", known) == "energy"
     assert engine.find_choice("fusée", known) == ""
 
 
-def test_what_the_law_closes_comes_in_closed(db: None) -> None:
+def test_legally_restricted_entries_are_imported_as_private(db: None) -> None:
     section = plan_entries.section(Content.STAKES)
-    bring(section, "Nom,Type,Adresse\nÉcole du Thier,school,rue A\nStation,priority,rue B\n")
+    run_import(section, "Nom,Type,Adresse\nÉcole du Thier,school,rue A\nStation,priority,rue B\n")
     assert list(Stake.objects.values_list("name", "is_open")) == [("École du Thier", True), ("Station", False)]
 
 
 def test_a_column_may_be_chosen(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     chosen = {"Qui": "function", "Où": ""}
-    bring(section, "Qui,Où\nPompiers,Liège\n", columns=chosen)
+    run_import(section, "Qui,Où\nPompiers,Liège\n", columns=chosen)
     assert list(Person.objects.values_list("function", "organisation")) == [("Pompiers", "")]
 
 
-def test_a_list_that_cannot_be_read_says_so(db: None) -> None:
+def test_an_unreadable_list_is_reported(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     with pytest.raises(NotAllowedError, match="Dites quelle colonne contient"):
-        bring(section, "Qui,Où\nPompiers,Liège\n")
+        run_import(section, "Qui,Où\nPompiers,Liège\n")
     with pytest.raises(NotAllowedError, match="rien en dessous"):
-        bring(section, "Fonction,Service\n")
+        run_import(section, "Fonction,Service\n")
     with pytest.raises(NotAllowedError, match="2000"):
-        bring(section, "Fonction,Service\n" + "Pompiers,Liège\n" * 2001)
+        run_import(section, "Fonction,Service\n" + "Pompiers,Liège\n" * 2001)
     with pytest.raises(ForbiddenError):
         importer.import_entries(
             section=section, user=accounts.stranger(), file=io.BytesIO(DIRECTORY.encode()), is_trial=True
         )
 
 
-def test_the_page_tries_lets_columns_be_chosen_then_writes(db: None) -> None:
+def test_the_page_previews_lets_columns_be_chosen_then_imports(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     client = Client()
-    client.force_login(plans.keeper(section.plan))
+    client.force_login(plans.manager(section.plan))
     address = reverse("plans:entries_import", args=[section.contribution.reference])
     file = SimpleUploadedFile("annuaire.csv", DIRECTORY.encode("cp1252"))
     tried = client.post(address, {"file": file})
@@ -155,11 +155,11 @@ def test_the_page_tries_lets_columns_be_chosen_then_writes(db: None) -> None:
 def test_cards_are_written_one_by_one(db: None) -> None:
     section = plan_entries.section(Content.CARDS)
     client = Client()
-    client.force_login(plans.keeper(section.plan))
+    client.force_login(plans.manager(section.plan))
     assert client.get(reverse("plans:entries_import", args=[section.contribution.reference])).status_code == 404
 
 
-def test_means_without_numbers_or_kinds_all_come_in(db: None) -> None:
+def test_means_without_numbers_or_kinds_are_all_imported(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     typed = (
         "matériel;type;quantité;propriété;détenteur\n"
@@ -173,8 +173,8 @@ def test_means_without_numbers_or_kinds_all_come_in(db: None) -> None:
         "Tracteur avec benne;1;Ferme des Saules;GAEC des Saules;06 12 34 56 20\n"
         "Lits de camp;20;Salle des fêtes;commune;\n"
     )
-    assert outcomes(bring(section, typed)) == ["taken"] * 2
-    assert outcomes(bring(section, untyped)) == ["taken"] * 4
+    assert outcomes(run_import(section, typed)) == ["taken"] * 2
+    assert outcomes(run_import(section, untyped)) == ["taken"] * 4
     assert list(Means.objects.order_by("position").values_list("variety", "quantity", "ownership")) == [
         ("energy", 2, "own"),
         ("water", None, "own"),
@@ -187,9 +187,9 @@ def test_means_without_numbers_or_kinds_all_come_in(db: None) -> None:
     assert tractor.contact is not None and (tractor.contact.name, tractor.contact.phone) == ("", "06 12 34 56 20")
 
 
-def test_stakes_are_known_by_their_everyday_names(db: None) -> None:
+def test_stakes_are_recognised_by_their_everyday_names(db: None) -> None:
     section = plan_entries.section(Content.STAKES)
-    report = bring(
+    report = run_import(
         section,
         "nom;type;adresse;personnes\nÉcole de Prayon;École;4 rue de l’École;180\nLes Tilleuls;EHPAD;12 rue A;64\n"
         "Les Écureuils;Crèche;1 place B;env. 30\nHome Saint-Joseph;Maison de repos;2 rue Haute;1.200\n",
@@ -205,7 +205,7 @@ def test_stakes_are_known_by_their_everyday_names(db: None) -> None:
     ]
 
 
-def test_the_directory_of_a_town_hall_keeps_names_numbers_and_deputies(db: None) -> None:
+def test_a_town_hall_directory_is_imported_with_names_numbers_and_deputies(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     text = (
         "Fonction;Nom;Prénom;Tél fixe;Portable;E-mail;Suppléant de\n"
@@ -213,7 +213,7 @@ def test_the_directory_of_a_town_hall_keeps_names_numbers_and_deputies(db: None)
         "1er adjoint, sécurité;MARTIN;Paul;;06 12 34 56 02;;Maire\n"
         "Chef du centre de secours;;;18;;;\n"
     )
-    assert outcomes(bring(section, text)) == ["taken"] * 3
+    assert outcomes(run_import(section, text)) == ["taken"] * 3
     people = Person.objects.order_by("position").select_related("contact", "stands_in_for")
     assert [(str(one), one.public_phone, str(one.stands_in_for or "")) for one in people] == [
         ("Maire", "04 74 35 00 01", ""),
@@ -226,10 +226,10 @@ def test_the_directory_of_a_town_hall_keeps_names_numbers_and_deputies(db: None)
     ]
 
 
-def test_a_workbook_comes_in_and_the_kind_of_the_others_can_be_chosen(db: None) -> None:
+def test_a_workbook_is_imported_and_the_default_kind_can_be_chosen(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     client = Client()
-    client.force_login(plans.keeper(section.plan))
+    client.force_login(plans.manager(section.plan))
     address = reverse("plans:entries_import", args=[section.contribution.reference])
     rows = [["Matériel", "Quantité"], ["Groupe électrogène", 2], ["Bidule", None]]
     tried = client.post(address, {"file": SimpleUploadedFile("moyens.xlsx", write_xlsx({"Moyens": rows}))})
@@ -242,10 +242,10 @@ def test_a_workbook_comes_in_and_the_kind_of_the_others_can_be_chosen(db: None) 
     ]
 
 
-def test_a_workbook_that_is_none_is_refused_on_the_page(db: None) -> None:
+def test_an_invalid_workbook_is_rejected_on_the_page(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     client = Client()
-    client.force_login(plans.keeper(section.plan))
+    client.force_login(plans.manager(section.plan))
     address = reverse("plans:entries_import", args=[section.contribution.reference])
     refused = client.post(address, {"file": SimpleUploadedFile("moyens.xlsx", b"PK\x03\x04rien")})
     assert (refused.status_code, "Ce classeur ne s’ouvre pas" in refused.content.decode()) == (422, True)

@@ -80,7 +80,7 @@ def dial(page: Page) -> None:
 def walk(page: Page, live_server: LiveServer, plan: Plan) -> None:
     section = plan_entries.section(Content.DIRECTORY, of=plan, title="Ordre d’appel")
     address = f"/s/{section.contribution.reference}/entries/"
-    sign_in(page, live_server, plans.keeper(plan))
+    sign_in(page, live_server, plans.manager(plan))
     page.goto(address)
     expect(page.get_by_role("main")).to_contain_text("qui l’on appelle")
     write(page)
@@ -119,7 +119,7 @@ def test_every_list_is_accessible_to_the_staff_and_to_the_public(
     for address in [*pages, f"/plans/{plan.slug}/neighbours/"]:
         page.goto(address)
         axe.assert_accessible(page, dark=False)
-    sign_in(page, live_server, plans.keeper(plan))
+    sign_in(page, live_server, plans.manager(plan))
     for address in [*pages, *(f"{address}add/" for address in pages)]:
         page.goto(address)
         axe.assert_accessible(page, dark=False)
@@ -130,7 +130,7 @@ def test_a_message_is_copied_by_a_button_and_counted_while_it_is_written(
 ) -> None:
     section = plan_entries.section(Content.MESSAGES, of=plan)
     entry = plan_entries.entry(section)
-    sign_in(page, live_server, plans.keeper(plan))
+    sign_in(page, live_server, plans.manager(plan))
     page.context.grant_permissions(["clipboard-read", "clipboard-write"], origin=live_server.url)
     page.goto(f"/s/{section.contribution.reference}/entries/")
     page.get_by_role("button", name="Copier").click()

@@ -1,6 +1,6 @@
-"""Marked words in every text of every closed line, of every contact, of a staff text, of a draft.
+"""Marker strings in every private entry, contact, staff text and draft.
 
-That none of them leaves by any route is tried in `tests/site/test_planted_secrets.py`; here, that they are there.
+`tests/site/test_planted_secrets.py` checks that no route leaks them; this module checks that they are present.
 """
 
 from typing import Any
@@ -18,7 +18,7 @@ from tests import scenes
 from tests.factories import contributions, plan_entries, plans
 
 SECRET, SHOWN = "zzsecret", "zzouvert"
-ASKED = "zzcle"  # stands beside both: a search echoes it, and must find the open words alone
+ASKED = "zzcle"  # in both: a search echoes it, and must find only the public markers
 CLOSED: tuple[tuple[Content, dict[str, Any]], ...] = (
     (Content.STAKES, {"variety": StakeType.PRIORITY}),
     (Content.STAKES, {"variety": StakeType.VULNERABLE}),
@@ -29,7 +29,7 @@ CLOSED: tuple[tuple[Content, dict[str, Any]], ...] = (
 
 
 def marked(content: Content, word: str) -> dict[str, Any]:
-    """A sample whose every text holds the word."""
+    """Return sample data with the marker in every text field."""
     sample = plan_entries.SAMPLES[content]
     model = types.BY_CONTENT[content].model
     texts = {
@@ -42,8 +42,8 @@ def marked(content: Content, word: str) -> dict[str, Any]:
     return {**sample, **{name: f"{ASKED} {word} {sample[name]}" for name in texts}, **more, **steps}
 
 
-def everything(plan: Plan) -> list[Section]:
-    """Closed lines of every kind beside an open one, people, a staff text, a draft."""
+def create_marked_sections(plan: Plan) -> list[Section]:
+    """Create private entries of every kind beside a public one, contacts, a staff text and a draft."""
     sections = {content: plan_entries.section(content, of=plan) for content in Content if content != Content.TEXT}
     person = ContactDetails(name=f"{SECRET} Anne", phone="06 99 99 99 99", email=f"{SECRET}@exemple.fr")
     for content, fields in CLOSED:
@@ -55,7 +55,7 @@ def everything(plan: Plan) -> list[Section]:
         if not type_.is_never_public:
             opened = {**marked(content, SHOWN), "is_open": True}
             plan_entries.entry(sections[content], contact=contact, **opened)
-    keeper = plans.keeper(plan)
+    keeper = plans.manager(plan)
     sections_actions.save_staff_text(section=sections[Content.RISKS], user=keeper, text=f"{SECRET} du personnel")
     gone = plan_entries.entry(sections[Content.RETURN], title=f"{SECRET} retiré")
     entries_actions.remove_entry(entry=gone, user=keeper)
@@ -70,11 +70,10 @@ def plan() -> Plan:
     return plans.plan(place)
 
 
-def test_the_crisis_staff_reads_the_closed_words(plan: Plan) -> None:
-    """The words are really there: somebody finds them."""
-    sections = everything(plan)
+def test_the_crisis_staff_sees_the_private_markers(plan: Plan) -> None:
+    sections = create_marked_sections(plan)
     client = Client()
-    client.force_login(plans.keeper(plan))
+    client.force_login(plans.manager(plan))
     pages = {section.content: entries_page(client, section) for section in sections}
     assert [content for content, page in pages.items() if SECRET not in page] == []
 

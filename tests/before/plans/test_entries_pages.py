@@ -1,4 +1,4 @@
-"""Each type through its pages: added, changed, removed; refused with a sentence; nothing for a stranger."""
+"""Pages of each entry type: add, edit, remove, validation errors and permissions."""
 
 import re
 import uuid
@@ -25,10 +25,10 @@ SENT: dict[Content, dict[str, Any]] = {
     Content.MEANS: {**plan_entries.SAMPLES[Content.MEANS], "ownership": "own"},
     Content.MESSAGES: {**plan_entries.SAMPLES[Content.MESSAGES], "language": "fr"},
 }
-MOST_QUERIES = 21
+MAX_QUERIES = 21
 
 
-def at(section: Section, route: str = "entries", *more: int) -> str:
+def section_url(section: Section, route: str = "entries", *more: int) -> str:
     return reverse(f"plans:{route}", args=[section.contribution.reference, *more])
 
 
@@ -38,62 +38,70 @@ def signed_in(somebody: User) -> Client:
     return client
 
 
-def keeper(section: Section) -> Client:
-    return signed_in(plans.keeper(section.plan))
+def manager_client(section: Section) -> Client:
+    return signed_in(plans.manager(section.plan))
 
 
-def only(section: Section) -> Entry:
+def get_only_entry(section: Section) -> Entry:
     return types.BY_CONTENT[section.content].model._default_manager.get(section=section)
 
 
-def said(response: Any) -> str:
-    """The words of a page, without tags and with plain spaces."""
+def page_text(response: Any) -> str:
+    """Return the page's text without tags and with plain spaces."""
     return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", " ", response.content.decode().replace("\xa0", " ")))
 
 
 @pytest.mark.parametrize("content", LISTS)
-def test_a_line_is_added_read_changed_and_removed(content: Content, db: None) -> None:
+def test_an_entry_is_added_read_edited_and_removed(content: Content, db: None) -> None:
     section = plan_entries.section(content)
-    client = keeper(section)
-    response = client.post(at(section, "entry_add"), {**SENT[content], "form_key": str(uuid.uuid4())})
+    client = manager_client(section)
+    response = client.post(section_url(section, "entry_add"), {**SENT[content], "form_key": str(uuid.uuid4())})
     assert response.status_code == 302
-    entry = only(section)
+    entry = get_only_entry(section)
     assert entry.is_open is False  # a box that nobody ticked
-    assert str(entry) in said(client.get(at(section)))
-    form = client.get(at(section, "entry", entry.pk))
+    assert str(entry) in page_text(client.get(section_url(section)))
+    form = client.get(section_url(section, "entry", entry.pk))
     assert form.status_code == 200
     changed = {**SENT[content], types.BY_CONTENT[content].key[0]: "Autre chose", "seen": "1"}
     changed = {**changed, "label": "Autre chose", "territory": ""} if content == Content.RISKS else changed
-    assert client.post(at(section, "entry", entry.pk), changed).status_code == 302
-    assert str(only(section)) == "Autre chose"
-    assert "Autre chose" in said(client.get(at(section, "entry_remove", entry.pk)))
-    assert client.post(at(section, "entry_remove", entry.pk), {"seen": "2"}).status_code == 302
+    assert client.post(section_url(section, "entry", entry.pk), changed).status_code == 302
+    assert str(get_only_entry(section)) == "Autre chose"
+    assert "Autre chose" in page_text(client.get(section_url(section, "entry_remove", entry.pk)))
+    assert client.post(section_url(section, "entry_remove", entry.pk), {"seen": "2"}).status_code == 302
     assert not type(entry)._default_manager.exists()
-    again = client.post(at(section, "entry_remove", entry.pk), {"seen": "2"}, follow=True)
-    assert "Cette ligne a déjà été retirée." in said(again)
-    assert "ligne retirée" in said(client.get(at(section, "entries_history")))
+    again = client.post(section_url(section, "entry_remove", entry.pk), {"seen": "2"}, follow=True)
+    assert "Cette ligne a déjà été retirée." in page_text(again)
+    assert "ligne retirée" in page_text(client.get(section_url(section, "entries_history")))
 
 
 @pytest.mark.parametrize("content", LISTS)
-def test_nobody_but_its_writers_writes_a_list(content: Content, db: None) -> None:
+def test_only_its_editors_can_edit_a_list(content: Content, db: None) -> None:
     section = plan_entries.section(content)
     entry = plan_entries.entry(section)
-    routes = [at(section, "entry_add"), at(section, "entry", entry.pk), at(section, "entry_remove", entry.pk)]
-    posts = [at(section, "entry_move", entry.pk), at(section, "entry_check", entry.pk), at(section, "entries_check")]
+    routes = [
+        section_url(section, "entry_add"),
+        section_url(section, "entry", entry.pk),
+        section_url(section, "entry_remove", entry.pk),
+    ]
+    posts = [
+        section_url(section, "entry_move", entry.pk),
+        section_url(section, "entry_check", entry.pk),
+        section_url(section, "entries_check"),
+    ]
     stranger, nobody = signed_in(accounts.stranger()), Client()
     assert [stranger.get(route).status_code for route in routes] == [403, 403, 403]
     assert [stranger.post(route).status_code for route in routes + posts] == [403] * 6
     assert [nobody.post(route).status_code for route in routes + posts] == [302] * 6
-    assert stranger.get(at(section, "entries_history")).status_code == 403
+    assert stranger.get(section_url(section, "entries_history")).status_code == 403
     entry.refresh_from_db()
     assert (entry.version, entry.checked_on) == (1, None)
 
 
 @pytest.mark.parametrize("content", LISTS)
-def test_the_same_form_sent_twice_makes_one_line(content: Content, db: None) -> None:
+def test_the_same_form_sent_twice_creates_one_entry(content: Content, db: None) -> None:
     section = plan_entries.section(content)
-    client, sent = keeper(section), {**SENT[content], "form_key": str(uuid.uuid4())}
-    assert [client.post(at(section, "entry_add"), sent).status_code for _twice in range(2)] == [302, 302]
+    client, sent = manager_client(section), {**SENT[content], "form_key": str(uuid.uuid4())}
+    assert [client.post(section_url(section, "entry_add"), sent).status_code for _twice in range(2)] == [302, 302]
     assert types.BY_CONTENT[content].model._default_manager.filter(section=section).count() == 1
 
 
@@ -134,14 +142,16 @@ def test_the_same_form_sent_twice_makes_one_line(content: Content, db: None) -> 
         (Content.RETURN, {"title": ""}, "Dites ce qui est fait."),
     ],
 )
-def test_what_is_wrong_is_said_beside_its_field(
+def test_errors_are_displayed_beside_their_field(
     content: Content, wrong: dict[str, str], sentence: str, db: None
 ) -> None:
     section = plan_entries.section(content)
-    response = keeper(section).post(at(section, "entry_add"), {**SENT[content], "source": "Visite de mai", **wrong})
+    response = manager_client(section).post(
+        section_url(section, "entry_add"), {**SENT[content], "source": "Visite de mai", **wrong}
+    )
     assert response.status_code == 422
-    assert sentence in said(response)
-    assert "À corriger" in said(response)
+    assert sentence in page_text(response)
+    assert "À corriger" in page_text(response)
     model = types.BY_CONTENT[content].model
     assert model._default_manager.count() == 0
 
@@ -151,62 +161,66 @@ def test_two_people_cannot_stand_in_for_each_other(db: None) -> None:
     first = plan_entries.entry(section)
     second = plan_entries.entry(section, function="Échevine", stands_in_for=first)
     sent = {"function": "Bourgmestre", "stands_in_for": second.pk, "seen": "1"}
-    response = keeper(section).post(at(section, "entry", first.pk), sent)
-    assert "Échevine remplace déjà cette ligne" in said(response)
+    response = manager_client(section).post(section_url(section, "entry", first.pk), sent)
+    assert "Échevine remplace déjà cette ligne" in page_text(response)
 
 
-def test_whoever_was_overtaken_sees_both_then_may_save(db: None) -> None:
+def test_an_edit_conflict_shows_both_versions_then_allows_saving(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
-    entry, client = plan_entries.entry(section), keeper(section)
+    entry, client = plan_entries.entry(section), manager_client(section)
     entries_actions.update_entry(
-        entry=entry, user=plans.keeper(section.plan), fields={"service": "Voirie, depuis hier"}
+        entry=entry, user=plans.manager(section.plan), fields={"service": "Voirie, depuis hier"}
     )
     sent = {"title": "Analyser l’eau du robinet", "service": "Laboratoire", "seen": "1"}
-    told = client.post(at(section, "entry", entry.pk), sent)
+    told = client.post(section_url(section, "entry", entry.pk), sent)
     assert told.status_code == 422
-    assert [word for word in ("Voirie, depuis hier", "entre-temps") if word not in said(told)] == []
+    assert [word for word in ("Voirie, depuis hier", "entre-temps") if word not in page_text(told)] == []
     assert 'value="Laboratoire"' in told.content.decode()
     version = re.search(r'name="seen" value="(\d+)"', told.content.decode())
     assert version is not None
-    assert client.post(at(section, "entry", entry.pk), {**sent, "seen": version[1]}).status_code == 302
-    assert only(section).version == 3
+    assert client.post(section_url(section, "entry", entry.pk), {**sent, "seen": version[1]}).status_code == 302
+    assert get_only_entry(section).version == 3
 
 
-def test_a_line_that_never_was_is_not_found(db: None) -> None:
+def test_an_unknown_entry_returns_404(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
-    client = keeper(section)
-    routes = [at(section, "entry", 999), at(section, "entry_remove", 999), reverse("plans:entries", args=["NOTHERE"])]
+    client = manager_client(section)
+    routes = [
+        section_url(section, "entry", 999),
+        section_url(section, "entry_remove", 999),
+        reverse("plans:entries", args=["NOTHERE"]),
+    ]
     assert [client.get(route).status_code for route in routes] == [404, 404, 404]
     assert client.get("/s/%00/entries/").status_code == 404
 
 
-def test_a_line_of_another_section_is_not_found(db: None) -> None:
+def test_an_entry_of_another_section_returns_404(db: None) -> None:
     one = plan_entries.section(Content.RETURN)
     other = plan_entries.section(Content.RETURN, of=one.plan)
     entry = plan_entries.entry(other)
-    assert keeper(one).get(at(one, "entry", entry.pk)).status_code == 404
+    assert manager_client(one).get(section_url(one, "entry", entry.pk)).status_code == 404
 
 
 def test_a_text_section_lists_nothing(db: None) -> None:
     section = plans.section()
-    assert "Cette section n’est que du texte" in said(keeper(section).get(at(section)))
-    assert keeper(section).get(at(section, "entry_add")).status_code == 404
+    assert "Cette section n’est que du texte" in page_text(manager_client(section).get(section_url(section)))
+    assert manager_client(section).get(section_url(section, "entry_add")).status_code == 404
 
 
 @pytest.mark.parametrize("content", LISTS)
-def test_an_empty_list_says_what_belongs_there(content: Content, db: None) -> None:
+def test_an_empty_list_explains_what_belongs_there(content: Content, db: None) -> None:
     section = plan_entries.section(content)
     sentence = str(types.BY_CONTENT[content].empty).replace("\xa0", " ")
-    assert sentence in said(keeper(section).get(at(section)))
-    assert sentence not in said(Client().get(at(section)))
+    assert sentence in page_text(manager_client(section).get(section_url(section)))
+    assert sentence not in page_text(Client().get(section_url(section)))
 
 
-def test_a_draft_is_nobodys_but_the_staffs(db: None) -> None:
+def test_a_draft_is_visible_to_staff_only(db: None) -> None:
     section = plans.draft(content="refuges")
     plan_entries.entry(section)
-    assert Client().get(at(section)).status_code == 404
-    assert signed_in(accounts.stranger()).get(at(section)).status_code == 404
-    assert "Salle des fêtes" in said(keeper(section).get(at(section)))
+    assert Client().get(section_url(section)).status_code == 404
+    assert signed_in(accounts.stranger()).get(section_url(section)).status_code == 404
+    assert "Salle des fêtes" in page_text(manager_client(section).get(section_url(section)))
     assert access.get_visible_entries(section=section, reader=accounts.stranger()) is not None
 
 
@@ -214,32 +228,32 @@ def test_refuges_add_up_and_means_are_counted_by_kind(db: None) -> None:
     refuges = plan_entries.section(Content.REFUGES)
     plan_entries.entry(refuges)
     plan_entries.entry(refuges, name="École du Thier", seats=60, beds=None)
-    page = said(Client().get(at(refuges)))
+    page = page_text(Client().get(section_url(refuges)))
     assert [word for word in ("180 places assises", "30 lits") if word not in page] == []
     means = plan_entries.section(Content.MEANS, of=refuges.plan)
     plan_entries.entry(means)
     plan_entries.entry(means, name="Groupe de 3 kVA", quantity=1)
     plan_entries.entry(means, name="Tonne à eau", variety="water", ownership="private", quantity=1)
-    listed = access.get_visible_entries(section=means, reader=plans.keeper(means.plan))
+    listed = access.get_visible_entries(section=means, reader=plans.manager(means.plan))
     assert listed is not None
     assert [[count for _kind, count in group.totals] for group in listed.groups] == [[3], [1]]
 
 
-def test_the_order_of_alert_is_a_chain_with_who_stands_in(db: None) -> None:
+def test_the_alert_order_is_a_chain_with_deputies(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     mayor = plan_entries.entry(section, function="Bourgmestre", rank=1)
     deputy = plan_entries.entry(section, function="Échevine", stands_in_for=mayor)
     plan_entries.entry(section, function="Directeur", stands_in_for=deputy)
     plan_entries.entry(section, function="Pompiers", rank=2)
     plan_entries.entry(section, function="Archives")
-    listed = access.get_visible_entries(section=section, reader=plans.keeper(section.plan))
+    listed = access.get_visible_entries(section=section, reader=plans.manager(section.plan))
     assert listed is not None
     chain = [(str(link.row.entry), [str(row.entry) for row in link.deputies]) for link in listed.chain]
     assert chain == [("Bourgmestre", ["Échevine", "Directeur"]), ("Pompiers", [])]
     assert [str(row.entry) for row in listed.others] == ["Archives"]
 
 
-def test_a_message_is_put_together_measured_and_not_saved_yet(db: None) -> None:
+def test_a_message_is_previewed_and_measured_without_being_saved(db: None) -> None:
     section = plan_entries.section(Content.MESSAGES)
     sent = {
         "title": "La veille",
@@ -250,62 +264,62 @@ def test_a_message_is_put_together_measured_and_not_saved_yet(db: None) -> None:
         "action": "Rechargez vos téléphones",
         "link": "bron.fr/crise",
     }
-    client = keeper(section)
-    page = client.post(at(section, "entry_add"), {**sent, "compose": "1"})
+    client = manager_client(section)
+    page = client.post(section_url(section, "entry_add"), {**sent, "compose": "1"})
     text = "COUPURE. Ville de Bron. Rechargez vos téléphones. bron.fr/crise"
-    assert text in said(page)
-    assert f"{len(text)} signes. Par SMS : 1 message." in said(page)
+    assert text in page_text(page)
+    assert f"{len(text)} signes. Par SMS : 1 message." in page_text(page)
     assert 'value="La veille"' in page.content.decode()
     assert Message.objects.count() == 0
-    assert client.post(at(section, "entry_add"), sent).status_code == 302
+    assert client.post(section_url(section, "entry_add"), sent).status_code == 302
     assert Message.objects.values_list("text", flat=True)[0] == text
 
 
-def test_a_directory_that_was_dialled_is_written_as_verified(db: None) -> None:
+def test_a_dialled_directory_is_recorded_as_verified(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     plan_entries.entry(section)
-    client = keeper(section)
-    assert "Contacts vérifiés : l’écrire" not in said(client.get(at(section)))
-    client.post(at(section, "entries_check"))
-    assert "Contacts vérifiés : l’écrire" in said(client.get(at(section)))
-    client.post(at(section, "contacts_verified"))
+    client = manager_client(section)
+    assert "Contacts vérifiés : l’écrire" not in page_text(client.get(section_url(section)))
+    client.post(section_url(section, "entries_check"))
+    assert "Contacts vérifiés : l’écrire" in page_text(client.get(section_url(section)))
+    client.post(section_url(section, "contacts_verified"))
     assert [milestone.type for milestone in Milestone.objects.all()] == ["contacts"]
-    assert "Contacts vérifiés : l’écrire" not in said(client.get(at(section)))
+    assert "Contacts vérifiés : l’écrire" not in page_text(client.get(section_url(section)))
 
 
-def test_save_and_another_one_brings_an_empty_form_back(db: None) -> None:
+def test_save_and_add_another_returns_an_empty_form(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
-    response = keeper(section).post(at(section, "entry_add"), {**SENT[Content.DIRECTORY], "more": "1"})
-    assert response["Location"] == at(section, "entry_add")
+    response = manager_client(section).post(section_url(section, "entry_add"), {**SENT[Content.DIRECTORY], "more": "1"})
+    assert response["Location"] == section_url(section, "entry_add")
     assert Person.objects.count() == 1
 
 
 @pytest.mark.parametrize("content", LISTS)
 @pytest.mark.parametrize("is_signed_in", [False, True])
-def test_a_list_of_many_lines_costs_no_more_than_one(
+def test_query_count_does_not_grow_with_entries(
     content: Content, is_signed_in: bool, db: None, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
     section = plan_entries.section(content)
     contact = plan_entries.SOMEBODY if types.BY_CONTENT[content].has_contact else None
     opened = {} if content == Content.DIRECTORY else {"is_open": True}
     plan_entries.entry(section, contact=contact, **opened)
-    client = keeper(section) if is_signed_in else Client()
-    client.get(at(section))
+    client = manager_client(section) if is_signed_in else Client()
+    client.get(section_url(section))
     one = count_queries(client, section)
     for _more in range(12):
         plan_entries.entry(section, contact=contact, **opened)
     with django_assert_num_queries(one):
-        client.get(at(section))
-    assert one <= MOST_QUERIES
+        client.get(section_url(section))
+    assert one <= MAX_QUERIES
 
 
 def count_queries(client: Client, section: Section) -> int:
     with CaptureQueriesContext(connection) as queries:
-        client.get(at(section))
+        client.get(section_url(section))
     return len(queries)
 
 
-def test_an_address_becomes_the_point_of_a_line_and_stands_on_the_map(db: None) -> None:
+def test_an_entry_address_is_geocoded_and_shown_on_the_map(db: None) -> None:
     section = plan_entries.section(Content.REFUGES)
     town = section.plan.territory
     place = ("69500", town.code, town.name)
@@ -313,17 +327,20 @@ def test_an_address_becomes_the_point_of_a_line_and_stands_on_the_map(db: None) 
         ("3", "", "Rue de la République", *place, 45.7334, 4.9117),
         ("3", "", "Place de la République", *place, 45.735, 4.915),
     ])  # fmt: skip
-    client = keeper(section)
+    client = manager_client(section)
     sent = {**SENT[Content.REFUGES], "name": "Salle", "form_key": str(uuid.uuid4())}
-    assert "data-lat" not in client.get(at(section)).content.decode()
-    unsure = client.post(at(section, "entry_add"), {**sent, "address": "3 république"})
+    assert "data-lat" not in client.get(section_url(section)).content.decode()
+    unsure = client.post(section_url(section, "entry_add"), {**sent, "address": "3 république"})
     assert (unsure.status_code, unsure.content.decode().count('name="spot"')) == (422, 3)
     chosen = {**sent, "address": "3 république", "spot": f"3 Place de la République, 69500 {town.name}"}
-    assert client.post(at(section, "entry_add"), chosen).status_code == 302
-    assert (only(section).lat, only(section).lon) == (45.735, 4.915)  # type: ignore[attr-defined]  # a refuge
-    assert 'data-lat="45.735" data-lon="4.915"' in client.get(at(section)).content.decode()
+    assert client.post(section_url(section, "entry_add"), chosen).status_code == 302
+    assert (get_only_entry(section).lat, get_only_entry(section).lon) == (45.735, 4.915)  # type: ignore[attr-defined]  # a refuge
+    assert 'data-lat="45.735" data-lon="4.915"' in client.get(section_url(section)).content.decode()
     corrected = {**chosen, "address": "3 r de la republique", "point": "45.735, 4.915", "seen": "1", "spot": ""}
-    client.post(at(section, "entry", only(section).pk), corrected)
-    assert (only(section).lat, only(section).lon) == (45.7334, 4.9117)  # type: ignore[attr-defined]  # a refuge
-    client.post(at(section, "entry", only(section).pk), {**corrected, "address": "Salle des fêtes", "seen": "2"})
-    assert only(section).address == "Salle des fêtes"  # type: ignore[attr-defined]  # a refuge
+    client.post(section_url(section, "entry", get_only_entry(section).pk), corrected)
+    assert (get_only_entry(section).lat, get_only_entry(section).lon) == (45.7334, 4.9117)  # type: ignore[attr-defined]  # a refuge
+    client.post(
+        section_url(section, "entry", get_only_entry(section).pk),
+        {**corrected, "address": "Salle des fêtes", "seen": "2"},
+    )
+    assert get_only_entry(section).address == "Salle des fêtes"  # type: ignore[attr-defined]  # a refuge

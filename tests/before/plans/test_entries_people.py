@@ -1,4 +1,4 @@
-"""People's names and numbers: in a contact and nowhere else, for the crisis staff, with a trace, until their date."""
+"""Names and phone numbers: stored only in a contact, for the crisis staff, access logged, purged on expiry."""
 
 from datetime import timedelta
 
@@ -31,12 +31,12 @@ def signed_in(somebody: User) -> Client:
     return client
 
 
-def test_five_types_keep_somebody_to_reach() -> None:
+def test_five_entry_types_have_a_contact() -> None:
     assert WITH_PEOPLE == [Content.STAKES, Content.DIRECTORY, Content.MEANS, Content.REFUGES, Content.RESERVE]
 
 
 @pytest.mark.parametrize("content", WITH_PEOPLE)
-def test_whom_to_reach_is_a_contact_apart_from_the_section(content: Content, db: None) -> None:
+def test_the_contact_is_stored_apart_from_the_section(content: Content, db: None) -> None:
     plan_entries.entry(plan_entries.section(content), contact=plan_entries.SOMEBODY)
     contact = Contact.objects.get()
     assert (contact.purpose, contact.contribution, contact.name) == (Purpose.DIRECTORY, None, "Anne Inventée")
@@ -44,7 +44,7 @@ def test_whom_to_reach_is_a_contact_apart_from_the_section(content: Content, db:
 
 
 @pytest.mark.parametrize("content", WITH_PEOPLE)
-def test_the_purge_forgets_people_who_were_not_checked(content: Content, db: None) -> None:
+def test_the_purge_deletes_unverified_contacts(content: Content, db: None) -> None:
     entry = plan_entries.entry(plan_entries.section(content), contact=plan_entries.SOMEBODY)
     with clock.freeze(clock.now() + timedelta(days=400)):
         assert lifecycle_actions.purge_contacts() == 0
@@ -58,7 +58,7 @@ def test_the_purge_forgets_people_who_were_not_checked(content: Content, db: Non
 def test_a_changed_contact_takes_the_place_of_the_one_before(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
-    keeper = plans.keeper(section.plan)
+    keeper = plans.manager(section.plan)
     other = lifecycle_actions.ContactDetails(name="Bob Inventé", phone="06 00 00 00 02")
     entry = entries_actions.update_entry(entry=entry, user=keeper, fields={}, contact=other)
     assert list(Contact.objects.values_list("name", "email")) == [("Bob Inventé", "")]
@@ -66,14 +66,14 @@ def test_a_changed_contact_takes_the_place_of_the_one_before(db: None) -> None:
     assert Contact.objects.count() == 0
 
 
-def test_a_removed_line_forgets_its_person(db: None) -> None:
+def test_removing_an_entry_deletes_its_contact(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
-    entries_actions.remove_entry(entry=entry, user=plans.keeper(section.plan))
+    entries_actions.remove_entry(entry=entry, user=plans.manager(section.plan))
     assert Contact.objects.count() == 0
 
 
-def test_each_page_that_shows_people_is_a_reading_of_each(db: None) -> None:
+def test_each_page_that_shows_people_logs_an_access_for_each(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
     plan_entries.entry(section, contact=lifecycle_actions.ContactDetails(name="Bob Inventé"), function="Presse")
@@ -81,14 +81,14 @@ def test_each_page_that_shows_people_is_a_reading_of_each(db: None) -> None:
     page = signed_in(staff).get(listing(section))
     assert "Anne Inventée" in page.content.decode()
     assert list(ContactReading.objects.values_list("reader", flat=True)) == [staff.pk, staff.pk]
-    keeper = plans.keeper(section.plan)
+    keeper = plans.manager(section.plan)
     page = signed_in(keeper).get(reverse("plans:entry", args=[section.contribution.reference, entry.pk]))
     assert "anne@exemple.fr" in page.content.decode()
     assert ContactReading.objects.filter(reader=keeper).count() == 1
 
 
 @pytest.mark.parametrize("content", WITH_PEOPLE)
-def test_nobody_else_sees_people_nor_leaves_a_trace(content: Content, db: None) -> None:
+def test_others_see_no_people_and_log_no_access(content: Content, db: None) -> None:
     section = plan_entries.section(content)
     opened = {} if content == Content.DIRECTORY else {"is_open": True}
     plan_entries.entry(section, contact=plan_entries.SOMEBODY, **opened)
@@ -98,19 +98,19 @@ def test_nobody_else_sees_people_nor_leaves_a_trace(content: Content, db: None) 
     assert ContactReading.objects.count() == 0
 
 
-def test_the_page_of_the_staff_is_kept_by_no_cache(db: None) -> None:
+def test_the_staff_page_is_never_cached(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     plan_entries.entry(section, contact=plan_entries.SOMEBODY)
-    response = signed_in(plans.keeper(section.plan)).get(listing(section))
+    response = signed_in(plans.manager(section.plan)).get(listing(section))
     assert "no-store" in response["Cache-Control"]
     assert response["X-Robots-Tag"] == "noindex"
 
 
-def test_taking_people_out_asks_for_the_right_to_export_and_leaves_a_trace(db: None) -> None:
+def test_exporting_people_requires_the_export_right_and_is_logged(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     plan_entries.entry(section, contact=plan_entries.SOMEBODY)
     with pytest.raises(ForbiddenError):
         access.export_people(plan=section.plan, reader=accounts.referent(section.plan.territory))
-    keeper = plans.keeper(section.plan)
+    keeper = plans.manager(section.plan)
     assert len(access.export_people(plan=section.plan, reader=keeper)) == 1
     assert [reading.reader for reading in ContactReading.objects.all()] == [keeper]

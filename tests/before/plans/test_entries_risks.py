@@ -40,35 +40,35 @@ AIN = (
 
 @scenes.scene
 def section() -> Section:
-    """Of a plan that holds in one commune of the Ain, not in the other."""
+    """A section of a plan that covers one commune of the Ain but not the other."""
     territories_actions.load_territories(places=AIN)
     plan = plans.plan(territories_actions.open_territory(territory=Territory.objects.get(code="01001")))
     return plan_entries.section(Content.RISKS, of=plan)
 
 
-def bring(
+def run_import(
     section: Section, text: str = FILE, *, is_trial: bool = False, encoding: str = "utf-8"
 ) -> list[tuple[int, str]]:
     report = risk_import.import_risks(
-        section=section, user=plans.keeper(section.plan), file=io.BytesIO(text.encode(encoding)), is_trial=is_trial
+        section=section, user=plans.manager(section.plan), file=io.BytesIO(text.encode(encoding)), is_trial=is_trial
     )
     return [(row.line, row.outcome.value) for row in report.rows]
 
 
-def known() -> list[tuple[str, str, str]]:
+def list_stored_risks() -> list[tuple[str, str, str]]:
     return list(Risk.objects.order_by("code").values_list("territory__code", "code", "hazard"))
 
 
-def test_each_row_is_taken_already_there_or_set_aside(section: Section) -> None:
-    told = bring(section)
+def test_each_row_is_imported_already_present_or_skipped(section: Section) -> None:
+    told = run_import(section)
     aside, taken, there = "aside", "taken", "known"
     assert told == [(2, taken), (3, taken), (4, aside), (5, aside), (6, aside), (7, aside), (8, there)]
-    assert known() == [("01001", "11", "flood"), ("01001", "112", "flood")]
+    assert list_stored_risks() == [("01001", "11", "flood"), ("01001", "112", "flood")]
     assert Risk.objects.get(code="112").label == "Par une crue à débordement lent de cours d’eau"
     assert set(Risk.objects.values_list("source", flat=True)) == {"Géorisques, GASPAR"}
 
 
-def test_each_row_set_aside_says_why(section: Section) -> None:
+def test_each_skipped_row_has_a_reason(section: Section) -> None:
     report = risk_import.import_risks(section=section, user=None, file=io.BytesIO(FILE.encode()), is_trial=True)
     assert [row.sentence.replace("\xa0", " ") for row in report.rows if row.outcome == Outcome.SKIPPED] == [
         "Cette commune est hors des territoires du plan.",
@@ -78,25 +78,25 @@ def test_each_row_set_aside_says_why(section: Section) -> None:
     ]
 
 
-def test_a_trial_writes_nothing_and_a_second_run_makes_no_double(section: Section) -> None:
-    bring(section, is_trial=True)
-    assert known() == []
-    bring(section)
-    assert [outcome for _line, outcome in bring(section)].count("taken") == 0
+def test_a_dry_run_writes_nothing_and_a_reimport_creates_no_duplicates(section: Section) -> None:
+    run_import(section, is_trial=True)
+    assert list_stored_risks() == []
+    run_import(section)
+    assert [outcome for _line, outcome in run_import(section)].count("taken") == 0
     assert (Risk.objects.count(), EntryChange.objects.count()) == (2, 2)
 
 
 @pytest.mark.parametrize(("encoding", "delimiter"), [("cp1252", ";"), ("utf-16", "\t"), ("utf-8-sig", ",")])
 def test_any_usual_encoding_and_delimiter_is_read(section: Section, encoding: str, delimiter: str) -> None:
-    assert bring(section, FILE.replace(",", delimiter), encoding=encoding)[0] == (2, "taken")
+    assert run_import(section, FILE.replace(",", delimiter), encoding=encoding)[0] == (2, "taken")
 
 
 def test_codes_that_a_spreadsheet_shortened_are_found_again(section: Section) -> None:
     text = (
         "cod_commune;lib_commune;lib_risque;num_risque\n1001;L'Abergement;Inondation;11\n1001;L'Abergement;Radon;18\n"
     )
-    bring(section, text)
-    assert known() == [("01001", "11", "flood"), ("01001", "18", "other")]
+    run_import(section, text)
+    assert list_stored_risks() == [("01001", "11", "flood"), ("01001", "18", "other")]
 
 
 @pytest.mark.parametrize(
@@ -109,7 +109,7 @@ def test_codes_that_a_spreadsheet_shortened_are_found_again(section: Section) ->
         ("abc", "Autre", ("Autre", "")),
     ],
 )
-def test_a_code_means_a_hazard_by_its_number_then_by_its_words(code: str, label: str, meant: tuple[str, str]) -> None:
+def test_a_code_maps_to_a_hazard_by_its_number_then_by_its_label(code: str, label: str, meant: tuple[str, str]) -> None:
     assert risk_import.resolve_risk_code(code, label) == meant
 
 
@@ -131,27 +131,27 @@ def test_every_code_of_the_published_extract_is_in_the_list() -> None:
     assert (len(rows), {row.problem for row in rows}) == (149, {""})
 
 
-def test_a_file_that_is_no_list_says_so(section: Section) -> None:
+def test_a_file_that_is_not_a_risk_list_is_reported(section: Section) -> None:
     with pytest.raises(NotAllowedError, match="cod_commune et num_risque"):
-        bring(section, "nom,age\nAnne,40\n")
+        run_import(section, "nom,age\nAnne,40\n")
     with pytest.raises(NotAllowedError, match="vide"):
-        bring(section, "")
+        run_import(section, "")
 
 
-def test_belgium_says_plainly_that_it_has_none(section: Section) -> None:
+def test_belgium_is_reported_as_having_no_national_list(section: Section) -> None:
     Territory.objects.filter(pk=section.plan.territory_id).update(country="BE")
     section.plan.territory.refresh_from_db()
     with pytest.raises(NotAllowedError, match="La Belgique ne publie pas de liste nationale"):
-        bring(section)
+        run_import(section)
     with pytest.raises(risk_import.NoNationalFileError):
         risk_import.BelgianRiskParser().rows(io.BytesIO(b""))
     Territory.objects.filter(pk=section.plan.territory_id).update(country="CH")
     section.plan.territory.refresh_from_db()
     with pytest.raises(NotAllowedError, match="ne connaît pas de liste nationale"):
-        bring(section)
+        run_import(section)
 
 
-def test_a_stranger_brings_nothing_in(section: Section) -> None:
+def test_a_stranger_cannot_import(section: Section) -> None:
     with pytest.raises(ForbiddenError):
         risk_import.import_risks(
             section=section, user=accounts.stranger(), file=io.BytesIO(FILE.encode()), is_trial=False
@@ -171,7 +171,7 @@ def path(tmp_path: Path) -> Path:
     return made
 
 
-def test_the_command_says_row_by_row_what_it_did(section: Section, path: Path) -> None:
+def test_the_command_reports_row_by_row(section: Section, path: Path) -> None:
     told = run(path, section.plan, "--dry-run")
     assert "5\tL'Abergement-Clémenciat, 999\t" in told
     assert Risk.objects.count() == 0
@@ -192,9 +192,9 @@ def test_the_command_refuses_with_one_line(section: Section, path: Path, tmp_pat
         run(path, plans.plan(Territory.objects.get(code="01004")))
 
 
-def test_the_page_tries_then_writes(section: Section) -> None:
+def test_the_page_previews_then_imports(section: Section) -> None:
     client = Client()
-    client.force_login(plans.keeper(section.plan))
+    client.force_login(plans.manager(section.plan))
     address = reverse("plans:entries_import", args=[section.contribution.reference])
     assert "GASPAR" in client.get(address).content.decode()
     tried = client.post(address, {"file": SimpleUploadedFile("risques.csv", FILE.encode("cp1252"))})

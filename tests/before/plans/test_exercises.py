@@ -1,4 +1,4 @@
-"""Exercises planned ahead: written, shown beside the clocks, in the calendar and in letters; called off."""
+"""Planned exercises: creation, display beside the deadlines, calendar, reminder emails, cancellation."""
 
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -33,7 +33,7 @@ SPRING = date(2027, 3, 18)
 
 @scenes.scene
 def plan() -> Plan:
-    return plan_law_factories.answering()
+    return plan_law_factories.plan_with_checklist()
 
 
 @scenes.scene
@@ -49,7 +49,7 @@ def today() -> Any:
 
 def planned(plan: Plan, on: date = SPRING, *, is_open: bool = True, **fields: Any) -> Exercise:
     fields.setdefault("title", "Un soir de froid")
-    return exercises.schedule_exercise(plan=plan, user=plans_factories.keeper(plan), on=on, is_open=is_open, **fields)
+    return exercises.schedule_exercise(plan=plan, user=plans_factories.manager(plan), on=on, is_open=is_open, **fields)
 
 
 def page(route: str, plan: Plan, client: Client | None = None) -> str:
@@ -58,9 +58,9 @@ def page(route: str, plan: Plan, client: Client | None = None) -> str:
     return answer.content.decode().replace("\xa0", " ")
 
 
-def keeper(plan: Plan) -> Client:
+def manager_client(plan: Plan) -> Client:
     client = Client()
-    client.force_login(plans_factories.keeper(plan))
+    client.force_login(plans_factories.manager(plan))
     return client
 
 
@@ -70,9 +70,9 @@ def titles(plan: Plan, client: Client | None = None) -> list[str]:
     return [str(event["summary"]) for event in events if "exercise-" in str(event["uid"])]
 
 
-def test_an_exercise_is_planned_by_a_form_beside_the_clock_that_asks_for_it(plan: Plan) -> None:
+def test_an_exercise_is_planned_by_a_form_beside_the_deadline_that_requires_it(plan: Plan) -> None:
     scenario = plan_active.scenario(plan)
-    client = keeper(plan)
+    client = manager_client(plan)
     assert "S’exercer, chaque année" in page("exercise_new", plan, client)
     typed = {"title": "Un soir de froid", "on": "2027-03-18", "scenario": scenario.pk, "is_open": "on"}
     answer = client.post(reverse("plans:exercise_new", args=[plan.slug]), typed)
@@ -83,9 +83,9 @@ def test_an_exercise_is_planned_by_a_form_beside_the_clock_that_asks_for_it(plan
     assert ("18 mars 2027" in text, scenario.name in text, "dans le calendrier de tous" in text) == (True, True, True)
 
 
-def test_what_is_wrong_is_said_and_what_was_typed_stays(plan: Plan) -> None:
+def test_an_invalid_form_shows_errors_and_preserves_the_input(plan: Plan) -> None:
     address = reverse("plans:exercise_new", args=[plan.slug])
-    answer = keeper(plan).post(address, {"title": "Hier", "on": "2027-01-20"})
+    answer = manager_client(plan).post(address, {"title": "Hier", "on": "2027-01-20"})
     text = answer.content.decode().replace("\xa0", " ")
     assert (answer.status_code, "Ce jour est passé" in text, 'value="Hier"' in text) == (422, True, True)
     assert Exercise.objects.count() == 0
@@ -103,7 +103,7 @@ def test_a_scenario_of_another_plan_is_refused() -> None:
         planned(plans_factories.plan(), scenario=plan_active.scenario())
 
 
-def test_a_stranger_plans_nothing_and_calls_nothing_off(plan: Plan) -> None:
+def test_a_stranger_can_neither_plan_nor_cancel(plan: Plan) -> None:
     row = planned(plan)
     client = Client()
     client.force_login(accounts.stranger())
@@ -126,7 +126,7 @@ def test_an_exercise_without_a_title_is_refused_by_the_database() -> None:
         Exercise.objects.create(plan=plans_factories.plan(), title="", on=SPRING, written_at=NOON)
 
 
-def test_a_clock_that_asks_for_exercises_shows_the_next_one(plan: Plan) -> None:
+def test_an_exercise_deadline_shows_the_next_planned_exercise(plan: Plan) -> None:
     plan_law_factories.fact(plan, MilestoneType.EXERCISED, date(2026, 3, 1))
     planned(plan, date(2027, 2, 15))
     planned(plan, date(2027, 6, 1))
@@ -136,7 +136,7 @@ def test_a_clock_that_asks_for_exercises_shows_the_next_one(plan: Plan) -> None:
     assert "exercice prévu le" in page("law", plan)
 
 
-def test_an_exercise_after_the_deadline_is_told_so(plan: Plan) -> None:
+def test_an_exercise_after_the_deadline_is_flagged(plan: Plan) -> None:
     plan_law_factories.fact(plan, MilestoneType.EXERCISED, date(2026, 3, 1))
     planned(plan, date(2027, 3, 2))
     assert "C’est après l’échéance." in page("law", plan)
@@ -146,11 +146,11 @@ def test_a_surprise_is_known_to_the_staff_alone(plan: Plan) -> None:
     plans_factories.section(plan)
     planned(plan, is_open=False, title="Surprise")
     assert titles(plan) == []
-    assert titles(plan, keeper(plan)) == [insert_no_break_spaces("EXERCICE : Surprise")]
+    assert titles(plan, manager_client(plan)) == [insert_no_break_spaces("EXERCICE : Surprise")]
     assert [word in page("law", plan) for word in ("Surprise", "exercice prévu")] == [False, False]
-    assert [word in page("law", plan, keeper(plan)) for word in ("Surprise", "exercice prévu")] == [True, True]
+    assert [word in page("law", plan, manager_client(plan)) for word in ("Surprise", "exercice prévu")] == [True, True]
     assert "exercice prévu" not in page("plan", plan)
-    answer = keeper(plan).get(reverse("plans:calendar", args=[plan.slug]))
+    answer = manager_client(plan).get(reverse("plans:calendar", args=[plan.slug]))
     assert "no-store" in answer["Cache-Control"]
 
 
@@ -161,7 +161,7 @@ def test_an_exercise_is_an_event_of_its_day_until_it_is_over(plan: Plan) -> None
         assert titles(plan) == []
 
 
-def test_coordinators_are_reminded_two_months_and_two_weeks_before_and_told_once(bare_plan: Plan) -> None:
+def test_coordinators_are_reminded_once_at_two_months_and_once_at_two_weeks(bare_plan: Plan) -> None:
     plan = bare_plan
     planned(plan)
     with clock.freeze(datetime(2027, 1, 16, tzinfo=UTC)):
@@ -179,7 +179,7 @@ def test_coordinators_are_reminded_two_months_and_two_weeks_before_and_told_once
     )
 
 
-def test_a_reminder_about_an_exercise_is_written_once_and_about_nothing_else(bare_plan: Plan) -> None:
+def test_an_exercise_reminder_is_unique_and_has_no_other_subject(bare_plan: Plan) -> None:
     plan = bare_plan
     row = planned(plan)
     known = {"plan": plan, "exercise": row, "due_on": SPRING, "stage": "close", "sent_at": NOON}
@@ -189,19 +189,19 @@ def test_a_reminder_about_an_exercise_is_written_once_and_about_nothing_else(bar
             Reminder.objects.create(**{**known, **changes})
 
 
-def test_an_exercise_that_is_called_off_leaves_every_page_and_letter(plan: Plan) -> None:
+def test_a_cancelled_exercise_disappears_from_every_page_and_email(plan: Plan) -> None:
     row = planned(plan)
     reminders.send_reminders()
-    answer = keeper(plan).post(reverse("plans:exercise_call_off", args=[plan.slug, row.pk]))
+    answer = manager_client(plan).post(reverse("plans:exercise_call_off", args=[plan.slug, row.pk]))
     assert answer.status_code == 302
     assert (titles(plan), Reminder.objects.filter(exercise__isnull=False).count()) == ([], 0)
-    assert "Un soir de froid" not in page("scenarios", plan, keeper(plan))
+    assert "Un soir de froid" not in page("scenarios", plan, manager_client(plan))
 
 
-def test_one_whose_day_is_over_waits_for_its_date_then_leaves(plan: Plan) -> None:
+def test_a_past_exercise_awaits_its_recorded_date_then_disappears(plan: Plan) -> None:
     row = planned(plan)
     with clock.freeze(datetime(2027, 3, 20, 11, tzinfo=UTC)):
         assert activation_queries.list_overdue_exercises(plan) == [row]
-        assert "son jour est passé" in page("scenarios", plan, keeper(plan))
+        assert "son jour est passé" in page("scenarios", plan, manager_client(plan))
         plan_law_factories.fact(plan, MilestoneType.EXERCISED, SPRING)
         assert activation_queries.list_overdue_exercises(plan) == []

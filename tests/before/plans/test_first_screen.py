@@ -1,4 +1,4 @@
-"""On a phone, what people come for stands on the first screen."""
+"""On a phone, the main action is on the first screen."""
 
 import pytest
 from playwright.sync_api import Browser, Locator, Page
@@ -6,8 +6,8 @@ from pytest_django.live_server_helper import LiveServer
 
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import actions as territories_actions
-from tests.before.plans.test_active_journey import sign_in
-from tests.conftest import opened
+from tests.before.plans.test_activation_journey import sign_in
+from tests.conftest import open_page
 from tests.factories import contributions, plans
 from tests.factories import plan_active as plan_active_factories
 
@@ -26,10 +26,10 @@ def test_a_resident_annotates_and_a_role_ticks_without_scrolling(browser: Browse
     row = plan_active_factories.scenario(plans.plan(place, introduction="Pour les soirs d’hiver."))
     plan_active_factories.inject(row, minutes=0)
     section = plans.section(row.plan, title="Eau potable", text="Le réservoir tient une heure. " * 200)
-    activation = plan_active_factories.activation(row, nature=Nature.REAL)  # said above every page
-    with opened(browser, live_server, viewport=PHONE) as page:
+    activation = plan_active_factories.activation(row, nature=Nature.REAL)  # displayed above every page
+    with open_page(browser, live_server, viewport=PHONE) as page:
         page.goto(f"/s/{section.contribution.reference}/")
         assert is_on_first_screen(page, page.get_by_role("link", name="Annoter cette section"))
-        sign_in(page, live_server, plans.keeper(row.plan))
+        sign_in(page, live_server, plans.manager(row.plan))
         page.goto(f"/activations/{activation.pk}/board/")
         assert is_on_first_screen(page, page.get_by_role("button", name="Fait"))

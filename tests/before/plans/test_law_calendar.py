@@ -1,4 +1,4 @@
-"""The calendar of a plan is read back by the same standard that wrote it."""
+"""The iCalendar feed of a plan, checked by parsing it back."""
 
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -27,12 +27,12 @@ def today() -> Any:
         yield
 
 
-def address(plan: Plan) -> str:
+def calendar_url(plan: Plan) -> str:
     return reverse("plans:calendar", args=[plan.slug])
 
 
 def read(plan: Plan, language: str = "fr") -> Any:
-    answer = Client().get(address(plan), headers={"accept-language": language})
+    answer = Client().get(calendar_url(plan), headers={"accept-language": language})
     assert answer.status_code == 200 and answer.headers["Content-Type"] == "text/calendar; charset=utf-8"
     return Calendar.from_ical(answer.content)
 
@@ -42,7 +42,7 @@ def events(plan: Plan, language: str = "fr") -> dict[str, Any]:
 
 
 def due(**fields: Any) -> Plan:
-    plan = plan_law_factories.answering(**fields)
+    plan = plan_law_factories.plan_with_checklist(**fields)
     plan_law_factories.fact(plan, MilestoneType.CONTACTS, date(2026, 7, 30))
     return plan
 
@@ -72,14 +72,14 @@ def test_a_section_to_review_is_an_event_and_a_draft_is_none() -> None:
     assert len(found) == 2
 
 
-def test_the_calendar_speaks_the_language_of_whoever_asks() -> None:
+def test_the_calendar_uses_the_request_language() -> None:
     plan = due()
     (event,) = events(plan, "en").values()
     assert event["summary"] == "PGUI: Verify the contacts, twice a year"
     assert read(plan, "en")["x-wr-calname"] == plan.name
 
 
-def test_an_event_keeps_its_name_when_its_day_moves() -> None:
+def test_an_event_keeps_its_uid_when_its_date_changes() -> None:
     plan = due()
     before = events(plan)
     plan_law_factories.fact(plan, MilestoneType.CONTACTS, date(2027, 1, 20))
@@ -88,19 +88,19 @@ def test_an_event_keeps_its_name_when_its_day_moves() -> None:
     assert [event["dtstart"].dt for event in after.values()] == [date(2027, 7, 20)]
 
 
-def test_what_is_done_for_good_is_no_event() -> None:
-    plan = plan_law_factories.answering(code="pics", version=date(2022, 12, 10))
+def test_a_permanently_met_deadline_is_not_an_event() -> None:
+    plan = plan_law_factories.plan_with_checklist(code="pics", version=date(2022, 12, 10))
     assert [event["dtstart"].dt for event in events(plan).values()] == [date(2026, 11, 26)]
     plan_law_factories.fact(plan, MilestoneType.ADOPTED, date(2026, 10, 1))
     assert "adopted" not in "".join(events(plan))
 
 
-def test_the_same_plan_gives_the_same_bytes_and_is_not_sent_twice() -> None:
+def test_the_calendar_is_deterministic_and_supports_conditional_get() -> None:
     plan = due()
     plans_factories.section(plan)
-    first = Client().get(address(plan))
+    first = Client().get(calendar_url(plan))
     with clock.freeze(NOON + timedelta(hours=3)):
-        assert Client().get(address(plan)).content == first.content
+        assert Client().get(calendar_url(plan)).content == first.content
     assert first.headers["Cache-Control"] == "public, max-age=0, must-revalidate"
     assert first.headers["ETag"]
 
@@ -109,8 +109,8 @@ def test_nobody_is_named_in_the_calendar() -> None:
     plan = due()
     keeper = accounts.user("tient@bron.example", name="Nom Personnel")
     plans_factories.section(plan, keeper=keeper)
-    text = Client().get(address(plan)).content.decode()
-    coordinator = plans_factories.keeper(plan)
+    text = Client().get(calendar_url(plan)).content.decode()
+    coordinator = plans_factories.manager(plan)
     assert [word for word in (keeper.email, keeper.name, coordinator.email, coordinator.name) if word in text] == []
 
 
@@ -121,10 +121,10 @@ def test_a_plan_without_a_list_or_with_an_unknown_one_has_its_reviews_alone() ->
     assert list(events(plan)) == [f"section-{section.contribution.uid}@localhost"]
 
 
-def test_the_calendar_of_a_closed_plan_is_for_its_staff() -> None:
+def test_the_calendar_of_a_private_plan_is_for_its_staff() -> None:
     plan = due(plan=plans_factories.plan(is_open=False))
-    assert Client().get(address(plan)).status_code == 404
+    assert Client().get(calendar_url(plan)).status_code == 404
     client = Client()
-    client.force_login(plans_factories.keeper(plan))
-    answer = client.get(address(plan))
+    client.force_login(plans_factories.manager(plan))
+    answer = client.get(calendar_url(plan))
     assert answer.status_code == 200 and "no-store" in answer.headers["Cache-Control"]

@@ -122,7 +122,7 @@ def clock(kind: str = "again", months: int = 6, due_on: date | None = None) -> C
         ([TODAY - 200 * A_DAY], Verdict.LATE, []),
     ],
 )
-def test_what_a_day_proves_is_covered_while_that_day_counts(
+def test_a_point_proven_by_a_date_is_covered_while_that_date_is_valid(
     verified: list[date], verdict: Verdict, lacks: list[str]
 ) -> None:
     made = checklist()
@@ -151,31 +151,31 @@ def test_without_a_fact_a_clock_waits() -> None:
     assert engine.evaluate_clock(clock(), [DatedMilestone("posted", TODAY)], TODAY).status == Status.IDLE
 
 
-def test_again_counts_from_the_last_time_that_it_was_done() -> None:
+def test_a_recurring_clock_counts_from_the_last_completion() -> None:
     facts = [adopted(date(2020, 1, 1)), contacts(date(2026, 7, 30)), contacts(date(2025, 1, 1))]
     found = engine.evaluate_clock(clock(), facts, TODAY)
     assert (found.status, found.due_on, found.days) == (Status.SOON, date(2027, 1, 30), 9)
     assert found.done_on == date(2026, 7, 30)
 
 
-def test_again_is_done_while_the_next_deadline_is_far() -> None:
+def test_a_recurring_clock_is_done_while_the_next_deadline_is_far() -> None:
     found = engine.evaluate_clock(clock(), [contacts(date(2027, 1, 14))], TODAY)
     assert (found.status, found.done_on, found.due_on) == (Status.DONE, date(2027, 1, 14), date(2027, 7, 14))
 
 
-def test_again_counts_from_the_first_adoption_when_it_was_never_done() -> None:
+def test_a_recurring_clock_never_completed_counts_from_the_first_adoption() -> None:
     found = engine.evaluate_clock(clock(months=60), [adopted(date(2026, 1, 1)), adopted(date(2021, 12, 28))], TODAY)
     assert (found.status, found.due_on, found.days) == (Status.LATE, date(2026, 12, 28), -24)
 
 
-def test_once_is_done_for_good() -> None:
+def test_a_one_off_clock_is_done_for_good() -> None:
     found = engine.evaluate_clock(clock("once", 24), [adopted(date(2020, 1, 1)), contacts(date(2024, 1, 1))], TODAY)
     assert (found.status, found.done_on, found.due_on) == (Status.DONE, date(2024, 1, 1), None)
     ahead = engine.evaluate_clock(clock("once", 24), [adopted(date(2026, 1, 1))], TODAY)
     assert (ahead.status, ahead.due_on) == (Status.AHEAD, date(2028, 1, 1))
 
 
-def test_after_asks_again_after_each_fact() -> None:
+def test_a_follow_up_clock_restarts_after_each_fact() -> None:
     facts = [adopted(date(2026, 1, 10)), contacts(date(2026, 2, 1))]
     assert engine.evaluate_clock(clock("after", 3), facts, TODAY).status == Status.DONE
     again = engine.evaluate_clock(clock("after", 3), [*facts, adopted(date(2026, 9, 1))], TODAY)
@@ -189,7 +189,7 @@ def test_a_fixed_day_needs_no_fact() -> None:
     assert engine.evaluate_clock(due, [contacts(date(2026, 3, 1))], TODAY).status == Status.DONE
 
 
-def test_what_stays_runs_until_its_day_and_is_never_late() -> None:
+def test_a_posting_period_runs_until_its_date_and_is_never_late() -> None:
     stay = clock("stay", 2)
     running = engine.evaluate_clock(stay, [adopted(date(2027, 1, 1))], TODAY)
     assert (running.status, running.due_on) == (Status.AHEAD, date(2027, 3, 1))
@@ -251,6 +251,6 @@ def test_each_point_has_its_square_and_eleven_need_a_second_line() -> None:
     assert len(picture.legend) == 4
 
 
-def test_the_picture_is_as_high_as_the_reference() -> None:
+def test_the_chart_is_as_high_as_the_reference() -> None:
     six = WaffleChart([WaffleRow("Chapter", "1 of 1", [Verdict.COVERED])] * 6, {})
     assert six.height == 268

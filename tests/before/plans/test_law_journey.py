@@ -71,7 +71,7 @@ def narrow(page: Page, plan: Plan) -> None:
     expect(page.get_by_role("row", name="Contacts des services spécialisés")).to_be_visible()
 
 
-def whole(page: Page, live_server: LiveServer, place: Territory) -> None:
+def run_journey(page: Page, live_server: LiveServer, place: Territory) -> None:
     user = accounts.coordinator(place)
     plan = plans_factories.plan(place, user=user)
     plans_factories.section(plan, title="Annuaire inventé", content="directory")
@@ -83,11 +83,11 @@ def whole(page: Page, live_server: LiveServer, place: Territory) -> None:
 
 
 def test_with_javascript(page: Page, live_server: LiveServer, bron: Territory) -> None:
-    whole(page, live_server, bron)
+    run_journey(page, live_server, bron)
 
 
 def test_without_javascript(page_without_scripts: Page, live_server: LiveServer, bron: Territory) -> None:
-    whole(page_without_scripts, live_server, bron)
+    run_journey(page_without_scripts, live_server, bron)
 
 
 def pages(plan: Plan) -> Iterator[str]:
@@ -106,10 +106,10 @@ def pages(plan: Plan) -> Iterator[str]:
 def test_every_page_of_the_law_is_accessible_and_fits_a_telephone(
     page: Page, live_server: LiveServer, bron: Territory
 ) -> None:
-    plan = plan_law_factories.answering(plans_factories.plan(bron), "pcs", plan_law_factories.PCS[1])
+    plan = plan_law_factories.plan_with_checklist(plans_factories.plan(bron), "pcs", plan_law_factories.PCS[1])
     plan_law_factories.stored(plan, "psc", date(2020, 1, 1))
     plan_law_factories.fact(plan, MilestoneType.ADOPTED, date(2020, 1, 1), "arrêté inventé")
-    sign_in(page, live_server, plans_factories.keeper(plan))
+    sign_in(page, live_server, plans_factories.manager(plan))
     for url in pages(plan):
         page.goto(url)
         axe.assert_accessible(page, dark=url.endswith("law/"))

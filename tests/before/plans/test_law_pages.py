@@ -1,4 +1,4 @@
-"""Pages of the law: what everybody reads, what keepers set, what strangers do not see."""
+"""Legal compliance pages: public view, managers' settings, permissions."""
 
 from datetime import date, timedelta
 from typing import Any
@@ -31,7 +31,7 @@ NEWEST = plan_law_factories.PCS[-1]
 
 @scenes.scene
 def plan() -> Plan:
-    return plan_law_factories.answering()
+    return plan_law_factories.plan_with_checklist()
 
 
 @scenes.scene
@@ -39,18 +39,18 @@ def bare_plan() -> Plan:
     return plans_factories.plan()
 
 
-def signed(user: User) -> Client:
+def client_for(user: User) -> Client:
     client = Client()
     client.force_login(user)
     return client
 
 
-def address(plan: Plan, route: str = "law", *arguments: Any) -> str:
+def plan_url(plan: Plan, route: str = "law", *arguments: Any) -> str:
     return reverse(f"plans:{route}", args=[plan.slug, *arguments])
 
 
 def read(plan: Plan, client: Client | None = None, query: str = "", language: str = "fr") -> str:
-    answer = (client or Client()).get(address(plan) + query, headers={"accept-language": language})
+    answer = (client or Client()).get(plan_url(plan) + query, headers={"accept-language": language})
     assert answer.status_code == 200
     return answer.content.decode()
 
@@ -79,7 +79,7 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
     assert "Contacts of the services in the field" in english
 
 
-def test_a_plan_without_a_list_says_so() -> None:
+def test_a_plan_without_a_checklist_shows_a_notice() -> None:
     page = read(plans_factories.plan())
     assert "Ce plan n’a pas encore dit à quelle liste légale il répond." in page
     assert "csrfmiddlewaretoken" not in page
@@ -96,12 +96,12 @@ def test_points_are_narrowed_to_those_that_are_missing_or_late(plan: Plan) -> No
     assert read(plan, query="?show=nonsense").count("<tr>") == read(plan).count("<tr>")
 
 
-def test_a_plan_that_is_closed_to_the_public_does_not_exist_for_a_stranger() -> None:
-    plan = plan_law_factories.answering(plans_factories.plan(is_open=False))
-    assert Client().get(address(plan)).status_code == 404
-    assert signed(accounts.stranger()).get(address(plan)).status_code == 404
-    assert Client().get(address(plan, "calendar")).status_code == 404
-    assert signed(plans_factories.keeper(plan)).get(address(plan)).status_code == 200
+def test_a_private_plan_returns_404_to_a_stranger() -> None:
+    plan = plan_law_factories.plan_with_checklist(plans_factories.plan(is_open=False))
+    assert Client().get(plan_url(plan)).status_code == 404
+    assert client_for(accounts.stranger()).get(plan_url(plan)).status_code == 404
+    assert Client().get(plan_url(plan, "calendar")).status_code == 404
+    assert client_for(plans_factories.manager(plan)).get(plan_url(plan)).status_code == 200
     assert Client().get("/plans/unknown/law/").status_code == 404
 
 
@@ -110,24 +110,24 @@ def test_the_public_learns_that_a_draft_exists_and_not_its_title(plan: Plan) -> 
     page = read(plan)
     assert "Secret de brouillon" not in page and "une section en préparation" in page
     assert "0 point sur 36 est couvert, 35 manquent" in page
-    assert "Secret de brouillon" in read(plan, signed(plans_factories.keeper(plan)))
+    assert "Secret de brouillon" in read(plan, client_for(plans_factories.manager(plan)))
 
 
 def test_an_archived_section_answers_nothing(plan: Plan) -> None:
     section = plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
-    by = lifecycle_rules.Principal(user=plans_factories.keeper(plan))
+    by = lifecycle_rules.Principal(user=plans_factories.manager(plan))
     lifecycle_actions.archive(contribution=section.contribution, by=by, reason=Reason.OUTDATED)
     assert "0 point sur 36 est couvert, 36 manquent" in read(plan)
 
 
 def test_an_open_page_is_the_same_for_everybody_and_the_staff_has_its_own(plan: Plan) -> None:
-    public = Client().get(address(plan))
+    public = Client().get(plan_url(plan))
     assert public.headers["Cache-Control"] == "public, max-age=0, must-revalidate" and public.headers["ETag"]
-    assert "no-store" in signed(plans_factories.keeper(plan)).get(address(plan)).headers["Cache-Control"]
+    assert "no-store" in client_for(plans_factories.manager(plan)).get(plan_url(plan)).headers["Cache-Control"]
     assert len(public.content) < 50_000
 
 
-def test_a_list_that_is_not_known_here_is_said_and_the_others_are_shown(plan: Plan) -> None:
+def test_an_unknown_checklist_is_reported_and_the_others_are_shown(plan: Plan) -> None:
     plan_law_factories.stored(plan, "psc", NEWEST)
     plan_law_factories.stored(plan, "pcs", date(2020, 1, 1))
     page = read(plan)
@@ -137,29 +137,29 @@ def test_a_list_that_is_not_known_here_is_said_and_the_others_are_shown(plan: Pl
     assert "Vérifier les contacts" in page
 
 
-def test_a_plan_keeps_its_version_and_says_that_another_is_in_force() -> None:
-    plan = plan_law_factories.answering(code="pcs", version=plan_law_factories.PCS[1])
+def test_a_plan_stays_on_its_version_and_shows_that_another_is_in_force() -> None:
+    plan = plan_law_factories.plan_with_checklist(code="pcs", version=plan_law_factories.PCS[1])
     page = read(plan)
     assert "Le plan répond à la version du 22 juin 2022. Une autre est en vigueur depuis le 10 décembre 2022." in page
     assert "2 points s’ajoutent" in page and "1 point est dit autrement" in page
     assert "sont couverts" not in page and "0 point sur 32 est couvert" in page
-    assert address(plan, "law_version", "pcs", NEWEST) not in page
-    assert address(plan, "law_version", "pcs", NEWEST) in read(plan, signed(plans_factories.keeper(plan)))
-    assert "Une autre est en vigueur" not in read(plan_law_factories.answering(code="pcs", version=NEWEST))
+    assert plan_url(plan, "law_version", "pcs", NEWEST) not in page
+    assert plan_url(plan, "law_version", "pcs", NEWEST) in read(plan, client_for(plans_factories.manager(plan)))
+    assert "Une autre est en vigueur" not in read(plan_law_factories.plan_with_checklist(code="pcs", version=NEWEST))
 
 
-def test_the_page_costs_the_same_whatever_it_lists(
+def test_query_count_does_not_grow_with_the_page_content(
     plan: Plan, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
     plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
-    few = queries_of(plan)
+    few = count_queries(plan)
     for _ in range(4):
         plan_law_factories.tagged(
             plans_factories.section(plan), "contacts-operational", "risks-overview", "alert-procedure"
         )
-    plan_law_factories.answering(plan, "pcs", NEWEST)
+    plan_law_factories.plan_with_checklist(plan, "pcs", NEWEST)
     plan_law_factories.fact(plan, MilestoneType.ADOPTED, date(2024, 1, 1))
-    assert queries_of(plan) == few
+    assert count_queries(plan) == few
     row = Plan.objects.get()
     with django_assert_num_queries(3):
         coverage.list_coverage(row)
@@ -167,7 +167,7 @@ def test_the_page_costs_the_same_whatever_it_lists(
         deadlines.list_legal_deadlines(row)
 
 
-def queries_of(plan: Plan) -> int:
+def count_queries(plan: Plan) -> int:
     from django.db import connection
     from django.test.utils import CaptureQueriesContext
 
@@ -179,7 +179,7 @@ def queries_of(plan: Plan) -> int:
 # clocks
 
 
-def test_clocks_say_how_long_is_left_and_what_is_late(plan: Plan) -> None:
+def test_clocks_show_the_time_left_and_what_is_late(plan: Plan) -> None:
     today = clock.today()
     plan_law_factories.fact(plan, MilestoneType.CONTACTS, today - timedelta(days=175))
     plan_law_factories.fact(plan, MilestoneType.EXERCISED, today - timedelta(days=120), "exercice inventé")
@@ -195,12 +195,12 @@ def test_clocks_say_how_long_is_left_and_what_is_late(plan: Plan) -> None:
     assert "fait le" in page and "exercice inventé" in page
 
 
-def test_a_clock_without_its_date_says_which_one_it_needs() -> None:
-    page = read(plan_law_factories.answering(code="pcs", version=NEWEST))
+def test_a_clock_without_its_date_shows_which_one_it_needs() -> None:
+    page = read(plan_law_factories.plan_with_checklist(code="pcs", version=NEWEST))
     assert "Elle part d’une date qui n’est pas encore notée" in page
 
 
-def test_a_belgian_plan_is_exercised_each_year_by_obligation_while_the_day_of_its_debrief_is_advice(plan: Plan) -> None:
+def test_in_belgium_the_yearly_exercise_is_mandatory_and_the_debrief_date_advised(plan: Plan) -> None:
     def said(title: str) -> str:
         return read(plan).partition(f"<strong>{title}</strong>")[2].partition("</li>")[0]
 
@@ -212,11 +212,11 @@ def test_a_belgian_plan_is_exercised_each_year_by_obligation_while_the_day_of_it
 # lists
 
 
-def test_a_keeper_chooses_a_list(bare_plan: Plan) -> None:
+def test_a_manager_chooses_a_checklist(bare_plan: Plan) -> None:
     plan = bare_plan
-    client = signed(plans_factories.keeper(plan))
-    assert "PCS, 10 décembre 2022" in client.get(address(plan, "law_lists")).content.decode()
-    answer = client.post(address(plan, "law_lists"), {"chosen": "pgui:2019-07-07"}, follow=True)
+    client = client_for(plans_factories.manager(plan))
+    assert "PCS, 10 décembre 2022" in client.get(plan_url(plan, "law_lists")).content.decode()
+    answer = client.post(plan_url(plan, "law_lists"), {"chosen": "pgui:2019-07-07"}, follow=True)
     assert "Le plan répond à la liste PGUI." in answer.content.decode()
     assert Regime.objects.values_list("code", "version").get() == ("pgui", plan_law_factories.PGUI)
 
@@ -230,18 +230,18 @@ def test_a_keeper_chooses_a_list(bare_plan: Plan) -> None:
         ("pcs:2020-01-01", "La liste PCS n’a pas de version du 1 janvier 2020. Ses versions : 16 septembre 2005"),
     ],
 )
-def test_a_list_or_a_day_that_is_not_known_is_named(bare_plan: Plan, chosen: str, sentence: str) -> None:
+def test_an_unknown_checklist_or_date_is_reported(bare_plan: Plan, chosen: str, sentence: str) -> None:
     plan = bare_plan
-    answer = signed(plans_factories.keeper(plan)).post(address(plan, "law_lists"), {"chosen": chosen})
+    answer = client_for(plans_factories.manager(plan)).post(plan_url(plan, "law_lists"), {"chosen": chosen})
     assert answer.status_code == 422 and insert_no_break_spaces(sentence) in answer.content.decode()
     assert not Regime.objects.exists()
 
 
-def test_another_version_is_compared_before_it_is_taken() -> None:
-    plan = plan_law_factories.answering(code="pcs", version=plan_law_factories.PCS[1])
-    client = signed(plans_factories.keeper(plan))
-    there = address(plan, "law_version", "pcs", NEWEST)
-    assert client.post(address(plan, "law_lists"), {"chosen": f"pcs:{NEWEST}"}).headers["Location"] == there
+def test_another_version_is_compared_before_it_is_adopted() -> None:
+    plan = plan_law_factories.plan_with_checklist(code="pcs", version=plan_law_factories.PCS[1])
+    client = client_for(plans_factories.manager(plan))
+    there = plan_url(plan, "law_version", "pcs", NEWEST)
+    assert client.post(plan_url(plan, "law_lists"), {"chosen": f"pcs:{NEWEST}"}).headers["Location"] == there
     page = client.get(there).content.decode()
     assert "2 points s’ajoutent" in page and "La population prend part aux exercices" in page
     assert Regime.objects.get().version == plan_law_factories.PCS[1]
@@ -249,16 +249,16 @@ def test_another_version_is_compared_before_it_is_taken() -> None:
     assert Regime.objects.get().version == NEWEST
 
 
-def test_a_version_that_is_not_known_is_refused_with_a_sentence() -> None:
-    plan = plan_law_factories.answering(code="pcs", version=NEWEST)
-    client = signed(plans_factories.keeper(plan))
+def test_an_unknown_version_is_rejected_with_a_message() -> None:
+    plan = plan_law_factories.plan_with_checklist(code="pcs", version=NEWEST)
+    client = client_for(plans_factories.manager(plan))
     for day, sentence in (
         ("2020-01-01", "La liste PCS n’a pas de version du 1 janvier 2020."),
         ("hier", "Ce n’est pas un jour : hier."),
     ):
-        answer = client.post(address(plan, "law_version", "pcs", day), follow=True)
+        answer = client.post(plan_url(plan, "law_version", "pcs", day), follow=True)
         assert insert_no_break_spaces(sentence) in answer.content.decode()
-    unchosen = client.get(address(plan, "law_version", "pgui", plan_law_factories.PGUI), follow=True)
+    unchosen = client.get(plan_url(plan, "law_version", "pgui", plan_law_factories.PGUI), follow=True)
     assert (
         insert_no_break_spaces("Ce plan ne répond pas à cette liste : choisissez-la d’abord.")
         in unchosen.content.decode()
@@ -269,44 +269,44 @@ def test_a_version_that_is_not_known_is_refused_with_a_sentence() -> None:
 def test_a_version_that_this_installation_lost_can_be_left(bare_plan: Plan) -> None:
     plan = bare_plan
     plan_law_factories.stored(plan, "pcs", date(2020, 1, 1))
-    client = signed(plans_factories.keeper(plan))
-    page = client.get(address(plan, "law_version", "pcs", NEWEST)).content.decode()
+    client = client_for(plans_factories.manager(plan))
+    page = client.get(plan_url(plan, "law_version", "pcs", NEWEST)).content.decode()
     assert insert_no_break_spaces("La version du plan n’est plus connue ici : il n’y a rien à comparer.") in page
     assert (
-        "La liste PCS n’a pas de version du 1 janvier 2020." in client.get(address(plan, "law_lists")).content.decode()
+        "La liste PCS n’a pas de version du 1 janvier 2020." in client.get(plan_url(plan, "law_lists")).content.decode()
     )
-    client.post(address(plan, "law_version", "pcs", NEWEST))
+    client.post(plan_url(plan, "law_version", "pcs", NEWEST))
     assert Regime.objects.get().version == NEWEST
 
 
 def test_a_list_is_dropped_and_found_again_with_its_answers(plan: Plan) -> None:
     plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
-    signed(plans_factories.keeper(plan)).post(address(plan, "law_drop", "pgui"))
+    client_for(plans_factories.manager(plan)).post(plan_url(plan, "law_drop", "pgui"))
     assert not Regime.objects.exists() and Point.objects.count() == 1
     assert coverage.list_coverage(Plan.objects.get()) == []
-    plan_law_factories.answering(Plan.objects.get())
+    plan_law_factories.plan_with_checklist(Plan.objects.get())
     assert "1 point sur 36 est couvert" in read(plan)
 
 
 # dates
 
 
-def test_a_keeper_writes_a_date_and_takes_it_back() -> None:
-    plan = plan_law_factories.answering(code="pcs", version=NEWEST)
-    client = signed(plans_factories.keeper(plan))
+def test_a_manager_records_a_date_and_removes_it() -> None:
+    plan = plan_law_factories.plan_with_checklist(code="pcs", version=NEWEST)
+    client = client_for(plans_factories.manager(plan))
     sent = {"type": "adopted", "on": "2024-03-01", "note": "arrêté inventé"}
-    answer = client.post(address(plan, "law_dates"), sent, follow=True)
+    answer = client.post(plan_url(plan, "law_dates"), sent, follow=True)
     page = answer.content.decode()
     assert "La date est notée" in page and "arrêté inventé" in page
     (fact,) = plan.milestones.all()
-    client.post(address(plan, "law_date_remove", fact.pk))
-    client.post(address(plan, "law_date_remove", fact.pk))
+    client.post(plan_url(plan, "law_date_remove", fact.pk))
+    client.post(plan_url(plan, "law_date_remove", fact.pk))
     assert not plan.milestones.exists()
 
 
-def test_a_date_that_is_wrong_is_named_and_stays(bare_plan: Plan) -> None:
+def test_an_invalid_date_shows_an_error_and_preserves_the_input(bare_plan: Plan) -> None:
     plan = bare_plan
-    client = signed(plans_factories.keeper(plan))
+    client = client_for(plans_factories.manager(plan))
     tomorrow = clock.today() + timedelta(days=1)
     for sent, field in (
         ({"type": "adopted", "on": tomorrow.isoformat(), "note": "trop tôt"}, "__all__"),
@@ -314,7 +314,7 @@ def test_a_date_that_is_wrong_is_named_and_stays(bare_plan: Plan) -> None:
         ({"type": "adopted", "on": "hier", "note": "trop tôt"}, "on"),
         ({"type": "", "on": "", "note": "trop tôt"}, "type"),
     ):
-        answer = client.post(address(plan, "law_dates"), sent)
+        answer = client.post(plan_url(plan, "law_dates"), sent)
         assert answer.status_code == 422 and field in answer.context["form"].errors
         assert 'value="trop tôt"' in answer.content.decode()
     assert not plan.milestones.exists()
@@ -323,16 +323,16 @@ def test_a_date_that_is_wrong_is_named_and_stays(bare_plan: Plan) -> None:
 # points
 
 
-def points_of(section: Any) -> str:
+def points_url(section: Any) -> str:
     return reverse("plans:points", args=[section.contribution.reference])
 
 
 def test_a_section_is_tagged_and_the_count_moves(plan: Plan) -> None:
     section = plans_factories.section(plan, content="directory")
-    client = signed(plans_factories.keeper(plan))
-    form = client.get(points_of(section))
+    client = client_for(plans_factories.manager(plan))
+    form = client.get(points_url(section))
     assert form.content.decode().count("<details open>") == 2  # chapters that a directory usually answers
-    client.post(points_of(section), {"pgui-contacts-operational": "whole", "pgui-risks-overview": "part"})
+    client.post(points_url(section), {"pgui-contacts-operational": "whole", "pgui-risks-overview": "part"})
     assert list(section.points.values_list("code", "is_partial")) == [
         ("contacts-operational", False),
         ("risks-overview", True),
@@ -340,81 +340,81 @@ def test_a_section_is_tagged_and_the_count_moves(plan: Plan) -> None:
     assert "0 point sur 36 est couvert, 34 manquent" in read(plan)  # its list is empty
     plan_entries.entry(section)
     assert "1 point sur 36 est couvert, 34 manquent" in read(plan)
-    client.post(points_of(section), {"pgui-contacts-operational": ""})
+    client.post(points_url(section), {"pgui-contacts-operational": ""})
     assert not section.points.exists()
 
 
 def test_what_is_empty_or_was_never_dated_is_not_covered_whatever_was_ticked() -> None:
-    plan = plan_law_factories.answering()
+    plan = plan_law_factories.plan_with_checklist()
     empty = plan_law_factories.tagged(plans_factories.section(plan, text=""), "discipline-d3")
     plan_law_factories.tagged(plans_factories.section(plan), "living-exercise", "discipline-d4")
     assert "1 point sur 36 est couvert, 34 manquent" in read(plan)
     plan_law_factories.fact(plan, MilestoneType.EXERCISED, clock.today())
     assert "2 points sur 36 sont couverts, 34 manquent" in read(plan)
     sections_actions.add_measure(
-        section=empty, user=plans_factories.keeper(plan), title="Tenir le carrefour", role="Police"
+        section=empty, user=plans_factories.manager(plan), title="Tenir le carrefour", role="Police"
     )
     assert "3 points sur 36 sont couverts, 33 manquent" in read(plan)
 
 
 def test_points_of_another_version_are_not_lost() -> None:
-    plan = plan_law_factories.answering(code="pcs", version=plan_law_factories.PCS[0])
+    plan = plan_law_factories.plan_with_checklist(code="pcs", version=plan_law_factories.PCS[0])
     section = plan_law_factories.tagged(plans_factories.section(plan), "stakes-diagnosis", "means-own", code="pcs")
-    plan_law_factories.answering(plan, "pcs", NEWEST)
-    signed(plans_factories.keeper(plan)).post(points_of(section), {"pcs-means-private": "whole"})
+    plan_law_factories.plan_with_checklist(plan, "pcs", NEWEST)
+    client_for(plans_factories.manager(plan)).post(points_url(section), {"pcs-means-private": "whole"})
     assert list(section.points.values_list("code", flat=True)) == ["means-private", "stakes-diagnosis"]
 
 
-def test_a_point_that_does_not_exist_is_not_taken(plan: Plan) -> None:
+def test_an_unknown_point_is_rejected(plan: Plan) -> None:
     section = plans_factories.section(plan)
-    client = signed(plans_factories.keeper(plan))
-    answer = client.post(points_of(section), {"pgui-contacts-operational": "perhaps"})
+    client = client_for(plans_factories.manager(plan))
+    answer = client.post(points_url(section), {"pgui-contacts-operational": "perhaps"})
     assert answer.status_code == 422 and "pgui-contacts-operational" in answer.context["form"].errors
-    client.post(points_of(section), {"pgui-invented": "whole", "pcs-means-own": "whole"})
+    client.post(points_url(section), {"pgui-invented": "whole", "pcs-means-own": "whole"})
     assert not Point.objects.exists()
 
 
-def test_a_section_of_a_plan_without_a_list_says_what_to_do() -> None:
+def test_a_section_of_a_plan_without_a_checklist_explains_what_to_do() -> None:
     section = plans_factories.section()
-    page = signed(plans_factories.keeper(section.plan)).get(points_of(section)).content.decode()
+    page = client_for(plans_factories.manager(section.plan)).get(points_url(section)).content.decode()
     assert "Choisir une liste" in page and "<select" not in page
 
 
-def test_the_keeper_of_a_section_tags_it_and_nothing_else(plan: Plan) -> None:
+def test_a_section_owner_can_tag_it_and_nothing_else(plan: Plan) -> None:
     keeper = accounts.user(name="Tient la section")
     section = plans_factories.section(plan, keeper=keeper)
-    client = signed(keeper)
-    assert client.post(points_of(section), {"pgui-risks-overview": "whole"}).status_code == 302
+    client = client_for(keeper)
+    assert client.post(points_url(section), {"pgui-risks-overview": "whole"}).status_code == 302
     assert section.points.count() == 1
-    assert client.get(points_of(plans_factories.section(plan))).status_code == 403
-    assert client.get(address(plan, "law_lists")).status_code == 403
+    assert client.get(points_url(plans_factories.section(plan))).status_code == 403
+    assert client.get(plan_url(plan, "law_lists")).status_code == 403
 
 
-# who may not
+# permissions
 
 
 @pytest.mark.parametrize("route", ["law_lists", "law_dates"])
-def test_only_whoever_keeps_the_plan_sets_it(plan: Plan, route: str) -> None:
-    assert signed(plans_factories.keeper(plan)).get(address(plan, route)).status_code == 200
-    assert signed(accounts.stranger()).get(address(plan, route)).status_code == 403
-    assert signed(accounts.stranger()).post(address(plan, route), {"chosen": "pcs:2022-12-10"}).status_code == 403
-    assert Client().get(address(plan, route)).status_code == 302
+def test_only_a_plan_manager_can_change_its_settings(plan: Plan, route: str) -> None:
+    assert client_for(plans_factories.manager(plan)).get(plan_url(plan, route)).status_code == 200
+    assert client_for(accounts.stranger()).get(plan_url(plan, route)).status_code == 403
+    assert client_for(accounts.stranger()).post(plan_url(plan, route), {"chosen": "pcs:2022-12-10"}).status_code == 403
+    assert Client().get(plan_url(plan, route)).status_code == 302
 
 
 def test_a_stranger_changes_nothing(plan: Plan) -> None:
     section = plans_factories.section(plan)
     fact = plan_law_factories.fact(plan, MilestoneType.ADOPTED, date(2024, 1, 1))
-    client = signed(accounts.stranger())
+    client = client_for(accounts.stranger())
     there = [
-        address(plan, "law_version", "pgui", plan_law_factories.PGUI),
-        address(plan, "law_drop", "pgui"),
-        address(plan, "law_date_remove", fact.pk),
-        points_of(section),
+        plan_url(plan, "law_version", "pgui", plan_law_factories.PGUI),
+        plan_url(plan, "law_drop", "pgui"),
+        plan_url(plan, "law_date_remove", fact.pk),
+        points_url(section),
     ]
     assert [client.post(url).status_code for url in there] == [403] * 4
-    assert client.get(points_of(section)).status_code == 403
+    assert client.get(points_url(section)).status_code == 403
     assert plan.regimes.count() == plan.milestones.count() == 1
-    assert signed(plans_factories.keeper(plan)).get("/s/UNKNOWN/points/").status_code == 404
+    assert client_for(plans_factories.manager(plan)).get("/s/UNKNOWN/points/").status_code == 404
 
 
 def test_what_a_section_answers_is_listed_in_two_queries(
@@ -442,9 +442,9 @@ def test_the_pages_of_a_plan_and_of_a_section_may_include_what_is_covered(
     assert "1 point sur 36 est couvert, 34 manquent" in of_plan and "Ce qu’elle couvre dans la loi" not in of_plan
     with django_assert_num_queries(5):
         of_section = render_to_string("plans/law/covered.html", {"plan": plan, "section": section})
-    assert "Qui alerte qui, dans quel ordre (en partie)" in of_section and points_of(section) not in of_section
+    assert "Qui alerte qui, dans quel ordre (en partie)" in of_section and points_url(section) not in of_section
     written = render_to_string("plans/law/covered.html", {"plan": plan, "section": section, "may_write": True})
-    assert points_of(section) in written
+    assert points_url(section) in written
     assert render_to_string("plans/law/covered.html", {"plan": plans_factories.plan()}).strip() == ""
 
 

@@ -1,4 +1,4 @@
-"""The checklists hold together, and a file that does not is refused with the place of its mistake."""
+"""The checklist files are consistent; an invalid one is rejected with the location of its error."""
 
 import copy
 from datetime import date
@@ -67,7 +67,7 @@ def test_each_version_asks_something_and_has_a_clock(code: str) -> None:
 
 
 @pytest.mark.parametrize("code", ["dicrim", "pcs", "pics", "pgui", "ppui"])
-def test_texts_and_notes_are_said_in_both_languages(code: str) -> None:
+def test_texts_and_notes_exist_in_both_languages(code: str) -> None:
     regime = checklists.load_regimes()[code]
     said = [regime.name, *(chapter.title for chapter in regime.chapters)]
     said += [point.title for chapter in regime.chapters for point in chapter.points]
@@ -77,7 +77,7 @@ def test_texts_and_notes_are_said_in_both_languages(code: str) -> None:
 
 
 @pytest.mark.parametrize("path", sorted(checklists.REGIMES_DIR.glob("*.json")), ids=lambda path: str(path.stem))
-def test_french_uses_its_own_signs(path: Any) -> None:
+def test_french_texts_use_french_typography(path: Any) -> None:
     assert "'" not in path.read_text(encoding="utf-8")
 
 
@@ -156,12 +156,12 @@ CLOCK = ["clocks", 0]
         ([*CLOCK, "due_on"], SECOND, "a fixed clock, and no other, has a day"),
     ],
 )
-def test_a_file_that_does_not_hold_together_is_refused(path: list[Any], value: Any, sentence: str) -> None:
+def test_an_inconsistent_file_is_rejected(path: list[Any], value: Any, sentence: str) -> None:
     with pytest.raises(InvalidRegimeError, match=sentence):
         read(broken(path, value))
 
 
-def test_a_regime_or_a_version_that_is_not_known_is_said() -> None:
+def test_an_unknown_regime_or_version_is_reported() -> None:
     assert checklists.get_checklist_error("pcs", date(2022, 12, 10)) == ""
     assert checklists.get_checklist_error("psc", date(2022, 12, 10)).startswith(
         insert_no_break_spaces("Aucune liste légale ne s’appelle ici « psc »")

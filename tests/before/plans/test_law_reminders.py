@@ -1,4 +1,4 @@
-"""Letters about deadlines: to whom, when, once; through a real mail server, by two workers at once."""
+"""Deadline reminder emails: recipients, timing, no duplicates; with a real mail server and concurrent workers."""
 
 import threading
 from collections.abc import Callable
@@ -22,9 +22,9 @@ from config.translations import insert_no_break_spaces
 from tests.factories import accounts, contributions
 from tests.factories import plan_law as plan_law_factories
 from tests.factories import plans as plans_factories
-from tests.foundation.messages.conftest import Post, post
+from tests.foundation.messages.conftest import SmtpHandler, post
 
-__all__ = ["post"]  # a fixture: the mail server of the letters' own tests
+__all__ = ["post"]  # a fixture: the mail server of the email tests
 
 NOON = datetime(2027, 1, 21, 11, tzinfo=UTC)
 VERIFIED = date(2026, 9, 1)  # contacts: due six months later, on 1 March 2027
@@ -36,7 +36,7 @@ def on(day: date) -> Any:
 
 
 def plan_due(**fields: Any) -> Plan:
-    plan = plan_law_factories.answering(**fields)
+    plan = plan_law_factories.plan_with_checklist(**fields)
     plan_law_factories.fact(plan, MilestoneType.CONTACTS, VERIFIED)
     return plan
 
@@ -51,14 +51,12 @@ def moment() -> Any:
     ("days", "stage"),
     [(61, None), (60, Stage.AHEAD), (15, Stage.AHEAD), (14, Stage.CLOSE), (0, Stage.CLOSE), (-1, Stage.LATE)],
 )
-def test_a_deadline_is_recalled_two_months_before_two_weeks_before_and_once_late(
-    days: int, stage: Stage | None
-) -> None:
+def test_reminders_are_sent_two_months_before_two_weeks_before_and_once_late(days: int, stage: Stage | None) -> None:
     assert reminders.find_stage(days) == stage
 
 
 @pytest.mark.django_db
-def test_each_stage_is_told_once(moment: datetime) -> None:
+def test_each_stage_is_notified_once(moment: datetime) -> None:
     plan = plan_due()
     told = []
     for day in (date(2026, 12, 30), date(2026, 12, 31), date(2027, 1, 15), date(2027, 2, 15), date(2027, 2, 20)):
@@ -73,7 +71,7 @@ def test_each_stage_is_told_once(moment: datetime) -> None:
 
 
 @pytest.mark.django_db
-def test_the_next_deadline_is_told_again(moment: datetime) -> None:
+def test_the_next_deadline_is_notified_again(moment: datetime) -> None:
     plan = plan_due()
     with on(date(2027, 3, 2)):
         assert reminders.send_reminders() == 1
@@ -84,21 +82,21 @@ def test_the_next_deadline_is_told_again(moment: datetime) -> None:
 
 
 @pytest.mark.django_db
-def test_coordinators_read_one_letter_for_everything_in_french(moment: datetime, post: Post) -> None:
+def test_coordinators_get_one_french_email_for_everything(moment: datetime, post: SmtpHandler) -> None:
     plan = plan_due()
     plan_law_factories.fact(plan, MilestoneType.EXERCISED, date(2026, 9, 1))
-    other = plans_factories.plan(plan.territory, user=plans_factories.keeper(plan))
-    plan_law_factories.answering(other)
+    other = plans_factories.plan(plan.territory, user=plans_factories.manager(plan))
+    plan_law_factories.plan_with_checklist(other)
     plan_law_factories.fact(other, MilestoneType.CONTACTS, date(2026, 7, 30))
     colleague = accounts.coordinator(plan.territory, email="colleague@bron.example")
     accounts.referent(plan.territory)
     accounts.stranger()
     assert reminders.send_reminders() == 2
     assert jobs.send_due() == 2
-    assert sorted(mail["To"] for mail in post.mails) == sorted([plans_factories.keeper(plan).email, colleague.email])
+    assert sorted(mail["To"] for mail in post.mails) == sorted([plans_factories.manager(plan).email, colleague.email])
     mail = post.mails[0]
     assert mail["Subject"] == "3 échéances de vos plans"
-    text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # a letter has a text
+    text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # an email has a text
     assert insert_no_break_spaces(f"Vérifier les contacts, deux fois par an ({plan.name}) : dans 39 jours.") in text
     assert insert_no_break_spaces(f"Vérifier les contacts, deux fois par an ({other.name}) : dans 9 jours.") in text
     assert (
@@ -109,14 +107,14 @@ def test_coordinators_read_one_letter_for_everything_in_french(moment: datetime,
 
 
 @pytest.mark.django_db
-def test_an_installation_in_english_writes_in_english(moment: datetime, post: Post, settings: Settings) -> None:
+def test_an_installation_in_english_writes_in_english(moment: datetime, post: SmtpHandler, settings: Settings) -> None:
     settings.LANGUAGE_CODE = "en"
     plan = plan_due()
     reminders.send_reminders()
     jobs.send_due()
     (mail,) = post.mails
     assert mail["Subject"] == "One deadline of your plans"
-    text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # a letter has a text
+    text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # an email has a text
     assert f"Verify the contacts, twice a year ({plan.name}): in 39 days." in text
     assert "You coordinate these plans, or keep these sections." in text
 
@@ -128,7 +126,7 @@ def past(section: Section, days: int = 3) -> Section:
 
 
 @pytest.mark.django_db
-def test_the_keeper_of_a_section_past_its_review_is_told_and_nobody_else(moment: datetime, post: Post) -> None:
+def test_only_the_owner_of_a_section_overdue_for_review_is_notified(moment: datetime, post: SmtpHandler) -> None:
     keeper = accounts.user("tient@bron.example")
     plan = plans_factories.plan()
     past(plans_factories.section(plan, title="Eau potable inventée", keeper=keeper))
@@ -139,7 +137,7 @@ def test_the_keeper_of_a_section_past_its_review_is_told_and_nobody_else(moment:
     jobs.send_due()
     (mail,) = post.mails
     assert mail["To"] == keeper.email
-    text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # a letter has a text
+    text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # an email has a text
     assert (
         insert_no_break_spaces(f"La section « Eau potable inventée » ({plan.name}) était à revoir il y a 3 jours.")
         in text
@@ -149,18 +147,18 @@ def test_the_keeper_of_a_section_past_its_review_is_told_and_nobody_else(moment:
 
 
 @pytest.mark.django_db
-def test_a_section_that_nobody_keeps_is_told_to_the_coordinators(moment: datetime) -> None:
+def test_coordinators_are_notified_about_a_section_without_an_owner(moment: datetime) -> None:
     section = past(plans_factories.section())
     gone = accounts.user()
     past(plans_factories.section(section.plan, keeper=gone))
     accounts_actions.erase_account(user=gone)
     assert reminders.send_reminders() == 1
     letter = OutgoingEmail.objects.get()
-    assert letter.user == plans_factories.keeper(section.plan) and len(letter.context["fiches"]) == 2
+    assert letter.user == plans_factories.manager(section.plan) and len(letter.context["fiches"]) == 2
 
 
 @pytest.mark.django_db
-def test_a_section_is_told_again_after_its_next_review(moment: datetime) -> None:
+def test_a_section_triggers_a_new_reminder_after_its_next_review(moment: datetime) -> None:
     section = past(plans_factories.section())
     assert reminders.send_reminders() == 1
     past(section, days=1)
@@ -168,47 +166,47 @@ def test_a_section_is_told_again_after_its_next_review(moment: datetime) -> None
 
 
 @pytest.mark.django_db
-def test_deputies_and_the_level_above_are_told_when_nobody_else_is_there(moment: datetime) -> None:
+def test_deputies_and_the_level_above_are_notified_when_nobody_else_is_there(moment: datetime) -> None:
     plan = plan_due()
     above = accounts.coordinator(contributions.metropole(), email="metropole@lyon.example")
-    assert reminders.find_coordinators(plan.territory_id) == [plans_factories.keeper(plan)]
-    accounts_actions.set_absence(user=plans_factories.keeper(plan), until=date(2027, 12, 31))
+    assert reminders.find_coordinators(plan.territory_id) == [plans_factories.manager(plan)]
+    accounts_actions.set_absence(user=plans_factories.manager(plan), until=date(2027, 12, 31))
     assert reminders.find_coordinators(plan.territory_id) == [above]
 
 
 @pytest.mark.django_db
-def test_a_deadline_waits_until_there_is_somebody_to_tell(moment: datetime) -> None:
+def test_a_reminder_is_deferred_until_there_is_a_recipient(moment: datetime) -> None:
     plan = plan_due()
-    accounts_actions.set_absence(user=plans_factories.keeper(plan), until=date(2027, 1, 25))
+    accounts_actions.set_absence(user=plans_factories.manager(plan), until=date(2027, 1, 25))
     assert reminders.send_reminders() == 0 and not Reminder.objects.exists()
     with on(date(2027, 1, 26)):
         assert reminders.send_reminders() == 1
 
 
 @pytest.mark.django_db
-def test_what_merely_stays_posted_and_what_is_not_known_remind_nobody(moment: datetime) -> None:
-    plan = plan_law_factories.answering(code="dicrim", version=date(2005, 8, 6))
+def test_posting_periods_and_unknown_deadlines_trigger_no_reminder(moment: datetime) -> None:
+    plan = plan_law_factories.plan_with_checklist(code="dicrim", version=date(2005, 8, 6))
     plan_law_factories.fact(plan, MilestoneType.POSTED, date(2026, 12, 1))
     plan_law_factories.stored(plan, "psc", date(2020, 1, 1))
     assert reminders.send_reminders() == 0
 
 
 @pytest.mark.django_db
-def test_letters_go_with_the_plan_and_with_the_person(moment: datetime) -> None:
+def test_emails_are_deleted_with_the_plan_and_with_the_person(moment: datetime) -> None:
     plan = plan_due()
     reminders.send_reminders()
     letter = OutgoingEmail.objects.get()
-    assert plans_factories.keeper(plan).email not in str(letter.context) and plans_factories.keeper(
+    assert plans_factories.manager(plan).email not in str(letter.context) and plans_factories.manager(
         plan
     ).name not in str(letter.context)
-    accounts_actions.erase_account(user=plans_factories.keeper(plan))
+    accounts_actions.erase_account(user=plans_factories.manager(plan))
     jobs.send_due()
     letter.refresh_from_db()
     assert (letter.sent_at, letter.error) == (None, "no address")
 
 
 @pytest.mark.django_db
-def test_a_turn_has_an_end_and_the_next_one_goes_on(moment: datetime, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_run_is_bounded_and_the_next_one_continues(moment: datetime, monkeypatch: pytest.MonkeyPatch) -> None:
     plan = plans_factories.plan()
     for _ in range(3):
         past(plans_factories.section(plan))
@@ -218,7 +216,7 @@ def test_a_turn_has_an_end_and_the_next_one_goes_on(moment: datetime, monkeypatc
 
 
 @pytest.mark.django_db(transaction=True)
-def test_two_workers_at_once_write_one_letter() -> None:
+def test_two_concurrent_workers_queue_one_email() -> None:
     with clock.freeze(NOON):
         plan = plan_due()
         past(plans_factories.section(plan))
@@ -243,7 +241,7 @@ def test_two_workers_at_once_write_one_letter() -> None:
     assert len(lines) == len(set(lines)) == 2 == Reminder.objects.count()
 
 
-def test_the_worker_knows_the_round() -> None:
+def test_the_periodic_task_is_registered() -> None:
     assert registry.PERIODIC_TASKS["plan reminders"].run is reminders.send_reminders
 
 
@@ -271,7 +269,7 @@ def test_the_database_refuses_a_reminder_that_is_wrong(name: str, wrong: Callabl
 
 
 @pytest.mark.django_db
-def test_reminders_go_with_their_plan(moment: datetime) -> None:
+def test_reminders_are_deleted_with_their_plan(moment: datetime) -> None:
     plan = plan_due()
     reminders.send_reminders()
     plan.delete()

@@ -1,4 +1,4 @@
-"""What the database itself refuses of a section, a note, a measure, a placement."""
+"""Database constraints of sections, notes, measures and placements."""
 
 from typing import Any
 
@@ -12,35 +12,35 @@ from tests.factories import plan_pages, plans
 pytestmark = pytest.mark.django_db
 
 
-def refused(constraint: str, write: Any) -> None:
+def assert_rejected(constraint: str, write: Any) -> None:
     with pytest.raises(IntegrityError, match=constraint), transaction.atomic():
         write()
 
 
-def test_a_section_stands_not_below_itself_and_uses_known_words_and_a_sane_review() -> None:
+def test_a_section_is_not_its_own_parent_and_has_valid_choices_and_review_period() -> None:
     section = plans.section()
     rows = Section.objects.filter(pk=section.pk)
-    refused("section_not_below_itself", lambda: rows.update(parent=section))
+    assert_rejected("section_not_below_itself", lambda: rows.update(parent=section))
     for field in ("phase", "hazard", "discipline", "content"):
-        refused("section_words_known", lambda field=field: rows.update(**{field: "rien"}))
+        assert_rejected("section_words_known", lambda field=field: rows.update(**{field: "rien"}))
     for months in (0, 61):
-        refused("section_reviewed", lambda months=months: rows.update(review_months=months))
+        assert_rejected("section_reviewed", lambda months=months: rows.update(review_months=months))
 
 
-def test_a_point_and_a_version_of_the_staff_text_are_there_once() -> None:
+def test_a_point_and_a_staff_text_version_are_unique() -> None:
     section = plans.section()
     point = {"section": section, "regime": "pcs", "code": "1.1"}
     Point.objects.create(**point)
-    refused("(section_point_once|regime)", lambda: Point.objects.create(**point))
+    assert_rejected("(section_point_once|regime)", lambda: Point.objects.create(**point))
     version = {"section": section, "number": 1, "written_at": clock.now()}
     StaffText.objects.create(**version)
-    refused("(staff_text_once|number)", lambda: StaffText.objects.create(**version))
+    assert_rejected("(staff_text_once|number)", lambda: StaffText.objects.create(**version))
 
 
 @pytest.mark.parametrize("missing", ["title", "role"])
-def test_a_measure_says_what_and_whose(missing: str) -> None:
+def test_a_measure_requires_a_title_and_a_role(missing: str) -> None:
     fields = {"title": "Amener le groupe", "role": "Travaux", missing: ""}
-    refused("measure_said_whose", lambda: Measure.objects.create(section=plans.section(), **fields))
+    assert_rejected("measure_said_whose", lambda: Measure.objects.create(section=plans.section(), **fields))
 
 
 @pytest.mark.parametrize(
@@ -54,14 +54,16 @@ def test_a_measure_says_what_and_whose(missing: str) -> None:
         ("note_words_known", {"variety": "rien"}),
     ],
 )
-def test_a_note_is_answered_with_a_date_and_words(constraint: str, fields: dict[str, Any]) -> None:
+def test_an_answered_note_requires_a_date_and_a_text(constraint: str, fields: dict[str, Any]) -> None:
     note = plan_pages.note(plans.section())
-    refused(constraint, lambda: Note.objects.filter(pk=note.pk).update(**fields))
+    assert_rejected(constraint, lambda: Note.objects.filter(pk=note.pk).update(**fields))
 
 
-def test_one_person_places_a_way_once_and_on_the_axes() -> None:
+def test_a_placement_is_unique_per_person_and_approach_and_within_the_axes() -> None:
     place = {"plan": plans.plan(), "model": "lab", "voice_hash": "a" * 64, "day": clock.today(), "x": 0, "y": 0}
     Placement.objects.create(**place)
-    refused("(placement_once|voice_hash)", lambda: Placement.objects.create(**place))
+    assert_rejected("(placement_once|voice_hash)", lambda: Placement.objects.create(**place))
     for point in ({"x": 101}, {"x": -101}, {"y": 101}, {"y": -101}):
-        refused("placement_on_axes", lambda point=point: Placement.objects.create(**place | {"model": "", **point}))
+        assert_rejected(
+            "placement_on_axes", lambda point=point: Placement.objects.create(**place | {"model": "", **point})
+        )

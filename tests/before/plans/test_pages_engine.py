@@ -1,4 +1,4 @@
-"""Numbers of a tree, public versions of a history, the middle of what people say."""
+"""Section numbering, public versions of a history, and the median of placements."""
 
 import json
 from importlib import resources
@@ -22,15 +22,15 @@ def test_numbers_follow_places_not_the_order_of_writing() -> None:
     assert numbers(*rows) == [(2, "1"), (5, "1.1"), (9, "1.1.1"), (4, "1.2"), (1, "2")]
 
 
-def test_two_sisters_at_the_same_place_stand_in_the_order_in_which_they_were_made() -> None:
+def test_siblings_at_the_same_position_are_ordered_by_creation() -> None:
     assert numbers(TreeRow(7, None, 1), TreeRow(3, None, 1)) == [(3, "1"), (7, "2")]
 
 
-def test_what_stands_below_a_section_that_left_moves_to_the_top() -> None:
+def test_children_of_a_removed_section_move_to_the_top_level() -> None:
     assert numbers(TreeRow(1, None, 1), TreeRow(2, 99, 1)) == [(1, "1"), (2, "2")]
 
 
-def test_a_circle_ends_and_nothing_is_lost() -> None:
+def test_a_cycle_terminates_and_nothing_is_lost() -> None:
     assert numbers(TreeRow(1, None, 1), TreeRow(2, 3, 1), TreeRow(3, 2, 1)) == [(1, "1"), (2, "2"), (3, "3")]
 
 
@@ -53,7 +53,7 @@ def test_only_what_was_published_is_a_public_version() -> None:
     assert found == [PublishedVersion(2, 3, "publish 3"), PublishedVersion(4, 7, "publish 7")]
 
 
-def test_why_is_what_was_said_when_it_was_written_if_nothing_was_said_when_it_was_published() -> None:
+def test_the_reason_for_a_version_falls_back_to_the_note_given_when_editing() -> None:
     found = sections_engine.list_published_versions(
         [HistoryStep(1, "propose", ""), HistoryStep(2, "publish", ""), HistoryStep(3, "revise", "Un exercice.")]
     )
@@ -75,7 +75,7 @@ def test_four_people_have_no_summary_and_five_have_one() -> None:
     assert (found.people, found.x, found.y.width) == (5, engine.Spread(-40, -60, -20), 20)
 
 
-def test_one_person_alone_is_their_own_middle() -> None:
+def test_the_median_of_one_person_is_their_own_placement() -> None:
     assert engine.compute_spread([7]) == engine.Spread(7, 7, 7)
 
 
@@ -86,12 +86,12 @@ def test_the_map_has_a_mark_for_each_person_a_frame_and_the_names_of_the_axes() 
     drawn = figure.render_svg(
         "carte", engine.QuadrantChart([cloud], ("haut", "bas", "ligne", "boucle")), "titre", "description"
     )
-    assert drawn.count("M44 336") == 1  # at the foot, on the left
+    assert drawn.count("M44 336") == 1  # bottom left
     assert [word in drawn for word in ("← haut", "bas →", "↓ ligne", "↑ boucle", "stroke-dasharray")] == [True] * 5
 
 
 @pytest.mark.parametrize("language", ["fr", "en"])
-def test_the_four_ways_have_the_same_rows_in_both_languages(language: str) -> None:
+def test_the_four_approaches_have_the_same_rows_in_both_languages(language: str) -> None:
     text = resources.files("boucle.before.plans").joinpath("data/models.json").read_text(encoding="utf-8")
     models = json.loads(text)["models"]
     assert [each["code"] for each in models] == ["norms", "outreach", "strategic", "lab"]

@@ -16,7 +16,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions, plan_pages, plans
 from tests.site import axe
-from tests.site.reading import read
+from tests.site.form_delay import backdate_form
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -28,7 +28,7 @@ def section() -> Section:
     plan = plans.plan(Territory.objects.get(pk=place.pk))
     plans.section(plan, title="Alerter")
     row = plans.section(plan, title="Eau potable", text=plan_pages.TEXT, hazard="shedding", holder="Travaux")
-    sections_actions.add_measure(section=row, user=plans.keeper(plan), title="Amener le groupe", role="Équipe travaux")
+    sections_actions.add_measure(section=row, user=plans.manager(plan), title="Amener le groupe", role="Équipe travaux")
     return row
 
 
@@ -41,13 +41,13 @@ def annotate_and_follow(page: Page, section: Section) -> None:
     page.get_by_label("À propos de quels mots").fill("Le réservoir tient une heure.")
     page.get_by_label("équipe de terrain").check()
     page.get_by_label("J’accepte que ma note soit publiée").check()
-    read(page)
+    backdate_form(page)
     page.get_by_role("button", name="Envoyer ma note").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre note est bien arrivée")
     page.get_by_role("link", name="Suivre ma note").click()
     followed = page.url
     note = Note.objects.select_related("contribution", "section__contribution", "section__plan").get()
-    keeper = plans.keeper(section.plan)
+    keeper = plans.manager(section.plan)
     lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=keeper))
     notes_actions.answer_note(note=note, user=keeper, fate=NoteFate.ANSWERED, words="Une citerne y va.")
     page.goto(followed)
@@ -66,7 +66,7 @@ def test_a_resident_annotates_and_follows_without_scripts(page_without_scripts: 
 
 
 def revise(page: Page, section: Section) -> None:
-    keeper = plans.keeper(section.plan)
+    keeper = plans.manager(section.plan)
     page.goto(f"/account/login/?next=/s/{section.contribution.reference}/")
     page.fill("input[name=login]", keeper.email)
     page.fill("input[name=password]", accounts.PASSWORD)
@@ -102,11 +102,11 @@ def place(page: Page, plan: Plan) -> None:
     assert list(plan.placements.values_list("model", "x", "y")) == [("lab", 70, 0)]
 
 
-def test_somebody_places_a_way_of_planning_with_scripts(page: Page, section: Section) -> None:
+def test_somebody_places_a_planning_approach_with_scripts(page: Page, section: Section) -> None:
     place(page, section.plan)
 
 
-def test_somebody_places_a_way_of_planning_without_scripts(page_without_scripts: Page, section: Section) -> None:
+def test_somebody_places_a_planning_approach_without_scripts(page_without_scripts: Page, section: Section) -> None:
     place(page_without_scripts, section.plan)
 
 
@@ -114,7 +114,7 @@ def test_somebody_places_a_way_of_planning_without_scripts(page_without_scripts:
 def test_the_pages_are_accessible_and_fit_a_phone(page: Page, section: Section) -> None:
     note = plan_pages.change(section)
     sections_actions.revise_section(
-        section=section, user=plans.keeper(section.plan), content={"text": plan_pages.OTHER_TEXT}
+        section=section, user=plans.manager(section.plan), content={"text": plan_pages.OTHER_TEXT}
     )
     for rank in range(5):
         approaches_actions.save_placements(plan=section.plan, voice=f"voix {rank}", points={"norms": (-80, 5 * rank)})
@@ -139,7 +139,7 @@ def test_the_pages_are_accessible_and_fit_a_phone(page: Page, section: Section) 
 @pytest.mark.look
 def test_the_work_pages_are_accessible(page: Page, section: Section) -> None:
     note = plan_pages.change(section)
-    keeper = plans.keeper(section.plan)
+    keeper = plans.manager(section.plan)
     sections_actions.save_staff_text(section=section, user=keeper, text="Clé au dépôt.")
     reference = section.contribution.reference
     page.goto(f"/account/login/?next=/s/{reference}/")

@@ -1,4 +1,4 @@
-"""Notes: brought by anybody, read by a referent, answered by whoever keeps the section, followed by their author."""
+"""Notes: submitted by anybody, moderated by a referent, answered by the section owner, followed by their author."""
 
 import re
 from typing import Any
@@ -38,12 +38,12 @@ def section() -> Section:
     return plans.section(plan, title="Eau potable", text=plan_pages.TEXT)
 
 
-def address(section: Section, part: str = "annotate") -> str:
+def section_url(section: Section, part: str = "annotate") -> str:
     return f"/s/{section.contribution.reference}/{part}/"
 
 
 def send(section: Section, part: str = "annotate", status: int = 200, **changes: Any) -> str:
-    answer = plan_pages.signed().post(address(section, part), plan_pages.typed(**changes))
+    answer = plan_pages.client_for().post(section_url(section, part), plan_pages.build_note_data(**changes))
     assert answer.status_code == status
     return answer.content.decode().replace("\xa0", " ")
 
@@ -55,7 +55,7 @@ def secret(html: str) -> str:
 
 
 def test_anybody_annotates_a_passage_without_an_account(section: Section) -> None:
-    page = plan_pages.page(plan_pages.signed(), address(section) + "?passage=Le réservoir")
+    page = plan_pages.page(plan_pages.client_for(), section_url(section) + "?passage=Le réservoir")
     assert 'value="Le réservoir"' in page
     html = send(section, passage="Le réservoir tient une heure.", speaker="field")
     note = Note.objects.get()
@@ -70,11 +70,11 @@ def test_anybody_annotates_a_passage_without_an_account(section: Section) -> Non
     )
     assert (note.contribution.state, note.contribution.title) == (State.PROPOSED, "Au 14, l’eau manque la première.")
     assert not Contact.objects.exists()
-    assert "Au 14" not in plan_pages.page(plan_pages.signed(), f"/s/{section.contribution.reference}/")
+    assert "Au 14" not in plan_pages.page(plan_pages.client_for(), f"/s/{section.contribution.reference}/")
 
 
-def test_somebody_proposes_another_text_which_begins_with_the_section_s(section: Section) -> None:
-    page = plan_pages.page(plan_pages.signed(), address(section, "propose"))
+def test_a_proposed_rewrite_is_prefilled_with_the_section_text(section: Section) -> None:
+    page = plan_pages.page(plan_pages.client_for(), section_url(section, "propose"))
     assert "Le réservoir tient une heure." in re.findall(r"<textarea[^>]*>(.*?)</textarea>", page, re.S)[0]
     send(section, "propose", proposed=plan_pages.OTHER_TEXT, text="Mesuré mardi.")
     note = Note.objects.get()
@@ -93,7 +93,7 @@ def test_somebody_proposes_another_text_which_begins_with_the_section_s(section:
         ("propose", {"proposed": ""}, "Écrivez le texte comme il devrait être."),
     ],
 )
-def test_a_note_that_cannot_be_says_why_and_keeps_what_was_typed(
+def test_an_invalid_note_shows_errors_and_preserves_the_input(
     section: Section, part: str, changes: dict[str, str], sentence: str
 ) -> None:
     html = send(section, part, 422, **({"text": "Je l’ai vu mardi."} | changes))
@@ -107,10 +107,10 @@ def test_a_form_sent_within_three_seconds_is_shown_again(section: Section) -> No
     assert "C’était très rapide." in send(section, status=422, stamp=stamp)
 
 
-def test_a_warm_network_proves_that_it_is_no_robot_and_a_hot_one_waits(section: Section) -> None:
+def test_a_busy_network_must_pass_the_robot_check_and_a_busier_one_is_throttled(section: Section) -> None:
     sent = guard_rules.build_throttle_key(guard_rules.hash_network("127.0.0.1"))
     cache.set(sent, guard_rules.PROOF_THRESHOLD)
-    page = plan_pages.page(plan_pages.signed(), address(section))
+    page = plan_pages.page(plan_pages.client_for(), section_url(section))
     assert ['data-challenge="/challenge/"' in page, "guard/guard" in page] == [True, True]
     assert "votre navigateur n’a pas pu montrer" in send(section, status=422)
     cache.set(sent, guard_rules.BLOCK_THRESHOLD)
@@ -119,25 +119,25 @@ def test_a_warm_network_proves_that_it_is_no_robot_and_a_hot_one_waits(section: 
 
 
 def test_the_same_form_twice_is_one_note(section: Section) -> None:
-    sent = plan_pages.typed()
-    answers = [plan_pages.signed().post(address(section), sent).content.decode() for _ in range(2)]
+    sent = plan_pages.build_note_data()
+    answers = [plan_pages.client_for().post(section_url(section), sent).content.decode() for _ in range(2)]
     assert Note.objects.count() == 1
     assert ["/note/" in each for each in answers] == [True, False]
 
 
-def test_nobody_annotates_a_draft_or_a_section_that_left(section: Section) -> None:
+def test_a_draft_or_archived_section_cannot_be_annotated(section: Section) -> None:
     draft = plans.draft(section.plan)
-    staff = plan_pages.signed(plans.keeper(section.plan))
-    assert [client.get(address(draft)).status_code for client in (plan_pages.signed(), staff)] == [404, 404]
+    staff = plan_pages.client_for(plans.manager(section.plan))
+    assert [client.get(section_url(draft)).status_code for client in (plan_pages.client_for(), staff)] == [404, 404]
     with pytest.raises(NotAllowedError):
         notes_actions.submit_note(section=draft, text="Rien à dire.")
-    sections_actions.archive_section(section=section, user=plans.keeper(section.plan))
-    assert plan_pages.signed().post(address(section), plan_pages.typed()).status_code == 404
+    sections_actions.archive_section(section=section, user=plans.manager(section.plan))
+    assert plan_pages.client_for().post(section_url(section), plan_pages.build_note_data()).status_code == 404
 
 
 def test_a_referent_reads_the_section_the_passage_and_the_difference(section: Section) -> None:
-    made = plan_pages.brought(section, variety=NoteType.CHANGE, proposed=plan_pages.OTHER_TEXT)
-    desk = plan_pages.signed(plans.keeper(section.plan))
+    made = plan_pages.submit_note(section, variety=NoteType.CHANGE, proposed=plan_pages.OTHER_TEXT)
+    desk = plan_pages.client_for(plans.manager(section.plan))
     queue = plan_pages.page(desk, "/moderation/")
     assert made.contribution.title in queue
     html = plan_pages.page(desk, f"/moderation/{made.contribution.reference}/")
@@ -146,16 +146,16 @@ def test_a_referent_reads_the_section_the_passage_and_the_difference(section: Se
     assert f"Eau potable ({section.contribution.reference})" in html
     last = {"verb": "publish", "seen": 1}
     desk.post(f"/moderation/{made.contribution.reference}/decide/", last)
-    public = plan_pages.page(plan_pages.signed(), f"/s/{section.contribution.reference}/")
+    public = plan_pages.page(plan_pages.client_for(), f"/s/{section.contribution.reference}/")
     assert made.contribution.title in public
 
 
-def test_the_author_follows_corrects_takes_back_and_brings_back(section: Section) -> None:
-    client = plan_pages.signed()
+def test_the_author_follows_edits_withdraws_and_restores(section: Section) -> None:
+    client = plan_pages.client_for()
     key = secret(send(section))
     assert "Des référents la relisent." in plan_pages.page(client, f"/note/{key}/")
     note = Note.objects.get()
-    by = rules.Principal(user=plans.keeper(section.plan))
+    by = rules.Principal(user=plans.manager(section.plan))
     lifecycle_actions.return_to_author(contribution=note.contribution, by=by, question="De quel immeuble parlez-vous ?")
     assert "De quel immeuble parlez-vous ?" in plan_pages.page(client, f"/note/{key}/")
     page = client.get(f"/note/{key}/revise/")
@@ -170,19 +170,19 @@ def test_the_author_follows_corrects_takes_back_and_brings_back(section: Section
         assert note.contribution.state == state
 
 
-def test_a_stale_correction_is_told_so_and_nothing_is_lost(section: Section) -> None:
+def test_a_stale_edit_shows_an_error_and_preserves_the_input(section: Section) -> None:
     key = secret(send(section))
     note = Note.objects.get()
-    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.keeper(section.plan)))
+    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.manager(section.plan)))
     sent = {"text": "Au 14 et au 22.", "speaker": "resident", "seen": 1}
-    answer = plan_pages.signed().post(f"/note/{key}/revise/", sent)
+    answer = plan_pages.client_for().post(f"/note/{key}/revise/", sent)
     assert answer.status_code == 409
     assert "Au 14 et au 22.</textarea>" in answer.content.decode()
 
 
 def test_what_is_deleted_leaves_nothing_and_its_link_opens_nothing(section: Section) -> None:
     key = secret(send(section, email="moi@bron.example"))
-    client = plan_pages.signed()
+    client = plan_pages.client_for()
     plan_pages.page(client, f"/note/{key}/erase/")
     assert "Tout est effacé" in client.post(f"/note/{key}/erase/").content.decode()
     assert (Note.objects.count(), Contact.objects.count()) == (0, 0)
@@ -195,9 +195,9 @@ def test_the_receipt_and_the_answer_are_mailed_to_whoever_left_an_address(sectio
     send(section, email="moi@bron.example")
     note = Note.objects.get()
     assert OutgoingEmail.objects.get().template == "receipt"
-    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.keeper(section.plan)))
+    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.manager(section.plan)))
     note = notes_actions.answer_note(
-        note=note, user=plans.keeper(section.plan), fate=NoteFate.DECLINED, words="Le 14 a sa propre citerne."
+        note=note, user=plans.manager(section.plan), fate=NoteFate.DECLINED, words="Le 14 a sa propre citerne."
     )
     jobs.send_due()
     assert [letter.to for letter in mail.outbox] == [["moi@bron.example"]] * 2
@@ -207,66 +207,66 @@ def test_the_receipt_and_the_answer_are_mailed_to_whoever_left_an_address(sectio
     assert f"/n/{note.contribution.reference}/" in last.body
 
 
-def test_an_answer_stands_beside_the_note_and_says_why(section: Section) -> None:
+def test_an_answer_is_displayed_beside_the_note_with_its_reason(section: Section) -> None:
     note = plan_pages.note(section)
     path = f"/n/{note.contribution.reference}/"
-    client = plan_pages.signed(plans.keeper(section.plan))
+    client = plan_pages.client_for(plans.manager(section.plan))
     answer = client.post(f"{path}answer/", {"fate": "declined", "answer": ""})
     assert (answer.status_code, "Dites pourquoi" in answer.content.decode()) == (422, True)
     client.post(f"{path}answer/", {"fate": "declined", "answer": "Le 14 a sa propre citerne."})
-    html = plan_pages.page(plan_pages.signed(), path)
+    html = plan_pages.page(plan_pages.client_for(), path)
     assert ["Non retenue" in html, "Le 14 a sa propre citerne." in html] == [True, True]
-    beside = plan_pages.page(plan_pages.signed(), f"/s/{section.contribution.reference}/")
+    beside = plan_pages.page(plan_pages.client_for(), f"/s/{section.contribution.reference}/")
     assert "Non retenue" in beside
 
 
-def test_the_keeper_of_the_section_answers_and_a_stranger_does_not(section: Section) -> None:
+def test_the_section_owner_can_answer_and_a_stranger_cannot(section: Section) -> None:
     note = plan_pages.note(section)
     with pytest.raises(ForbiddenError):
         notes_actions.answer_note(note=note, user=accounts.stranger(), fate=NoteFate.ANSWERED, words="Oui.")
     done = notes_actions.answer_note(
-        note=note, user=plan_pages.keeper_of(section), fate=NoteFate.ANSWERED, words="Oui."
+        note=note, user=plan_pages.section_owner(section), fate=NoteFate.ANSWERED, words="Oui."
     )
     assert (done.fate, done.answer) == (NoteFate.ANSWERED, "Oui.")
 
 
 def test_a_note_that_no_referent_has_published_is_not_answered(section: Section) -> None:
-    made = plan_pages.brought(section)
+    made = plan_pages.submit_note(section)
     note = Note.objects.get(pk=made.contribution.pk)
     with pytest.raises(NotAllowedError):
-        notes_actions.answer_note(note=note, user=plans.keeper(section.plan), fate=NoteFate.ANSWERED, words="Oui.")
-    assert plan_pages.signed().get(f"/n/{made.contribution.reference}/").status_code == 404
+        notes_actions.answer_note(note=note, user=plans.manager(section.plan), fate=NoteFate.ANSWERED, words="Oui.")
+    assert plan_pages.client_for().get(f"/n/{made.contribution.reference}/").status_code == 404
 
 
-def test_a_change_taken_up_becomes_the_section_s_next_version_with_a_link(section: Section) -> None:
+def test_an_adopted_change_becomes_the_next_section_version_with_a_link(section: Section) -> None:
     note = plan_pages.change(section, text="Mesuré mardi.", email="moi@bron.example")
-    client = plan_pages.signed(plans.keeper(section.plan))
+    client = plan_pages.client_for(plans.manager(section.plan))
     path = f"/n/{note.contribution.reference}/take/"
     page = client.get(path)
     form = page.context["form"]
     assert form["text"].value() == plan_pages.OTHER_TEXT
-    sent = plan_pages.form_of(section, text=plan_pages.OTHER_TEXT, why=form["why"].value(), answer="Merci.")
+    sent = plan_pages.build_section_data(section, text=plan_pages.OTHER_TEXT, why=form["why"].value(), answer="Merci.")
     client.post(path, sent)
     note.refresh_from_db()
     section.contribution.refresh_from_db()
     assert (note.fate, note.taken_into, section.contribution.text) == (NoteFate.TAKEN, section, plan_pages.OTHER_TEXT)
     link = Link.objects.get()
     assert (link.source, link.target, link.type) == (note.contribution, section.contribution, LinkType.CHANGES)
-    html = plan_pages.page(plan_pages.signed(), f"/n/{note.contribution.reference}/")
+    html = plan_pages.page(plan_pages.client_for(), f"/n/{note.contribution.reference}/")
     assert ["Reprise" in html, "La section le dit maintenant" in html, "Merci." in html] == [True, True, True]
-    beside = plan_pages.page(plan_pages.signed(), f"/s/{section.contribution.reference}/")
+    beside = plan_pages.page(plan_pages.client_for(), f"/s/{section.contribution.reference}/")
     assert "D’après une note : « Mesuré mardi. »" in beside
     assert client.get(path).status_code == 302
-    notes_actions.accept_note(note=note, user=plans.keeper(section.plan), content={"text": "Encore."})
+    notes_actions.accept_note(note=note, user=plans.manager(section.plan), content={"text": "Encore."})
     assert OutgoingEmail.objects.filter(template="note_answered").count() == 1
     with pytest.raises(NotAllowedError):
-        notes_actions.answer_note(note=note, user=plans.keeper(section.plan), fate=NoteFate.DECLINED, words="Non.")
+        notes_actions.answer_note(note=note, user=plans.manager(section.plan), fate=NoteFate.DECLINED, words="Non.")
 
 
-def test_a_note_is_taken_up_into_another_section_and_both_pages_say_so(section: Section) -> None:
+def test_a_note_is_adopted_into_another_section_and_both_pages_show_it(section: Section) -> None:
     note = plan_pages.change(section, text="Mesuré mardi.")
     other = plans.section(section.plan, title="Ravitaillement", text="La citerne attend au dépôt.")
-    client = plan_pages.signed(plans.keeper(section.plan))
+    client = plan_pages.client_for(plans.manager(section.plan))
     path = f"/n/{note.contribution.reference}/take/"
     assert "Ravitaillement" in client.get(path).content.decode()
     page = client.get(f"{path}?into={other.contribution.reference}")
@@ -274,7 +274,7 @@ def test_a_note_is_taken_up_into_another_section_and_both_pages_say_so(section: 
     assert (form["title"].value(), form["text"].value()) == ("Ravitaillement", "La citerne attend au dépôt.")
     assert "Le texte qui était proposé" in page.content.decode()
     text = "La citerne part une heure avant la coupure."
-    sent = plan_pages.form_of(other, text=text, why=form["why"].value(), answer="Merci.")
+    sent = plan_pages.build_section_data(other, text=text, why=form["why"].value(), answer="Merci.")
     answer = client.post(f"{path}?into={other.contribution.reference}", sent)
     assert answer["Location"] == f"/s/{other.contribution.reference}/"
     for row in (note, section.contribution, other.contribution):
@@ -283,7 +283,7 @@ def test_a_note_is_taken_up_into_another_section_and_both_pages_say_so(section: 
     assert (other.contribution.text, section.contribution.text) == (text, plan_pages.TEXT)
     link = Link.objects.get()
     assert (link.source, link.target, link.type) == (note.contribution, other.contribution, LinkType.CHANGES)
-    stranger = plan_pages.signed()
+    stranger = plan_pages.client_for()
     own = plan_pages.page(stranger, f"/s/{section.contribution.reference}/").replace("\xa0", " ")
     there = plan_pages.page(stranger, f"/s/{other.contribution.reference}/").replace("\xa0", " ")
     said = plan_pages.page(stranger, f"/n/{note.contribution.reference}/").replace("\xa0", " ")
@@ -295,44 +295,44 @@ def test_a_note_is_taken_up_into_another_section_and_both_pages_say_so(section: 
     assert f"(écrite à propos de « {section.contribution.title} »)" in said
 
 
-def test_a_note_is_not_taken_up_where_its_keeper_does_not_write(section: Section) -> None:
+def test_a_section_owner_cannot_adopt_a_note_into_a_section_they_cannot_edit(section: Section) -> None:
     note = plan_pages.change(section)
     other = plans.section(section.plan)
-    elsewhere = plans.section(plans.plan(section.plan.territory, user=plans.keeper(section.plan)))
+    elsewhere = plans.section(plans.plan(section.plan.territory, user=plans.manager(section.plan)))
     draft = plans.draft(section.plan)
     path = f"/n/{note.contribution.reference}/take/"
-    client = plan_pages.signed(plans.keeper(section.plan))
+    client = plan_pages.client_for(plans.manager(section.plan))
     for one in (elsewhere, draft):
         assert client.get(f"{path}?into={one.contribution.reference}").status_code == 404
     with pytest.raises(NotAllowedError):
         notes_actions.accept_note(
-            note=note, user=plans.keeper(section.plan), content={"text": "Ailleurs."}, into=elsewhere
+            note=note, user=plans.manager(section.plan), content={"text": "Ailleurs."}, into=elsewhere
         )
-    keeper = plan_pages.keeper_of(section)
-    assert plan_pages.signed(keeper).get(f"{path}?into={other.contribution.reference}").status_code == 404
+    keeper = plan_pages.section_owner(section)
+    assert plan_pages.client_for(keeper).get(f"{path}?into={other.contribution.reference}").status_code == 404
     with pytest.raises(PermissionDenied):
         notes_actions.accept_note(note=note, user=keeper, content={"text": "Ailleurs."}, into=other)
     note.refresh_from_db()
     assert (note.fate, Link.objects.count()) == (NoteFate.WAITING, 0)
 
 
-def test_a_section_that_is_no_longer_public_is_not_named_by_what_was_taken_from_it(section: Section) -> None:
+def test_an_adopted_note_does_not_name_a_source_section_that_is_now_private(section: Section) -> None:
     note = plan_pages.change(section)
     other = plans.section(section.plan, title="Ravitaillement")
-    notes_actions.accept_note(note=note, user=plans.keeper(section.plan), content={"text": "Une citerne."}, into=other)
+    notes_actions.accept_note(note=note, user=plans.manager(section.plan), content={"text": "Une citerne."}, into=other)
     title = section.contribution.title
-    sections_actions.archive_section(section=section, user=plans.keeper(section.plan))
-    assert title not in plan_pages.page(plan_pages.signed(), f"/n/{note.contribution.reference}/")
-    there = plan_pages.page(plan_pages.signed(), f"/s/{other.contribution.reference}/")
+    sections_actions.archive_section(section=section, user=plans.manager(section.plan))
+    assert title not in plan_pages.page(plan_pages.client_for(), f"/n/{note.contribution.reference}/")
+    there = plan_pages.page(plan_pages.client_for(), f"/s/{other.contribution.reference}/")
     assert ("Repris d’ailleurs" in there, f"Écrite à propos de « {title} »" in there.replace("\xa0", " ")) == (
         True,
         False,
     )
 
 
-def test_what_a_keeper_takes_up_waits_for_the_coordination(section: Section) -> None:
+def test_a_note_adopted_by_a_section_owner_awaits_the_coordinators(section: Section) -> None:
     note = plan_pages.change(section)
-    keeper = plan_pages.keeper_of(section)
+    keeper = plan_pages.section_owner(section)
     done = notes_actions.accept_note(note=note, user=keeper, content={"text": plan_pages.OTHER_TEXT})
     section.contribution.refresh_from_db()
     assert (done.fate, section.contribution.text, section.contribution.has_waiting_revision) == (
@@ -340,31 +340,31 @@ def test_what_a_keeper_takes_up_waits_for_the_coordination(section: Section) -> 
         plan_pages.TEXT,
         True,
     )
-    html = plan_pages.page(plan_pages.signed(), f"/n/{note.contribution.reference}/")
+    html = plan_pages.page(plan_pages.client_for(), f"/n/{note.contribution.reference}/")
     assert "Ses mots sont dans une version qui attend la coordination." in html
 
 
-def test_a_stale_taking_changes_nothing_at_all(section: Section) -> None:
+def test_a_stale_adoption_changes_nothing(section: Section) -> None:
     note = plan_pages.change(section)
-    sent = plan_pages.form_of(section, text=plan_pages.OTHER_TEXT)
+    sent = plan_pages.build_section_data(section, text=plan_pages.OTHER_TEXT)
     sections_actions.revise_section(
-        section=section, user=plans.keeper(section.plan), content={"text": "Une autre version."}
+        section=section, user=plans.manager(section.plan), content={"text": "Une autre version."}
     )
     path = f"/n/{note.contribution.reference}/take/"
-    answer = plan_pages.signed(plans.keeper(section.plan)).post(path, sent)
+    answer = plan_pages.client_for(plans.manager(section.plan)).post(path, sent)
     assert answer.status_code == 409
     assert "Écrite sur la révision 1" in answer.content.decode()
     note.refresh_from_db()
     assert (note.fate, Link.objects.count()) == (NoteFate.WAITING, 0)
 
 
-def test_notes_are_exported_with_what_became_of_them(section: Section) -> None:
+def test_notes_are_exported_with_their_outcome(section: Section) -> None:
     note = plan_pages.note(section, passage="Le réservoir")
-    notes_actions.answer_note(note=note, user=plans.keeper(section.plan), fate=NoteFate.ANSWERED, words="Oui.")
-    plan_pages.brought(section, text="Pas encore lue.")
+    notes_actions.answer_note(note=note, user=plans.manager(section.plan), fate=NoteFate.ANSWERED, words="Oui.")
+    plan_pages.submit_note(section, text="Pas encore lue.")
     search.work()
     place = section.plan.territory.slug
-    answer = plan_pages.signed().get(f"/api/v1/fiches?territory={place}&kind=note&format=csv")
+    answer = plan_pages.client_for().get(f"/api/v1/fiches?territory={place}&kind=note&format=csv")
     text = answer.getvalue().decode()
     assert [section.contribution.reference in text, "answered" in text, "Pas encore lue." in text] == [
         True,
@@ -374,7 +374,7 @@ def test_notes_are_exported_with_what_became_of_them(section: Section) -> None:
 
 
 def test_notes_that_wait_for_an_answer_are_listed_the_oldest_first(section: Section) -> None:
-    client = plan_pages.signed(plans.keeper(section.plan))
+    client = plan_pages.client_for(plans.manager(section.plan))
     path = f"/plans/{section.plan.slug}/notes/"
     assert "Chaque note a sa réponse" in plan_pages.page(client, path)
     first, second = plan_pages.note(section, text="La première."), plan_pages.note(section, text="La seconde.")
@@ -385,15 +385,15 @@ def test_notes_that_wait_for_an_answer_are_listed_the_oldest_first(section: Sect
 def test_a_note_without_an_account_has_no_name_anywhere(client: Client, section: Section) -> None:
     send(section, email="moi@bron.example")
     note = Note.objects.get()
-    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.keeper(section.plan)))
+    lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.manager(section.plan)))
     pages = [f"/n/{note.contribution.reference}/", f"/s/{section.contribution.reference}/"]
     assert ["moi@bron.example" in plan_pages.page(client, path) for path in pages] == [False, False]
 
 
-def test_a_note_does_not_tell_what_a_section_that_left_had_said(section: Section) -> None:
+def test_a_note_does_not_reveal_the_text_of_an_archived_section(section: Section) -> None:
     note = plan_pages.change(section)
     path = f"/n/{note.contribution.reference}/"
-    assert "Le réservoir tient" in plan_pages.page(plan_pages.signed(), path)
-    sections_actions.archive_section(section=section, user=plans.keeper(section.plan))
-    html = plan_pages.page(plan_pages.signed(), path)
+    assert "Le réservoir tient" in plan_pages.page(plan_pages.client_for(), path)
+    sections_actions.archive_section(section=section, user=plans.manager(section.plan))
+    html = plan_pages.page(plan_pages.client_for(), path)
     assert ["Le réservoir tient" in html, section.contribution.title in html] == [False, False]

@@ -1,4 +1,4 @@
-"""Documents of a plan: what they hold, for whom, and that they are really set."""
+"""Printed plan documents: contents, audience and actual typesetting."""
 
 import re
 from typing import Any
@@ -26,10 +26,10 @@ PAGES = re.compile(rb"/Type\s*/Page[^s]")
 
 @scenes.scene
 def plan() -> Plan:
-    return plan_paper.whole()
+    return plan_paper.full_plan()
 
 
-def called(plan: Plan, content: Content) -> Section:
+def get_section(plan: Plan, content: Content) -> Section:
     return plan.sections.select_related("contribution").get(content=content.value)
 
 
@@ -37,9 +37,9 @@ def pages(printed: bytes) -> int:
     return len(PAGES.findall(printed))
 
 
-def addresses(plan: Plan, staff: str = "") -> dict[str, str]:
-    """Every document, for the public or, with `staff/`, for the crisis staff."""
-    section, card = called(plan, Content.MESSAGES), Card.objects.get(section__plan=plan)
+def get_document_urls(plan: Plan, staff: str = "") -> dict[str, str]:
+    """Return the URL of every document, for the public or, with `staff/`, for the crisis staff."""
+    section, card = get_section(plan, Content.MESSAGES), Card.objects.get(section__plan=plan)
     return {
         "plan": f"/plans/{plan.slug}/{staff}plan.pdf",
         "role": f"/plans/{plan.slug}/{staff}role.pdf?role=Logistique",
@@ -50,26 +50,26 @@ def addresses(plan: Plan, staff: str = "") -> dict[str, str]:
 
 
 def test_everybody_prints_the_public_documents(client: Client, plan: Plan) -> None:
-    for name, address in addresses(plan).items():
+    for name, address in get_document_urls(plan).items():
         response = client.get(address)
         assert (name, response.status_code, response["Content-Type"]) == (name, 200, "application/pdf")
         assert response.content.startswith(b"%PDF-")
 
 
 @pytest.mark.parametrize("staff", ["", "staff/"])
-def test_a_card_stands_on_one_page_however_long_it_is(client: Client, plan: Plan, staff: str) -> None:
+def test_a_card_fits_on_one_page_however_long_it_is(client: Client, plan: Plan, staff: str) -> None:
     long = [f"Étape {number} : aller voir, compter les gens, dire ce qui manque, revenir." for number in range(1, 25)]
     Card.objects.update(steps=long)
-    client.force_login(plans.keeper(plan))
-    assert pages(client.get(addresses(plan, staff)["card"]).content) == 1
+    client.force_login(plans.manager(plan))
+    assert pages(client.get(get_document_urls(plan, staff)["card"]).content) == 1
 
 
 def test_the_crisis_staff_prints_its_own_documents_and_nobody_else_does(client: Client, plan: Plan) -> None:
-    own = [*addresses(plan, "staff/").values(), f"/plans/{plan.slug}/staff/directory.pdf"]
+    own = [*get_document_urls(plan, "staff/").values(), f"/plans/{plan.slug}/staff/directory.pdf"]
     assert {client.get(address).status_code for address in own} == {302}
     client.force_login(accounts.stranger())
     assert {client.get(address).status_code for address in own} == {403}
-    client.force_login(plans.keeper(plan))
+    client.force_login(plans.manager(plan))
     responses = [client.get(address) for address in own]
     assert [response.content[:5] for response in responses] == [b"%PDF-"] * len(own)
     assert {response["Cache-Control"] for response in responses} == {responses[0]["Cache-Control"]}
@@ -77,10 +77,10 @@ def test_the_crisis_staff_prints_its_own_documents_and_nobody_else_does(client: 
 
 
 def test_a_plan_in_preparation_has_no_public_document(client: Client) -> None:
-    plan = plan_paper.whole(plans.plan(is_open=False))
-    known = [*addresses(plan).values(), f"/plans/{plan.slug}/paper/"]
+    plan = plan_paper.full_plan(plans.plan(is_open=False))
+    known = [*get_document_urls(plan).values(), f"/plans/{plan.slug}/paper/"]
     assert {client.get(address).status_code for address in known} == {404}
-    client.force_login(plans.keeper(plan))
+    client.force_login(plans.manager(plan))
     assert client.get(f"/plans/{plan.slug}/paper/").status_code == 200
     assert client.get(f"/plans/{plan.slug}/plan.pdf").status_code == 404
 
@@ -88,8 +88,8 @@ def test_a_plan_in_preparation_has_no_public_document(client: Client) -> None:
 @pytest.mark.parametrize(
     "address", ["/plans/rien/plan.pdf", "/plans/rien/paper/", "/s/RIEN/sheet.pdf", "/plans/rien/staff/plan.pdf"]
 )
-def test_what_is_not_there_has_no_document(client: Client, plan: Plan, address: str) -> None:
-    client.force_login(plans.keeper(plan))
+def test_an_unknown_object_has_no_document(client: Client, plan: Plan, address: str) -> None:
+    client.force_login(plans.manager(plan))
     assert client.get(address).status_code == 404
 
 
@@ -100,37 +100,37 @@ def test_a_role_that_the_plan_does_not_know_has_no_pack(client: Client, plan: Pl
 
 def test_a_card_of_another_section_is_not_found(client: Client, plan: Plan) -> None:
     card = Card.objects.get()
-    other = called(plan, Content.MESSAGES).contribution.reference
+    other = get_section(plan, Content.MESSAGES).contribution.reference
     assert client.get(f"/s/{other}/cards/{card.pk}.pdf").status_code == 404
 
 
-def test_a_draft_has_no_sheet_for_the_public(client: Client, plan: Plan) -> None:
+def test_a_draft_has_no_public_printout(client: Client, plan: Plan) -> None:
     draft = plan.sections.get(contribution__title="Foyers sous appareil")
     assert client.get(f"/s/{draft.contribution.reference}/sheet.pdf").status_code == 404
-    client.force_login(plans.keeper(plan))
+    client.force_login(plans.manager(plan))
     assert client.get(f"/s/{draft.contribution.reference}/staff/sheet.pdf").status_code == 200
 
 
-def test_whose_details_leave_on_paper_is_noted_once_each(client: Client, plan: Plan) -> None:
-    keeper = plans.keeper(plan)
+def test_one_access_is_logged_per_person_whose_details_are_printed(client: Client, plan: Plan) -> None:
+    keeper = plans.manager(plan)
     client.force_login(keeper)
     client.get(f"/plans/{plan.slug}/staff/plan.pdf")
     of_plan = ContactReading.objects.filter(reader=keeper).count()
     assert of_plan == 6  # four of the directory, a stake, means
     client.get(f"/plans/{plan.slug}/staff/directory.pdf")
     assert ContactReading.objects.filter(reader=keeper).count() == of_plan + 4
-    client.get(addresses(plan)["plan"])
-    client.get(addresses(plan, "staff/")["card"])
+    client.get(get_document_urls(plan)["plan"])
+    client.get(get_document_urls(plan, "staff/")["card"])
     assert ContactReading.objects.filter(reader=keeper).count() == of_plan + 4
 
 
-def test_what_people_typed_is_never_run(client: Client, plan: Plan) -> None:
+def test_user_input_is_never_executed(client: Client, plan: Plan) -> None:
     section = plans.section(plan, title=HOSTILE, text=HOSTILE, evidence=HOSTILE, holder=HOSTILE)
-    user = plans.keeper(plan)
+    user = plans.manager(plan)
     sections_actions.add_measure(section=section, user=user, title=HOSTILE, role=HOSTILE[:60], moment=HOSTILE[:60])
-    messages = called(plan, Content.MESSAGES)
+    messages = get_section(plan, Content.MESSAGES)
     plan_entries.entry(messages, title=HOSTILE, text=HOSTILE, is_open=True)
-    plan_entries.entry(called(plan, Content.CARDS), title=HOSTILE, steps=[HOSTILE], trigger=HOSTILE, is_open=True)
+    plan_entries.entry(get_section(plan, Content.CARDS), title=HOSTILE, steps=[HOSTILE], trigger=HOSTILE, is_open=True)
     printed = client.get(f"/plans/{plan.slug}/plan.pdf")
     assert printed.content.startswith(b"%PDF-")
     told = blocks.build_typst_data(
@@ -142,7 +142,7 @@ def test_what_people_typed_is_never_run(client: Client, plan: Plan) -> None:
 @pytest.mark.parametrize(
     "text", ["*" * 3000, "> " * 500, "- " * 500, "[" * 4000, "1. a\n" * 300, "`" * 999, "\x00\ufeff"]
 )
-def test_any_text_of_markdown_is_set(plan: Plan, text: str) -> None:
+def test_any_markdown_text_can_be_typeset(plan: Plan, text: str) -> None:
     section = plans.section(plan, text=text)
     whole = printing_content.load_plan_content(plan, is_staff=False)
     placed = printing_content.find_section(whole, section)
@@ -176,7 +176,7 @@ def test_a_whole_plan_takes_as_many_queries_for_sixty_sections_as_for_twelve(
         printing_content.load_plan_content(plan, is_staff=True)
 
 
-def test_a_pack_says_what_to_do_in_the_order_of_time(plan: Plan) -> None:
+def test_a_pack_lists_measures_in_chronological_order(plan: Plan) -> None:
     whole = printing_content.load_plan_content(plan, is_staff=True)
     made = packs.build_pack(whole, "LOGISTIQUE")
     assert made is not None
@@ -191,7 +191,7 @@ def test_a_pack_says_what_to_do_in_the_order_of_time(plan: Plan) -> None:
     assert [card.title for card in made.cards] == ["Ouvrir la salle"]
 
 
-def test_those_who_inform_have_every_message(plan: Plan) -> None:
+def test_communication_roles_get_every_message(plan: Plan) -> None:
     made = packs.build_pack(printing_content.load_plan_content(plan, is_staff=True), "d5")
     assert made is not None
     assert made.role == str(Discipline.D5.label)
@@ -201,7 +201,7 @@ def test_those_who_inform_have_every_message(plan: Plan) -> None:
 def test_a_role_written_in_two_ways_has_one_pack(plan: Plan) -> None:
     section = plans.section(plan)
     sections_actions.add_measure(
-        section=section, user=plans.keeper(plan), title="Charger le camion", role="LOGISTIQUE "
+        section=section, user=plans.manager(plan), title="Charger le camion", role="LOGISTIQUE "
     )
     assert printing_content.load_plan_content(plan, is_staff=True).roles == [
         "Communication",
@@ -212,7 +212,7 @@ def test_a_role_written_in_two_ways_has_one_pack(plan: Plan) -> None:
     assert printing_content.list_roles(plan, section, is_staff=False) == ["LOGISTIQUE"]
 
 
-def test_what_stands_around_is_in_the_language_of_the_reader(plan: Plan) -> None:
+def test_document_labels_are_in_the_language_of_the_reader(plan: Plan) -> None:
     public, staff = (
         documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=is_staff))
         for is_staff in (False, True)
@@ -224,16 +224,16 @@ def test_what_stands_around_is_in_the_language_of_the_reader(plan: Plan) -> None
         assert public.audience == "Public version"
 
 
-def test_the_whole_plan_says_what_the_law_finds(plan: Plan) -> None:
+def test_the_full_plan_includes_its_legal_coverage(plan: Plan) -> None:
     last = documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=False)).parts[-1]
     assert last.title == "Ce que demande la loi"
     assert [block.kind for block in last.blocks] == ["prose", "table"]
 
 
-def test_a_plan_without_a_section_is_set_too(client: Client) -> None:
+def test_a_plan_without_sections_can_be_typeset(client: Client) -> None:
     plan = plans.plan()
     assert pages(client.get(f"/plans/{plan.slug}/plan.pdf").content) == 2
-    client.force_login(plans.keeper(plan))
+    client.force_login(plans.manager(plan))
     assert client.get(f"/plans/{plan.slug}/staff/directory.pdf").status_code == 404
 
 
@@ -242,13 +242,13 @@ def test_the_form_of_a_debrief_is_for_those_who_took_part(client: Client, plan: 
     address = f"/activations/{activation.pk}/debrief/empty.pdf"
     client.force_login(accounts.stranger())
     assert client.get(address).status_code == 403
-    client.force_login(plans.keeper(plan))
+    client.force_login(plans.manager(plan))
     assert pages(client.get(address).content) == 3
     assert client.get("/activations/999/debrief/empty.pdf").status_code == 404
 
 
-def test_the_page_of_papers_lists_every_document_and_each_opens(client: Client, plan: Plan) -> None:
-    for user, fewest in ((None, 12), (plans.keeper(plan), 26)):
+def test_the_documents_page_lists_every_document_and_each_opens(client: Client, plan: Plan) -> None:
+    for user, fewest in ((None, 12), (plans.manager(plan), 26)):
         if user is not None:
             client.force_login(user)
         shown = client.get(f"/plans/{plan.slug}/paper/").content.decode()
@@ -261,13 +261,13 @@ def test_the_page_of_papers_lists_every_document_and_each_opens(client: Client, 
 def test_a_page_of_the_plan_offers_its_documents_in_two_queries(
     client: Client, plan: Plan, is_staff: bool, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
-    section = called(plan, Content.CARDS)
+    section = get_section(plan, Content.CARDS)
     with django_assert_num_queries(2):
         shown = render_to_string("plans/paper/documents.html", {"plan": plan, "section": section, "is_staff": is_staff})
     assert "Pack du rôle Logistique" in shown and "Pack du rôle Communication" not in shown
     assert ("Pour l’équipe" in shown or "pour l’équipe de crise" in shown) is is_staff
     assert (f"/plans/{plan.slug}/staff/plan.pdf" in shown) is is_staff
-    client.force_login(plans.keeper(plan))
+    client.force_login(plans.manager(plan))
     for address in re.findall(r'href="([^"]+)"', shown):
         assert client.get(address.replace("&amp;", "&")).status_code == 200
 

@@ -1,4 +1,4 @@
-"""What the public may not read is in no document that it prints, and the staff's documents really hold it."""
+"""Private content is absent from public documents and present in staff documents."""
 
 import orjson
 import pytest
@@ -10,7 +10,7 @@ from boucle.before.plans.printing.blocks import Paper
 from boucle.before.plans.printing.content import PlanContent
 from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
-from tests.before.plans.test_entries_leaks import SECRET, SHOWN, everything
+from tests.before.plans.test_entries_leaks import SECRET, SHOWN, create_marked_sections
 from tests.factories import accounts, contributions, plans
 
 pytestmark = pytest.mark.django_db
@@ -20,12 +20,12 @@ PHONE = "06 99 99 99 99"
 @scenes.scene
 def plan() -> Plan:
     made = plans.plan(territories_actions.open_territory(territory=contributions.commune("Bron")))
-    everything(made)
+    create_marked_sections(made)
     return made
 
 
-def every(whole: PlanContent) -> list[Paper]:
-    """Each document that a reader of this kind can ask for, packs of roles that nobody may know included."""
+def list_documents(whole: PlanContent) -> list[Paper]:
+    """List every document this reader can request, including the packs of private roles."""
     made = [packs.build_pack(whole, role) for role in [*whole.roles, "d1", "d2", "d3", "d4", "d5", "command"]]
     sheets = [documents.build_section_document(whole, placed) for placed in whole.sections]
     cards = [
@@ -43,32 +43,33 @@ def every(whole: PlanContent) -> list[Paper]:
     ]
 
 
-def told(document: Paper) -> str:
-    """All that Typst is given."""
+def serialize_typst_input(document: Paper) -> str:
     return orjson.dumps(blocks.build_typst_data(document)).decode()
 
 
-def test_no_public_document_holds_a_closed_word(plan: Plan) -> None:
-    found = [told(document) for document in every(content.load_plan_content(plan, is_staff=False))]
+def test_no_public_document_contains_private_text(plan: Plan) -> None:
+    found = [
+        serialize_typst_input(document) for document in list_documents(content.load_plan_content(plan, is_staff=False))
+    ]
     assert [text for text in found if SECRET in text or PHONE in text] == []
     assert SHOWN in found[0]
     assert len(found) > len(plan.sections.all())
 
 
-def test_the_documents_of_the_staff_hold_the_closed_words(plan: Plan) -> None:
-    found = told(documents.build_plan_document(content.load_plan_content(plan, is_staff=True)))
+def test_staff_documents_contain_the_private_text(plan: Plan) -> None:
+    found = serialize_typst_input(documents.build_plan_document(content.load_plan_content(plan, is_staff=True)))
     assert SECRET in found and PHONE in found and "du personnel" in found and "Brouillon" in found
 
 
-def test_without_people_a_copy_keeps_the_closed_lines_and_nobody(plan: Plan) -> None:
-    left = told(
+def test_a_copy_without_people_has_the_private_entries_but_no_contacts(plan: Plan) -> None:
+    left = serialize_typst_input(
         documents.build_plan_document(content.strip_personal_data(content.load_plan_content(plan, is_staff=True)))
     )
     assert PHONE not in left and "exemple.fr" not in left
     assert SECRET in left
 
 
-def test_the_pages_of_papers_name_nothing_closed(client: Client, plan: Plan) -> None:
+def test_the_documents_pages_reveal_nothing_private(client: Client, plan: Plan) -> None:
     for user in (None, accounts.stranger()):
         if user is not None:
             client.force_login(user)

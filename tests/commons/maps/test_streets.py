@@ -1,4 +1,4 @@
-"""Streets under the drawings of the server."""
+"""Basemap streets under server-rendered maps."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -26,7 +26,7 @@ def loaded(db: None, settings: Settings, tmp_path: Path) -> Iterator[None]:
     tilefile.clear_basemap_cache()
 
 
-def test_tiles_lie_where_their_places_are(loaded: None) -> None:
+def test_tiles_are_positioned_at_their_coordinates(loaded: None) -> None:
     view = outlines.fit_viewport(tiles.box_around(*HERE, 140), 300, 170)
     placed = maps_streets.place_tiles(view)
     column, row = tiles.to_column_row(*HERE, 16)
@@ -47,7 +47,7 @@ def test_a_fiche_shows_its_streets_without_a_script(client: Client, loaded: None
     assert "<image" not in client.get(f"/f/{row.reference}/").content.decode()
 
 
-def test_the_moving_map_names_the_towns_that_no_tile_names(client: Client, loaded: None) -> None:
+def test_the_interactive_map_labels_the_towns_that_no_tile_labels(client: Client, loaded: None) -> None:
     place = initiatives.metropole()
     on_tiles = {town["name"]: town["onTile"] for town in client.get(f"/t/{place.slug}/outline/").json()["towns"]}
     assert (on_tiles["Bron"], on_tiles["Lyon"]) == (True, False)

@@ -1,4 +1,4 @@
-"""Signed-in clients that read English: what pages say is compared with message ids."""
+"""Signed-in clients that request English, so that pages can be compared with message ids."""
 
 from collections.abc import Callable
 

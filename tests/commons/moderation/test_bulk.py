@@ -1,4 +1,4 @@
-"""Deciding on many: each fiche for itself, and a report that says what became of each."""
+"""Bulk decisions: each fiche is handled separately and its outcome reported."""
 
 import pytest
 
@@ -47,7 +47,7 @@ def test_many_are_claimed_at_once(signed_in: SignedIn) -> None:
     assert set(Contribution.objects.values_list("held_by", flat=True)) == {coordinator.pk}
 
 
-def test_one_refusal_stops_no_other_and_says_why(signed_in: SignedIn) -> None:
+def test_one_failure_is_reported_and_does_not_stop_the_others(signed_in: SignedIn) -> None:
     bron = contributions.commune()
     held, moved, fine = (contributions.contribution(territory=bron) for _ in range(3))
     lifecycle_actions.claim(contribution=held, user=accounts.referent(bron, name="Référente repas"))
@@ -61,7 +61,7 @@ def test_one_refusal_stops_no_other_and_says_why(signed_in: SignedIn) -> None:
     assert "This fiche has moved since you opened it." in page
 
 
-def test_what_cannot_be_archived_is_said(row: Contribution, signed_in: SignedIn) -> None:
+def test_items_that_cannot_be_archived_are_reported(row: Contribution, signed_in: SignedIn) -> None:
     client = signed_in(accounts.coordinator(row.territory))
     answer = client.post("/moderation/bulk/", {"verb": "archive", "item": ticked(row)})
     assert "is not for a referent to do to a fiche that is: proposed." in answer.content.decode()
@@ -75,9 +75,7 @@ def test_what_cannot_be_archived_is_said(row: Contribution, signed_in: SignedIn)
         ({"verb": "reject", "item": "x:1"}, "Choose a reason of the charter: the authors will read it."),
     ],
 )
-def test_a_form_without_choice_is_refused_at_its_place(
-    signed_in: SignedIn, form: dict[str, str], sentence: str
-) -> None:
+def test_a_missing_choice_is_reported_at_its_field(signed_in: SignedIn, form: dict[str, str], sentence: str) -> None:
     coordinator = accounts.coordinator(contributions.commune())
     contributions.contribution()
     answer = signed_in(coordinator).post("/moderation/bulk/", form)
@@ -85,7 +83,7 @@ def test_a_form_without_choice_is_refused_at_its_place(
     assert sentence in answer.content.decode()
 
 
-def test_what_was_ticked_stays_ticked_after_a_refusal(signed_in: SignedIn) -> None:
+def test_the_selection_is_preserved_after_an_error(signed_in: SignedIn) -> None:
     client = signed_in(accounts.coordinator(contributions.commune()))
     row, other = contributions.contribution(), contributions.contribution()
     answer = client.post("/moderation/bulk/", {"verb": "reject", "item": ticked(row)})

@@ -1,4 +1,4 @@
-"""The figures of the dashboard: counted, honest with few, blind to persons and to exercises."""
+"""Dashboard statistics: correct on small samples, without personal or exercise data."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -110,7 +110,7 @@ def test_the_week_before_is_counted_apart() -> None:
     assert (shown.delay.median, shown.before.median) == (5 * HOUR, 11 * HOUR)
 
 
-def test_seven_days_are_counted_by_what_became_of_them() -> None:
+def test_the_last_seven_days_are_counted_by_outcome() -> None:
     decided(30, after=1)
     decided(31, after=1, verb="reject")
     proposed(20)
@@ -120,7 +120,7 @@ def test_seven_days_are_counted_by_what_became_of_them() -> None:
     assert (shown.waiting, shown.to_decide) == (1, 1)
 
 
-def test_the_flow_is_drawn_back_from_what_waits() -> None:
+def test_the_flow_is_reconstructed_backwards_from_the_backlog() -> None:
     decided(24 * 3, after=24)
     proposed(24 * 2)
     proposed(2)
@@ -148,7 +148,7 @@ def test_coverage_counts_published_fiches_under_the_root_of_their_theme() -> Non
     assert shown.coverage == {(row.territory_id, contributions.theme("manger").pk): 1}
 
 
-def test_what_is_stuck_says_why(place: Territory) -> None:
+def test_stuck_items_have_a_reason(place: Territory) -> None:
     nobody = proposed(1, place=place)
     accounts.referent(place, contributions.theme())
     accounts.coordinator(place)
@@ -171,7 +171,7 @@ def test_what_is_stuck_says_why(place: Territory) -> None:
     assert board(place).oldest == NOW - timedelta(hours=60)
 
 
-def test_a_claimed_fiche_says_that_somebody_is_on_it(place: Territory) -> None:
+def test_a_claimed_fiche_is_shown_as_being_handled(place: Territory) -> None:
     referent = accounts.referent(place, contributions.theme())
     row = proposed(60, place=place)
     with clock.freeze(NOW - timedelta(minutes=5)):

@@ -1,4 +1,4 @@
-"""Word by word: what stays, what goes, what comes."""
+"""Word-level diff."""
 
 import time
 
@@ -31,13 +31,13 @@ def test_two_texts_with_little_in_common_are_shown_one_after_the_other() -> None
     ]
 
 
-def test_nothing_and_something() -> None:
+def test_empty_text_is_compared_with_non_empty_text() -> None:
     assert engine.diff_texts("", "35") == [DiffChunk("new", "35")]
     assert engine.diff_texts("35", "") == [DiffChunk("gone", "35")]
     assert engine.diff_texts("", "") == []
 
 
-def test_each_side_gives_back_its_text() -> None:
+def test_each_side_reconstructs_its_text() -> None:
     before = "Une soupe chaude, servie debout.\n\nSans inscription, le midi."
     after = "Une soupe chaude et du pain, servis debout.\n\nSans inscription."
     found = engine.diff_texts(before, after)

@@ -1,4 +1,4 @@
-"""Escalation: what nobody decided on climbs, and whoever is now asked is told once."""
+"""Undecided items are escalated, and the new assignees are notified once."""
 
 from datetime import timedelta
 
@@ -26,38 +26,38 @@ def overdue(row: Contribution) -> None:
     Contribution.objects.filter(pk=row.pk).update(due_at=clock.now() - timedelta(minutes=1))
 
 
-def asked(row: Contribution) -> tuple[Territory | None, str | None, int]:
+def get_assignment(row: Contribution) -> tuple[Territory | None, str | None, int]:
     row = Contribution.objects.select_related("asked_territory", "asked_theme").get(pk=row.pk)
     return row.asked_territory, row.asked_theme.slug if row.asked_theme else None, row.climbs
 
 
-def told() -> list[User | None]:
+def list_notified_users() -> list[User | None]:
     return [letter.user for letter in OutgoingEmail.objects.select_related("user").order_by("id")]
 
 
-def test_an_item_climbs_when_its_delay_has_passed_and_those_above_are_told(bron: Territory, db: None) -> None:
+def test_an_overdue_item_is_escalated_and_the_level_above_is_notified(bron: Territory, db: None) -> None:
     accounts.referent(bron, contributions.theme())
     above = accounts.referent(bron)
     row = contributions.contribution(territory=bron)
     assert actions.escalate_overdue() == 0
     overdue(row)
     assert actions.escalate_overdue() == 1
-    assert asked(row) == (bron, None, 1)
-    assert told() == [above]
+    assert get_assignment(row) == (bron, None, 1)
+    assert list_notified_users() == [above]
     assert actions.escalate_overdue() == 0
 
 
-def test_at_the_top_it_stays_and_nobody_is_told_again(bron: Territory, db: None) -> None:
+def test_at_the_top_level_it_stays_and_nobody_is_notified_again(bron: Territory, db: None) -> None:
     accounts.coordinator(bron)
     row = contributions.contribution(territory=bron)
     for climbs in (1, 2):
         overdue(row)
         actions.escalate_overdue()
-        assert asked(row) == (bron, None, climbs)
-    assert told() == []
+        assert get_assignment(row) == (bron, None, climbs)
+    assert list_notified_users() == []
 
 
-def test_a_claim_that_still_holds_is_waited_for(bron: Territory, db: None) -> None:
+def test_an_active_claim_defers_escalation(bron: Territory, db: None) -> None:
     referent = accounts.referent(bron, contributions.theme())
     accounts.coordinator(bron)
     row = lifecycle_actions.claim(contribution=contributions.contribution(territory=bron), user=referent)
@@ -69,7 +69,7 @@ def test_a_claim_that_still_holds_is_waited_for(bron: Territory, db: None) -> No
     assert row.held_by is None
 
 
-def test_what_was_decided_does_not_climb(db: None) -> None:
+def test_a_decided_item_is_not_escalated(db: None) -> None:
     coordinator = accounts.coordinator(contributions.commune())
     row = contributions.contribution()
     overdue(row)
@@ -77,40 +77,40 @@ def test_what_was_decided_does_not_climb(db: None) -> None:
     assert actions.escalate_overdue() == 0
 
 
-def test_what_is_asked_of_people_who_left_finds_somebody_present(bron: Territory, db: None) -> None:
+def test_items_assigned_to_people_who_left_are_reassigned(bron: Territory, db: None) -> None:
     referent = accounts.referent(bron, contributions.theme())
     coordinator = accounts.coordinator(bron)
     row = contributions.contribution(territory=bron)
     assert actions.reassign_unattended() == 0
     accounts.actions.set_absence(user=referent, until=clock.today() + timedelta(days=2))
     assert actions.reassign_unattended() == 1
-    assert asked(row) == (bron, None, 0)
-    assert told() == [coordinator]
+    assert get_assignment(row) == (bron, None, 0)
+    assert list_notified_users() == [coordinator]
     assert actions.reassign_unattended() == 0
 
 
-def test_what_was_asked_of_nobody_finds_the_first_who_is_put_in_charge(db: None) -> None:
+def test_unassigned_items_go_to_the_first_referent_appointed(db: None) -> None:
     row = contributions.contribution()
     assert actions.reassign_unattended() == 0
     accounts.referent(row.territory, rights=frozenset({Right.SEE}))
     assert actions.reassign_unattended() == 0
     accounts.referent(row.territory)
     assert actions.reassign_unattended() == 1
-    assert asked(row)[0] == row.territory
+    assert get_assignment(row)[0] == row.territory
 
 
-def test_the_worker_does_it_every_minute(db: None) -> None:
+def test_the_worker_escalates_every_minute(db: None) -> None:
     periodic = registry.PERIODIC_TASKS["escalation"]
     assert (periodic.seconds, periodic.run) == (60, jobs.run_escalation)
     accounts.coordinator(contributions.commune())
     row = contributions.contribution()
     overdue(row)
     jobs.run_escalation()
-    assert asked(row)[2] == 1
+    assert get_assignment(row)[2] == 1
 
 
 @pytest.mark.parametrize("decision_hours", [2, 72])
-def test_the_delay_that_is_waited_for_is_the_situations(bron: Territory, db: None, decision_hours: int) -> None:
+def test_the_escalation_delay_is_that_of_the_situation(bron: Territory, db: None, decision_hours: int) -> None:
     accounts.coordinator(bron)
     situation = contributions.situation(bron, decision_hours=decision_hours)
     row = contributions.contribution(territory=bron, situation=situation)

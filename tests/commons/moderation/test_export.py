@@ -1,4 +1,4 @@
-"""The export of what is not public: for whom, of what, and what it can never hold."""
+"""The export of non-public data: permissions, scope, and what it never contains."""
 
 import csv
 from io import StringIO
@@ -29,7 +29,7 @@ def rows(client: Client) -> list[dict[str, str]]:
     return list(csv.DictReader(StringIO(text(client))))
 
 
-def test_every_state_of_the_scope_leaves_and_nothing_outside_it(signed_in: SignedIn) -> None:
+def test_every_state_in_the_scope_is_exported_and_nothing_outside_it(signed_in: SignedIn) -> None:
     bron = contributions.commune()
     coordinator = accounts.coordinator(bron)
     mine = [contributions.contribution(state, territory=bron, decider=coordinator) for state in State]
@@ -38,7 +38,7 @@ def test_every_state_of_the_scope_leaves_and_nothing_outside_it(signed_in: Signe
     assert [(row["reference"], row["state"]) for row in found] == [(row.reference, row.state) for row in mine]
 
 
-def test_every_kind_leaves_with_its_own_columns(signed_in: SignedIn) -> None:
+def test_every_kind_is_exported_with_its_own_columns(signed_in: SignedIn) -> None:
     bron = contributions.commune()
     made = {kind: contributions.contribution(territory=bron, kind=kind) for kind in contributions.kinds()}
     found = {row["kind"]: row for row in rows(signed_in(accounts.coordinator(bron)))}
@@ -57,14 +57,14 @@ def test_the_right_to_export_is_needed_scope_by_scope(signed_in: SignedIn) -> No
 
 
 @pytest.mark.parametrize("rights", [{Right.SEE}, {Right.SEE, Right.DECIDE}, {Right.SEE, Right.EDIT}])
-def test_without_the_right_to_export_nothing_leaves(signed_in: SignedIn, rights: set[Right]) -> None:
+def test_without_the_export_right_nothing_is_exported(signed_in: SignedIn, rights: set[Right]) -> None:
     user = accounts.referent(contributions.commune(), rights=frozenset(rights))
     assert signed_in(user).get(ADDRESS).status_code == 403
     assert signed_in(accounts.stranger()).get(ADDRESS).status_code == 403
     assert signed_in(None).get(ADDRESS).status_code == 302
 
 
-def test_no_contact_and_no_private_link_ever_leaves(signed_in: SignedIn) -> None:
+def test_contacts_and_private_links_are_never_exported(signed_in: SignedIn) -> None:
     made = contributions.proposed(contact=DETAILS)
     row = made.contribution
     coordinator = accounts.coordinator(row.territory, email="coordination@bron.example")
@@ -75,19 +75,19 @@ def test_no_contact_and_no_private_link_ever_leaves(signed_in: SignedIn) -> None
         assert secret not in found
 
 
-def test_what_its_author_had_deleted_never_leaves(signed_in: SignedIn) -> None:
+def test_content_deleted_by_its_author_is_never_exported(signed_in: SignedIn) -> None:
     made = contributions.proposed()
     lifecycle_actions.erase(contribution=made.contribution, by=rules.Principal(secret=made.secret))
     assert rows(signed_in(accounts.coordinator(made.contribution.territory))) == []
 
 
 @pytest.mark.parametrize("title", ["=HYPERLINK(1)", "+cmd", "-2+3", "@SUM(A1)"])
-def test_a_formula_is_only_a_text(signed_in: SignedIn, title: str) -> None:
+def test_formulas_are_escaped(signed_in: SignedIn, title: str) -> None:
     row = contributions.contribution(title=title)
     assert rows(signed_in(accounts.coordinator(row.territory)))[0]["title"] == "'" + title
 
 
-def test_the_export_costs_the_same_however_much_leaves(signed_in: SignedIn) -> None:
+def test_query_count_does_not_grow_with_exported_rows(signed_in: SignedIn) -> None:
     client = signed_in(accounts.coordinator(contributions.commune()))
     contributions.contribution()
     rows(client)

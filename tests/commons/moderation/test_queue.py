@@ -94,7 +94,7 @@ def test_a_frozen_situation_awaits_nobody(bron: Territory, db: None) -> None:
     assert waiting_for(coordinator) == []
 
 
-def test_the_order_is_mine_then_what_presses_then_the_oldest(bron: Territory, db: None) -> None:
+def test_the_order_is_mine_then_urgent_then_oldest(bron: Territory, db: None) -> None:
     coordinator = accounts.coordinator(bron)
     oldest, mine, newer = (contributions.contribution(territory=bron) for _ in range(3))
     urgent = contributions.contribution(territory=bron, is_urgent=True)
@@ -102,7 +102,7 @@ def test_the_order_is_mine_then_what_presses_then_the_oldest(bron: Territory, db
     assert waiting_for(coordinator) == [row.reference for row in (mine, urgent, oldest, newer)]
 
 
-def test_everybody_sees_who_holds_what(bron: Territory, signed_in: SignedIn) -> None:
+def test_everybody_sees_who_claimed_what(bron: Territory, signed_in: SignedIn) -> None:
     one, other = accounts.referent(bron, name="Référente repas"), accounts.referent(bron)
     row = lifecycle_actions.claim(contribution=contributions.contribution(territory=bron), user=one)
     page = signed_in(other).get("/moderation/").content.decode()
@@ -112,7 +112,7 @@ def test_everybody_sees_who_holds_what(bron: Territory, signed_in: SignedIn) -> 
     assert "Claimed by Référente repas" not in signed_in(other).get("/moderation/").content.decode()
 
 
-def test_the_page_says_how_much_waits_and_since_when(bron: Territory, signed_in: SignedIn) -> None:
+def test_the_page_shows_the_backlog_size_and_age(bron: Territory, signed_in: SignedIn) -> None:
     coordinator = accounts.coordinator(bron)
     contributions.contribution(territory=bron, is_urgent=True)
     contributions.contribution(territory=bron)
@@ -148,7 +148,7 @@ def test_a_page_of_the_queue_leads_to_the_next_without_a_gap_or_a_repeat(bron: T
     assert found.get_neighbours(second[-1]) == (second[-2], "")
 
 
-def test_the_queue_costs_the_same_however_much_waits(bron: Territory, signed_in: SignedIn) -> None:
+def test_queue_query_count_does_not_grow_with_the_backlog(bron: Territory, signed_in: SignedIn) -> None:
     coordinator = accounts.coordinator(bron)
     client = signed_in(coordinator)
     contributions.contribution(territory=bron, title="Alpha", text="Première.")
@@ -164,7 +164,7 @@ def test_the_queue_costs_the_same_however_much_waits(bron: Territory, signed_in:
     assert len(many) == len(few) <= 16
 
 
-def test_the_desk_costs_the_same_however_much_waits(bron: Territory, signed_in: SignedIn) -> None:
+def test_dashboard_query_count_does_not_grow_with_the_backlog(bron: Territory, signed_in: SignedIn) -> None:
     coordinator = accounts.coordinator(bron)
     client = signed_in(coordinator)
     row = contributions.contribution(territory=bron)
@@ -175,7 +175,7 @@ def test_the_desk_costs_the_same_however_much_waits(bron: Territory, signed_in: 
         contributions.contribution(territory=bron, title=f"Zèbre {number}", text="Rien à voir.")
     with CaptureQueriesContext(connection) as many:
         client.get(f"/moderation/{row.reference}/")
-    assert len(many) <= len(few) + 2  # the search looks for a few rarest words, whatever there is
+    assert len(many) <= len(few) + 2  # the search uses only a few of the rarest words
     assert len(few) <= 52
 
 
@@ -185,7 +185,7 @@ def test_a_stranger_is_refused_and_an_anonymous_visitor_signs_in_first(signed_in
     assert (answer.status_code, answer["Location"]) == (302, "/account/login/?next=/moderation/")
 
 
-def test_an_empty_queue_says_so(signed_in: SignedIn) -> None:
+def test_an_empty_queue_shows_an_empty_state(signed_in: SignedIn) -> None:
     page = signed_in(accounts.coordinator(contributions.commune())).get("/moderation/")
     assert "No fiche awaits your decision" in page.content.decode()
 
@@ -195,7 +195,7 @@ def test_a_tab_that_does_not_exist_is_the_first_one(signed_in: SignedIn) -> None
     assert (page.status_code, page.context["part"]) == (200, Tab.MINE)
 
 
-def test_sitting_at_the_desk_needs_a_scope(bron: Territory, db: None) -> None:
+def test_the_dashboard_requires_a_scope(bron: Territory, db: None) -> None:
     watcher = accounts.referent(bron, rights=frozenset({Right.SEE}))
     assert rules.can_moderate(watcher)
     assert not rules.can_moderate(watcher, Right.EXPORT)

@@ -1,4 +1,4 @@
-"""Keep it true: one letter per review, one click, and an archive after a silence."""
+"""Periodic reviews: one email per review, one-click confirmation, archiving when unanswered."""
 
 from datetime import date, timedelta
 
@@ -29,7 +29,7 @@ def published(*, review_in: int, contact: lifecycle_actions.ContactDetails | Non
     return row
 
 
-def age_letters(days: int) -> None:
+def backdate_emails(days: int) -> None:
     OutgoingEmail.objects.update(created_at=clock.now() - timedelta(days=days))
 
 
@@ -38,14 +38,14 @@ def visitor() -> Client:
 
 
 @pytest.mark.parametrize(("review_in", "letters"), [(8, 0), (7, 1), (0, 1), (-3, 1)])
-def test_a_letter_leaves_once_in_the_week_before_the_review(db: None, review_in: int, letters: int) -> None:
+def test_one_email_is_sent_in_the_week_before_the_review(db: None, review_in: int, letters: int) -> None:
     published(review_in=review_in)
     for _ in range(2):
         actions.send_review_requests()
     assert OutgoingEmail.objects.filter(template="still_true").count() == letters
 
 
-def test_the_next_review_gets_a_letter_of_its_own(db: None) -> None:
+def test_the_next_review_gets_its_own_email(db: None) -> None:
     row = published(review_in=3)
     actions.send_review_requests()
     review.confirm_still_true(contribution=row)
@@ -59,7 +59,7 @@ def test_the_next_review_gets_a_letter_of_its_own(db: None) -> None:
 def test_in_a_crisis_whoever_has_just_answered_is_not_asked_again_at_once(
     db: None, every: int, days: list[int]
 ) -> None:
-    """They answer on the day of each letter, and are told the day of the next one."""
+    """They answer on the day of each email, and are shown the date of the next one."""
     bron, start = contributions.commune(), clock.now()
     event = contributions.situation(bron, review_days=every)
     row = contributions.contribution(State.PUBLISHED, territory=bron, situation=event, contact=DETAILS)
@@ -74,7 +74,7 @@ def test_in_a_crisis_whoever_has_just_answered_is_not_asked_again_at_once(
     assert promised[:-1] == [clock.today() + timedelta(days=day) for day in days]
 
 
-def test_the_letter_says_the_day_on_which_silence_archives(db: None) -> None:
+def test_the_email_gives_the_date_of_automatic_archiving(db: None) -> None:
     published(review_in=3)
     actions.send_review_requests()
     day = date.fromisoformat(OutgoingEmail.objects.get(template="still_true").context["leaves_on"])
@@ -83,7 +83,7 @@ def test_the_letter_says_the_day_on_which_silence_archives(db: None) -> None:
             assert actions.archive_unconfirmed() == archived
 
 
-def test_one_click_on_the_link_of_the_letter_says_that_it_is_still_true(db: None) -> None:
+def test_one_click_on_the_email_link_confirms_the_fiche(db: None) -> None:
     row = published(review_in=3)
     path = build_confirmation_path(row)
     page = visitor().get(path)
@@ -105,7 +105,7 @@ def test_silence_for_two_weeks_after_the_review_archives_it_visibly(db: None) ->
     actions.send_review_requests()
     Contribution.objects.update(review_on=clock.today() - timedelta(days=14))
     OutgoingEmail.objects.update(dedupe=f"still-true:{row.uid}:{clock.today() - timedelta(days=14)}")
-    age_letters(21)
+    backdate_emails(21)
     assert actions.archive_unconfirmed() == 1
     assert actions.archive_unconfirmed() == 0
     row.refresh_from_db()
@@ -121,18 +121,18 @@ def test_nobody_is_archived_who_was_not_asked_two_weeks_before(db: None) -> None
     row.refresh_from_db()
     assert row.state == State.PUBLISHED
     assert OutgoingEmail.objects.filter(template="still_true").count() == 1
-    age_letters(14)
+    backdate_emails(14)
     assert actions.archive_unconfirmed() == 1
 
 
-def test_what_nobody_can_be_asked_about_is_archived_after_the_silence(db: None) -> None:
+def test_a_fiche_without_a_contact_is_archived_after_the_grace_period(db: None) -> None:
     published(review_in=-13, contact=None)
     assert actions.archive_unconfirmed() == 0
     Contribution.objects.update(review_on=clock.today() - timedelta(days=14))
     assert actions.archive_unconfirmed() == 1
 
 
-def test_one_click_brings_back_what_silence_archived(db: None) -> None:
+def test_one_click_restores_an_automatically_archived_fiche(db: None) -> None:
     row = published(review_in=-40, contact=None)
     actions.archive_unconfirmed()
     answer = visitor().post(build_confirmation_path(row))
@@ -141,7 +141,7 @@ def test_one_click_brings_back_what_silence_archived(db: None) -> None:
     assert row.state == State.PUBLISHED
 
 
-def test_the_link_does_not_bring_back_what_a_referent_archived(db: None) -> None:
+def test_the_link_does_not_restore_what_a_referent_archived(db: None) -> None:
     row = published(review_in=3)
     coordinator = rules.Principal(user=accounts.coordinator(row.territory))
     lifecycle_actions.archive(contribution=row, by=coordinator, reason=Reason.DANGEROUS)
@@ -150,7 +150,7 @@ def test_the_link_does_not_bring_back_what_a_referent_archived(db: None) -> None
     assert row.state == State.ARCHIVED
 
 
-def test_a_forged_or_broken_link_is_refused_in_a_sentence(db: None) -> None:
+def test_a_forged_or_broken_link_is_rejected_with_a_message(db: None) -> None:
     row = published(review_in=3)
     path = build_confirmation_path(row)
     for forged in (path[:-3] + "/", "/still-true/nonsense/", f"/still-true/{signing.dumps('x', salt=SALT)}/"):
@@ -186,6 +186,6 @@ def test_a_frozen_situation_is_neither_asked_nor_archived(db: None) -> None:
     assert Contribution.objects.get().state == State.PUBLISHED
 
 
-def test_the_worker_does_it_every_hour() -> None:
+def test_the_worker_runs_reviews_every_hour() -> None:
     periodic = registry.PERIODIC_TASKS["reviews"]
     assert (periodic.seconds, periodic.run) == (3600, jobs.run_reviews)

@@ -54,7 +54,7 @@ def page(situation: Situation, name: str = "situation_public", *rest: str) -> st
     return reverse(f"moderation:{name}", args=[situation.territory.slug, situation.slug, *rest])
 
 
-def test_closing_archives_what_is_public_and_what_waits(made: Situation) -> None:
+def test_closing_archives_public_and_pending_fiches(made: Situation) -> None:
     public, waiting = published(made), contributions.proposed(situation=made).contribution
     returned = contributions.contribution(State.RETURNED, situation=made)
     rejected = contributions.contribution(State.REJECTED, situation=made)
@@ -70,7 +70,7 @@ def test_closing_archives_what_is_public_and_what_waits(made: Situation) -> None
     assert Contribution.objects.get(pk=waiting.pk).due_at is None
 
 
-def test_closed_without_a_fiche_it_claims_none_and_asks_what_people_saw(made: Situation) -> None:
+def test_a_situation_closed_without_fiches_claims_none_and_invites_testimonies(made: Situation) -> None:
     territories_actions.open_territory(territory=made.territory)
     closed(made)
     html = Client().get(page(made), headers={"accept-language": "fr"}).content.decode()
@@ -98,7 +98,7 @@ def test_a_chosen_fiche_stays_alone(made: Situation) -> None:
     assert Contribution.objects.get(pk=gone.pk).state == State.ARCHIVED
 
 
-def test_what_stays_is_seen_again_by_the_jobs_and_lives_on(made: Situation) -> None:
+def test_handed_over_fiches_are_reprocessed_by_jobs_and_stay_active(made: Situation) -> None:
     kept = published(made)
     jobs.process_outbox(500)
     closed(made, contribution_ids=frozenset({kept.pk}))
@@ -145,7 +145,7 @@ def test_closing_twice_changes_nothing(made: Situation) -> None:
     assert ArchiveRow.objects.count() == 1
 
 
-def test_what_a_stop_interrupts_the_worker_finishes(made: Situation) -> None:
+def test_the_worker_finishes_an_interrupted_closing(made: Situation) -> None:
     rows = [published(made) for _ in range(3)]
     by = accounts.coordinator(made.territory)
     done = close.close_situation(situation=made, by=by, hand_over=HandOver(contribution_ids=frozenset({rows[2].pk})))
@@ -179,7 +179,7 @@ def test_an_open_situation_is_not_finished_by_the_worker() -> None:
     assert close.process_pending() == 0
 
 
-def test_the_preview_says_what_will_happen_and_writes_nothing(made: Situation, signed_in: SignedIn) -> None:
+def test_the_preview_shows_what_will_happen_and_writes_nothing(made: Situation, signed_in: SignedIn) -> None:
     kept, _gone = published(made), published(made, theme="soins")
     contributions.proposed(made.territory, situation=made)
     client = signed_in(accounts.coordinator(made.territory))
@@ -216,7 +216,7 @@ def test_the_list_of_what_closing_decides_takes_a_constant_number_of_queries(mad
     assert [(lot.published, lot.waiting, len(lot.rows)) for lot in found] == [(5, 0, 5)]
 
 
-def test_the_archive_leaves_in_three_formats_for_ever(made: Situation, signed_in: SignedIn) -> None:
+def test_the_archive_is_permanently_exported_in_three_formats(made: Situation, signed_in: SignedIn) -> None:
     row = published(made, lat=45.73, lon=4.91, title="=Soupe")
     other = published(made)
     closed(made)
@@ -242,18 +242,18 @@ def test_the_archive_holds_no_personal_detail(made: Situation, signed_in: Signed
         assert CONTACT.email.encode() not in body
 
 
-def test_what_an_author_takes_back_leaves_the_archive(made: Situation, signed_in: SignedIn) -> None:
+def test_a_fiche_withdrawn_by_its_author_is_removed_from_the_archive(made: Situation, signed_in: SignedIn) -> None:
     proposal = contributions.proposed(made.territory, situation=made)
     kept = published(made)
     author = rules.Principal(secret=proposal.secret)
-    contributions.walk(proposal.contribution, State.PUBLISHED, author)
+    contributions.advance_to_state(proposal.contribution, State.PUBLISHED, author)
     closed(made)
     lifecycle_actions.erase(contribution=proposal.contribution, by=author)
     plain = json.loads(b"".join(signed_in().get(page(made, "situation_archive", "json"))))
     assert [item["reference"] for item in plain["items"]] == [kept.reference]
 
 
-def test_no_archive_leaves_an_open_situation_or_an_exercise(signed_in: SignedIn) -> None:
+def test_an_open_situation_or_an_exercise_has_no_archive_export(signed_in: SignedIn) -> None:
     open_one, exercise = situations.situation(), situations.exercise()
     published(exercise)
     closed(exercise)
@@ -264,7 +264,7 @@ def test_no_archive_leaves_an_open_situation_or_an_exercise(signed_in: SignedIn)
     assert 'class="ribbon"' in text
 
 
-def test_the_report_keeps_the_figures_of_that_day(made: Situation, signed_in: SignedIn) -> None:
+def test_the_report_freezes_the_figures_of_the_closing_day(made: Situation, signed_in: SignedIn) -> None:
     for _ in range(2):
         published(made)
     contributions.contribution(State.REJECTED, territory=made.territory, situation=made)

@@ -1,4 +1,4 @@
-"""Situations in the hands of their coordinators, and before the eyes of the public."""
+"""Situation pages for coordinators and for the public."""
 
 from datetime import timedelta
 from typing import Any
@@ -32,12 +32,12 @@ def place() -> Territory:
     return contributions.commune()
 
 
-def address(territory: Territory, name: str, *rest: str) -> str:
+def moderation_url(territory: Territory, name: str, *rest: str) -> str:
     return reverse(f"moderation:{name}", args=[territory.slug, *rest])
 
 
-def filled(page: Any, **changes: Any) -> dict[str, Any]:
-    """What a browser would send back, with some answers changed."""
+def build_form_data(page: Any, **changes: Any) -> dict[str, Any]:
+    """Return what a browser would submit, with some fields changed."""
     form = page.context["form"]
     values = {name: form[name].value() for name in form.fields}
     values |= {name: field.prepare_value(values[name]) for name, field in form.fields.items()}
@@ -47,10 +47,10 @@ def filled(page: Any, **changes: Any) -> dict[str, Any]:
 def test_templates_are_shown_then_a_form_with_their_texts(place: Territory, signed_in: SignedIn) -> None:
     situations.loaded()
     client = signed_in(accounts.coordinator(place))
-    assert "?template=inondation" in client.get(address(place, "situation_new")).content.decode()
-    page = client.get(address(place, "situation_new"), {"template": "inondation"})
+    assert "?template=inondation" in client.get(moderation_url(place, "situation_new")).content.decode()
+    page = client.get(moderation_url(place, "situation_new"), {"template": "inondation"})
     assert "Montez à l’étage" in page.content.decode()
-    empty = client.get(address(place, "situation_new"), {"template": ""})
+    empty = client.get(moderation_url(place, "situation_new"), {"template": ""})
     assert empty.context["form"]["name"].value() is None
 
 
@@ -59,13 +59,13 @@ def test_a_coordinator_activates_from_a_template(
 ) -> None:
     situations.loaded()
     client = signed_in(accounts.coordinator(place))
-    page = client.get(address(place, "situation_new") + "?template=canicule")
-    sent = filled(page, name="Canicule d’août", guests="Rose@bron.example ; se soigner\n\nmax@bron.example")
+    page = client.get(moderation_url(place, "situation_new") + "?template=canicule")
+    sent = build_form_data(page, name="Canicule d’août", guests="Rose@bron.example ; se soigner\n\nmax@bron.example")
     with django_capture_on_commit_callbacks(execute=True):
         answer = client.post(page.request["PATH_INFO"], sent)
         again = client.post(page.request["PATH_INFO"], sent)
     made = Situation.objects.get()
-    assert answer["Location"] == again["Location"] == address(place, "situation", "canicule-d-aout")
+    assert answer["Location"] == again["Location"] == moderation_url(place, "situation", "canicule-d-aout")
     assert (made.name, made.nature, made.decision_hours) == ("Canicule d’août", Nature.REAL, 24)
     assert [(one.email, str(one.theme or "")) for one in Invitation.objects.order_by("id")] == [
         ("rose@bron.example", "Getting care"),
@@ -88,13 +88,13 @@ def test_a_coordinator_activates_from_a_template(
         ("instructions", "x" * 301, "300 signs"),
     ],
 )
-def test_a_wrong_answer_is_named_and_everything_typed_stays(
+def test_an_invalid_field_is_reported_and_all_input_preserved(
     place: Territory, signed_in: SignedIn, field: str, value: Any, sentence: str
 ) -> None:
     situations.loaded()
     client = signed_in(accounts.coordinator(place))
-    page = client.get(address(place, "situation_new"), {"template": "canicule"})
-    answer = client.post(page.request["PATH_INFO"], filled(page, banner="Texte bien à moi", **{field: value}))
+    page = client.get(moderation_url(place, "situation_new"), {"template": "canicule"})
+    answer = client.post(page.request["PATH_INFO"], build_form_data(page, banner="Texte bien à moi", **{field: value}))
     assert answer.status_code == 422
     assert sentence in " ".join(answer.context["form"].errors[field])
     assert "Texte bien à moi" in answer.content.decode()
@@ -104,13 +104,13 @@ def test_a_wrong_answer_is_named_and_everything_typed_stays(
 def test_the_list_of_situations_takes_the_same_queries_with_one_or_ten(place: Territory, signed_in: SignedIn) -> None:
     client = signed_in(accounts.coordinator(place))
     situations.situation(place)
-    client.get(address(place, "situations"))
+    client.get(moderation_url(place, "situations"))
     with CaptureQueriesContext(connection) as few:
-        client.get(address(place, "situations"))
+        client.get(moderation_url(place, "situations"))
     for _ in range(9):
         situations.situation(place)
     with CaptureQueriesContext(connection) as many:
-        page = client.get(address(place, "situations"))
+        page = client.get(moderation_url(place, "situations"))
     assert len(many) == len(few)
     assert page.content.decode().count('scope="row"') == 10
 
@@ -118,27 +118,29 @@ def test_the_list_of_situations_takes_the_same_queries_with_one_or_ten(place: Te
 def test_texts_phase_and_end_review_change(place: Territory, signed_in: SignedIn) -> None:
     made = situations.situation(place)
     client = signed_in(accounts.coordinator(place))
-    page = client.get(address(place, "situation", made.slug))
-    client.post(page.request["PATH_INFO"], filled(page, banner="Le courant revient.", instructions="Une.\nDeux."))
-    client.post(address(place, "situation_phase", made.slug), {"phase": "after"})
+    page = client.get(moderation_url(place, "situation", made.slug))
+    client.post(
+        page.request["PATH_INFO"], build_form_data(page, banner="Le courant revient.", instructions="Une.\nDeux.")
+    )
+    client.post(moderation_url(place, "situation_phase", made.slug), {"phase": "after"})
     later = clock.today() + timedelta(days=40)
-    client.post(address(place, "situation_end_review", made.slug), {"day": later.isoformat()})
+    client.post(moderation_url(place, "situation_end_review", made.slug), {"day": later.isoformat()})
     made.refresh_from_db()
     assert (made.banner, made.instructions, made.phase) == ("Le courant revient.", ["Une.", "Deux."], Phase.AFTER)
     assert made.end_review_on == later
 
 
-def test_a_stale_form_keeps_what_was_typed_and_can_be_sent_again(place: Territory, signed_in: SignedIn) -> None:
+def test_a_stale_form_preserves_the_input_and_can_be_resubmitted(place: Territory, signed_in: SignedIn) -> None:
     made = situations.situation(place)
     coordinator = accounts.coordinator(place)
     client = signed_in(coordinator)
-    page = client.get(address(place, "situation", made.slug))
+    page = client.get(moderation_url(place, "situation", made.slug))
     situation.update_texts(situation=made, by=coordinator, banner="Une collègue était là.")
-    stale = client.post(page.request["PATH_INFO"], filled(page, banner="Le mien."))
+    stale = client.post(page.request["PATH_INFO"], build_form_data(page, banner="Le mien."))
     assert stale.status_code == 422
     assert "Somebody changed these texts" in stale.content.decode()
     assert "Le mien." in stale.content.decode()
-    client.post(page.request["PATH_INFO"], filled(stale))
+    client.post(page.request["PATH_INFO"], build_form_data(stale))
     made.refresh_from_db()
     assert made.banner == "Le mien."
 
@@ -147,11 +149,11 @@ def test_a_stale_form_keeps_what_was_typed_and_can_be_sent_again(place: Territor
     ("name", "data"),
     [("situation_phase", {"phase": "soon"}), ("situation_end_review", {"day": "2020-01-01"})],
 )
-def test_a_wrong_phase_or_day_is_refused_with_a_sentence(
+def test_an_invalid_phase_or_date_is_rejected_with_a_message(
     place: Territory, signed_in: SignedIn, name: str, data: dict[str, str]
 ) -> None:
     made = situations.situation(place)
-    answer = signed_in(accounts.coordinator(place)).post(address(place, name, made.slug), data, follow=True)
+    answer = signed_in(accounts.coordinator(place)).post(moderation_url(place, name, made.slug), data, follow=True)
     assert 'class="call"' in answer.content.decode()
     assert Situation.objects.get(pk=made.pk).phase == Phase.DURING
 
@@ -162,9 +164,9 @@ def test_only_coordinators_touch_a_situation(place: Territory, signed_in: Signed
     for somebody in people:
         client = signed_in(somebody)
         for name in ("situation", "situation_close"):
-            assert client.get(address(place, name, made.slug)).status_code == 403
+            assert client.get(moderation_url(place, name, made.slug)).status_code == 403
         for name in ("situation", "situation_phase", "situation_end_review", "situation_close"):
-            assert client.post(address(place, name, made.slug), {"step": "close"}).status_code == 403
+            assert client.post(moderation_url(place, name, made.slug), {"step": "close"}).status_code == 403
     assert not Situation.objects.get(pk=made.pk).is_closed
 
 
@@ -172,17 +174,17 @@ def test_a_situation_is_managed_where_it_was_activated(signed_in: SignedIn) -> N
     outer, inner = contributions.metropole(), contributions.commune()
     made = situations.situation(outer)
     client = signed_in(accounts.coordinator(outer))
-    assert client.get(address(inner, "situation", made.slug)).status_code == 404
-    assert made.name in client.get(address(inner, "situations")).content.decode()
+    assert client.get(moderation_url(inner, "situation", made.slug)).status_code == 404
+    assert made.name in client.get(moderation_url(inner, "situations")).content.decode()
 
 
-def test_the_public_page_says_what_to_do_and_what_is_there(place: Territory, signed_in: SignedIn) -> None:
+def test_the_public_page_shows_instructions_and_available_fiches(place: Territory, signed_in: SignedIn) -> None:
     made = situations.situation(place)
     row = contributions.contribution(State.PUBLISHED, territory=place, situation=made)
     hidden = contributions.proposed(place, situation=made).contribution
-    sheet = library.sheet(territory=place).contribution  # on another list than the one that the figures lead to
+    sheet = library.article(territory=place).contribution  # on another list than the one that the figures lead to
     Contribution.objects.filter(pk=sheet.pk).update(situation=made)
-    page = signed_in().get(address(place, "situation_public", made.slug))
+    page = signed_in().get(moderation_url(place, "situation_public", made.slug))
     text = page.content.decode()
     assert "The one fiche, in the list and on the map" in text
     assert page.status_code == 200
@@ -195,7 +197,7 @@ def test_the_public_page_says_what_to_do_and_what_is_there(place: Territory, sig
 
 def test_the_public_page_takes_the_same_queries_with_many_fiches(place: Territory, signed_in: SignedIn) -> None:
     made = situations.situation(place)
-    page, client = address(place, "situation_public", made.slug), signed_in()
+    page, client = moderation_url(place, "situation_public", made.slug), signed_in()
     contributions.contribution(State.PUBLISHED, territory=place, situation=made)
     client.get(page)
     with CaptureQueriesContext(connection) as few:
@@ -211,25 +213,25 @@ def test_the_public_page_is_the_same_for_everybody_until_something_changes(
     place: Territory, signed_in: SignedIn
 ) -> None:
     made = situations.situation(place)
-    first = signed_in().get(address(place, "situation_public", made.slug))
+    first = signed_in().get(moderation_url(place, "situation_public", made.slug))
     assert first["Cache-Control"] == "public, max-age=0, must-revalidate"
     situation.update_texts(situation=made, by=accounts.coordinator(place), banner="Le courant revient.")
-    second = signed_in().get(address(place, "situation_public", made.slug))
+    second = signed_in().get(moderation_url(place, "situation_public", made.slug))
     assert second["ETag"] != first["ETag"]
 
 
 def test_an_exercise_is_marked_and_an_unknown_situation_is_not_found(place: Territory, signed_in: SignedIn) -> None:
     made = situations.exercise(place)
-    page = signed_in().get(address(place, "situation_public", made.slug)).content.decode()
+    page = signed_in().get(moderation_url(place, "situation_public", made.slug)).content.decode()
     assert 'class="ribbon"' in page
     assert 'class="watermark"' in page
     assert 'content="noindex"' in page
-    assert signed_in().get(address(place, "situation_public", "inconnue")).status_code == 404
+    assert signed_in().get(moderation_url(place, "situation_public", "inconnue")).status_code == 404
     neighbour = contributions.commune("Oullins")
-    assert signed_in().get(address(neighbour, "situation_public", made.slug)).status_code == 404
+    assert signed_in().get(moderation_url(neighbour, "situation_public", made.slug)).status_code == 404
 
 
-def test_the_coordinators_are_written_to_once_when_the_end_review_comes(place: Territory) -> None:
+def test_coordinators_are_emailed_once_when_the_end_review_is_due(place: Territory) -> None:
     coordinator = accounts.coordinator(place, email="camille@bron.example")
     made = situations.situation(place, by=coordinator, end_review_on=clock.today())
     situations.situation(place, by=coordinator)
@@ -240,7 +242,7 @@ def test_the_coordinators_are_written_to_once_when_the_end_review_comes(place: T
     assert reverse("moderation:situation", args=[place.slug, made.slug]) in str(mail.outbox[0].body)
 
 
-def test_coordinators_around_are_written_to_when_the_territory_has_none() -> None:
+def test_parent_coordinators_are_emailed_when_the_territory_has_none() -> None:
     outer, inner = contributions.metropole(), contributions.commune()
     coordinator = accounts.coordinator(outer, email="camille@bron.example")
     situations.situation(inner, by=coordinator, end_review_on=clock.today())

@@ -1,4 +1,4 @@
-"""Territories for files: a Limousin of three communes' worth of borders, a Niort, a situation with every theme."""
+"""An open territory and a situation for import and export tests."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""The programming interface: open to read, a key to propose, a secret to follow; every refusal a problem."""
+"""The API: public reads, a key to propose, a secret to follow; every error is problem json."""
 
 import json
 from typing import Any
@@ -55,7 +55,7 @@ def test_one_fiche_by_identifier_or_reference(bron: Territory, client: Client) -
         assert client.get(f"/api/v1/fiches/{name}").json()["title"] == "Soupe"
 
 
-def test_a_fiche_that_is_not_public_is_not_there(bron: Territory, client: Client) -> None:
+def test_a_fiche_that_is_not_public_returns_404(bron: Territory, client: Client) -> None:
     row = contributions.proposed(bron).contribution
     for name in (str(row.uid), row.reference, "0000000", "nothing", "%00"):
         answer = client.get(f"/api/v1/fiches/{name}")
@@ -105,7 +105,7 @@ def test_the_same_idempotency_key_makes_one_fiche(bron: Territory, client: Clien
         ({"contact": [1]}, "contact"),
     ],
 )
-def test_a_refusal_names_its_field(
+def test_a_validation_error_names_its_field(
     bron: Territory, client: Client, key: str, change: dict[str, Any], field: str
 ) -> None:
     answer = post(client, key, {**SOUP, **change})
@@ -115,7 +115,7 @@ def test_a_refusal_names_its_field(
 
 
 @pytest.mark.parametrize("body", ["", "{", "[]", '"x"', "\x00"])
-def test_a_body_that_cannot_be_read_is_a_problem(bron: Territory, client: Client, key: str, body: str) -> None:
+def test_an_unparsable_body_returns_problem_json(bron: Territory, client: Client, key: str, body: str) -> None:
     answer = client.post("/api/v1/fiches", body, "application/json", headers=bearer(key))
     assert answer.status_code in (400, 422)
     assert answer["Content-Type"] == "application/problem+json"
@@ -137,7 +137,7 @@ def test_a_key_writes_in_its_own_territory(bron: Territory, client: Client, key:
     assert (answer.status_code, answer.json()["errors"][0]["field"]) == (422, "territory")
 
 
-def test_beyond_its_rate_a_key_waits(bron: Territory, client: Client, key: str) -> None:
+def test_a_key_over_its_rate_limit_is_throttled(bron: Territory, client: Client, key: str) -> None:
     for number in range(5):
         assert post(client, key, {**SOUP, "title": f"Soupe {number}"}).status_code == 201
     answer = post(client, key, SOUP)
@@ -145,7 +145,7 @@ def test_beyond_its_rate_a_key_waits(bron: Territory, client: Client, key: str) 
     assert 0 < int(answer["Retry-After"]) <= 3600
 
 
-def test_an_author_follows_corrects_and_takes_back(bron: Territory, client: Client) -> None:
+def test_an_author_follows_edits_and_withdraws(bron: Territory, client: Client) -> None:
     made = contributions.proposed(bron)
     headers = bearer(made.secret)
     assert client.get("/api/v1/follow", headers=headers).json()["state"] == "proposed"
@@ -188,12 +188,12 @@ def test_the_interface_is_described_for_machines_and_people(bron: Territory, cli
     assert "/api/v1/fiches" in page.content.decode()
 
 
-def test_any_other_address_is_a_problem(bron: Territory, client: Client) -> None:
+def test_an_unknown_url_returns_problem_json(bron: Territory, client: Client) -> None:
     answer = client.get("/api/v1/nothing")
     assert (answer.status_code, answer["Content-Type"]) == (404, "application/problem+json")
 
 
-def test_the_command_makes_names_and_ends_keys(bron: Territory, capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_command_creates_lists_and_revokes_keys(bron: Territory, capsys: pytest.CaptureFixture[str]) -> None:
     call_command("apikey", "create", "Région", "--territory", bron.code)
     secret = capsys.readouterr().out.strip()
     assert secret.startswith("boucle_")

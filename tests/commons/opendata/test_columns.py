@@ -35,7 +35,7 @@ def test_what_nobody_should_read_is_left_out(targets: frozenset[str], column: st
     assert mapping.guess_columns([column], targets) == {}
 
 
-def test_beside_first_names_a_name_is_a_person(targets: frozenset[str]) -> None:
+def test_next_to_a_first_name_column_a_name_column_is_personal(targets: frozenset[str]) -> None:
     assert mapping.guess_columns(["Association", "Nom", "Prénom", "Portable"], targets) == {
         "Association": "title", "Nom": "contact_name", "Prénom": "contact_name", "Portable": "contact_phone",
     }  # fmt: skip

@@ -92,7 +92,7 @@ def test_no_export_holds_what_is_private_or_not_public(bron: Territory, client: 
             assert row.secret_hash not in content
 
 
-def test_the_data_of_an_exercise_never_leaves(bron: Territory, client: Client) -> None:
+def test_exercise_data_is_never_exported(bron: Territory, client: Client) -> None:
     exercise = contributions.situation(bron, nature=Nature.EXERCISE)
     contributions.contribution(State.PUBLISHED, title="Exercice", situation=exercise)
     index()
@@ -128,7 +128,7 @@ def decider(territory: Territory) -> Any:
     return User.objects.filter(scopes__territory=territory).first() or contributions.accounts.coordinator(territory)
 
 
-def test_nothing_changed_is_not_sent_again(bron: Territory, fiches: list[Contribution], client: Client) -> None:
+def test_an_unchanged_export_returns_304(bron: Territory, fiches: list[Contribution], client: Client) -> None:
     for form in FORMATS:
         first = client.get(f"/t/{bron.slug}/list/", {"format": form})
         again = client.get(f"/t/{bron.slug}/list/", {"format": form}, headers={"if-none-match": first["ETag"]})
@@ -156,7 +156,7 @@ def test_nothing_changed_is_not_sent_again(bron: Territory, fiches: list[Contrib
         (None, None),
     ],
 )
-def test_a_spreadsheet_runs_no_cell(value: Any, cell: Any) -> None:
+def test_formulas_are_escaped(value: Any, cell: Any) -> None:
     assert csv_writer.format_cell(value) == cell
 
 
@@ -166,9 +166,7 @@ def test_the_second_row_can_hold_hxl_tags(bron: Territory, fiches: list[Contribu
     assert len(table) == 5
 
 
-def test_an_excel_of_here_opens_the_table_made_for_it(
-    bron: Territory, fiches: list[Contribution], client: Client
-) -> None:
+def test_the_excel_variant_opens_in_a_french_excel(bron: Territory, fiches: list[Contribution], client: Client) -> None:
     content = fetch(client, bron, "csv", tableur="1").decode()
     assert content.startswith("\ufeffid;reference;")
 
@@ -195,7 +193,7 @@ def test_a_feed_is_valid_atom(bron: Territory, fiches: list[Contribution], clien
     assert sorted(filter(None, rights)) == [insert_no_break_spaces("Licence non précisée : voir ses auteurs")]
 
 
-def test_the_short_address_of_the_feed_is_the_list(bron: Territory, fiches: list[Contribution], client: Client) -> None:
+def test_the_short_feed_url_serves_the_list(bron: Territory, fiches: list[Contribution], client: Client) -> None:
     feed = Xml.fromstring(client.get(f"/t/{bron.slug}/feed.atom").content)
     assert len(list(feed.iter(f"{{{atom.ATOM_NS}}}entry"))) == 3
 
@@ -213,7 +211,7 @@ def test_every_column_has_a_meaning_and_one_name() -> None:
     assert all(str(column.meaning) for column in columns.list_columns())
 
 
-def test_moments_are_in_utc(bron: Territory, fiches: list[Contribution], client: Client) -> None:
+def test_timestamps_are_in_utc(bron: Territory, fiches: list[Contribution], client: Client) -> None:
     newest = json.loads(fetch(client, bron, "json"))["items"][0]
     row = Contribution.objects.get(uid=newest["id"])
     said = row.published_at.strftime("%Y-%m-%dT%H:%M:%SZ") if row.published_at else ""

@@ -1,4 +1,4 @@
-"""Imports: every row of a file is taken, already there, or set aside with its reason."""
+"""Imports: every row is imported, already present, or skipped with a reason."""
 
 import io
 import json
@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle.enums import Origin, State
 from boucle.foundation.lifecycle.models import Contact, Contribution, Revision
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts
-from tests.foundation.files.sheets import write_xlsx
+from tests.foundation.files.workbooks import write_xlsx
 
 HEADER = "id;Nom;Description;Catégorie;Commune;Latitude;Longitude"
 SOUP = "a1;Soupe du midi;Une soupe chaude, debout.;nourriture;Bron;45,7331;4,9130"
@@ -31,7 +31,7 @@ def read(territory: Territory, text: str | bytes, name: str = "fiches.csv", **op
     return actions.create_run(file=io.BytesIO(data), name=name, territory=territory, **given)
 
 
-def take(run: ImportRun) -> dict[str, int]:
+def run_import(run: ImportRun) -> dict[str, int]:
     actions.start_import(run=run)
     while actions.process_batch(run_id=run.pk):
         pass
@@ -41,13 +41,13 @@ def take(run: ImportRun) -> dict[str, int]:
     return found
 
 
-def sentences(run: ImportRun) -> list[str]:
+def list_row_messages(run: ImportRun) -> list[str]:
     return list(run.rows.order_by("number").values_list("sentence", flat=True))
 
 
 def test_a_row_becomes_a_proposed_fiche(bron: Territory) -> None:
     run = read(bron, f"{HEADER}\n{SOUP}\n")
-    assert take(run) == {"taken": 1}
+    assert run_import(run) == {"taken": 1}
     row = Contribution.objects.get()
     assert (row.title, row.text, row.state, row.origin) == (
         "Soupe du midi", "Une soupe chaude, debout.", State.PROPOSED, Origin.IMPORT,
@@ -58,14 +58,14 @@ def test_a_row_becomes_a_proposed_fiche(bron: Territory) -> None:
 
 @pytest.mark.parametrize("word, is_full", [("non", False), ("FAUX", False), ("0", False), ("oui", True), ("x", True)])
 def test_yes_and_no_are_read_as_people_write_them(bron: Territory, word: str, is_full: bool) -> None:
-    take(read(bron, f"{HEADER};is_full\n{SOUP};{word}\n"))
+    run_import(read(bron, f"{HEADER};is_full\n{SOUP};{word}\n"))
     assert Contribution.objects.get().initiative.is_full is is_full
 
 
-def test_a_workbook_comes_in_like_a_csv(bron: Territory) -> None:
+def test_a_workbook_is_imported_like_a_csv(bron: Territory) -> None:
     notice, rows = [["À lire avant de remplir"]], [HEADER.split(";"), SOUP.replace(",", ".").split(";")]
     run = read(bron, write_xlsx({"Notice": notice, "Fiches": rows}), "classeur.xlsx")
-    assert take(run) == {"taken": 1}
+    assert run_import(run) == {"taken": 1}
     assert [values for _sentence, values in run.notes] == [{"sheet": "Fiches", "others": "Notice"}]
     assert Contribution.objects.get().lat == 45.7331
 
@@ -73,41 +73,41 @@ def test_a_workbook_comes_in_like_a_csv(bron: Territory) -> None:
 def test_the_first_wave_is_published_at_once(bron: Territory) -> None:
     somebody = accounts.coordinator(bron)
     run = read(bron, f"{HEADER}\n{SOUP}\n", user=somebody, choices=actions.ImportChoices(publishes=True))
-    assert take(run) == {"taken": 1}
+    assert run_import(run) == {"taken": 1}
     row = Contribution.objects.get()
     assert row.state == State.PUBLISHED
     assert row.transitions.get(verb="publish").actor == somebody
     assert row.author is None, "whoever imports a file is not the author of its fiches"
 
 
-def test_a_row_without_a_category_is_of_the_theme_that_its_own_words_tell(bron: Territory) -> None:
+def test_a_row_without_a_category_gets_its_theme_from_its_text(bron: Territory) -> None:
     rows = "".join(f"Soupe {number};Une soupe chaude;Bron\n" for number in range(4))
-    take(read(bron, f"nom;objet;ville\n{rows}Cyclofix;Des vélos à emprunter;Bron\n"))
+    run_import(read(bron, f"nom;objet;ville\n{rows}Cyclofix;Des vélos à emprunter;Bron\n"))
     assert Contribution.objects.get(title="Cyclofix").theme.slug == "velos"  # type: ignore[union-attr]  # each has one
 
 
-def test_the_same_file_again_makes_no_double(bron: Territory) -> None:
+def test_reimporting_a_file_creates_no_duplicates(bron: Territory) -> None:
     text = f"{HEADER}\n{SOUP}\n;Prêt de vélos;Dix vélos.;mobilité;Bron;;\n"
-    assert take(read(bron, text)) == {"taken": 2}
-    assert take(read(bron, text)) == {"known": 2}
+    assert run_import(read(bron, text)) == {"taken": 2}
+    assert run_import(read(bron, text)) == {"known": 2}
     assert Contribution.objects.count() == 2
 
 
 def test_a_row_that_changed_is_corrected(bron: Territory) -> None:
     somebody = accounts.coordinator(bron)
     first = actions.ImportChoices(publishes=True)
-    take(read(bron, f"{HEADER}\n{SOUP}\n", user=somebody, choices=first))
+    run_import(read(bron, f"{HEADER}\n{SOUP}\n", user=somebody, choices=first))
     changed = SOUP.replace("debout", "assis")
-    assert take(read(bron, f"{HEADER}\n{changed}\n", user=somebody, choices=first)) == {"revised": 1}
+    assert run_import(read(bron, f"{HEADER}\n{changed}\n", user=somebody, choices=first)) == {"revised": 1}
     row = Contribution.objects.get()
     assert (row.text, row.state, row.number) == ("Une soupe chaude, assis.", State.PUBLISHED, 2)
-    assert take(read(bron, f"{HEADER}\n{changed}\n", user=somebody)) == {"known": 1}
+    assert run_import(read(bron, f"{HEADER}\n{changed}\n", user=somebody)) == {"known": 1}
 
 
-def test_a_change_that_nobody_answers_for_is_set_aside(bron: Territory) -> None:
-    take(read(bron, f"{HEADER}\n{SOUP}\n"))
+def test_a_change_that_nobody_is_responsible_for_is_skipped(bron: Territory) -> None:
+    run_import(read(bron, f"{HEADER}\n{SOUP}\n"))
     run = read(bron, f"{HEADER}\n{SOUP.replace('debout', 'assis')}\n")
-    assert take(run) == {"aside": 1}
+    assert run_import(run) == {"aside": 1}
     assert Revision.objects.count() == 1
 
 
@@ -116,12 +116,12 @@ def test_what_a_referent_corrected_is_not_undone_by_the_same_file(bron: Territor
     from boucle.foundation.lifecycle import rules as lifecycle_rules
 
     somebody = accounts.coordinator(bron)
-    take(read(bron, f"{HEADER}\n{SOUP}\n", user=somebody))
+    run_import(read(bron, f"{HEADER}\n{SOUP}\n", user=somebody))
     row = Contribution.objects.get()
     lifecycle_actions.revise(
         contribution=row, content={"title": "Soupe de midi"}, by=lifecycle_rules.Principal(user=somebody)
     )
-    assert take(read(bron, f"{HEADER}\n{SOUP}\n", user=somebody)) == {"known": 1}
+    assert run_import(read(bron, f"{HEADER}\n{SOUP}\n", user=somebody)) == {"known": 1}
     row.refresh_from_db()
     assert row.title == "Soupe de midi"
 
@@ -136,24 +136,24 @@ def test_any_usual_encoding_and_delimiter(bron: Territory, encoding: str, delimi
     ]
     text = "\r\n".join(delimiter.join(f'"{cell}"' for cell in row.split(";")) for row in rows)
     run = read(bron, text.encode(encoding))
-    assert take(run) == {"taken": 2}
+    assert run_import(run) == {"taken": 2}
     assert sorted(Contribution.objects.values_list("title", flat=True)) == ["Crème brûlée", "Épicerie d’été"]
 
 
 def test_a_line_break_inside_quotes_belongs_to_its_cell(bron: Territory) -> None:
     run = read(bron, 'Nom,Description,Thème\nSoupe,"Une soupe.\n\nDebout, ""sur place"".",manger\n')
-    assert take(run) == {"taken": 1}
+    assert run_import(run) == {"taken": 1}
     assert Contribution.objects.get().text == 'Une soupe.\n\nDebout, "sur place".'
 
 
 def test_a_quote_that_never_closes_costs_one_row(bron: Territory) -> None:
     text = 'Nom,Description,Thème\nSoupe,"Une soupe,manger\nPain,Du pain chaud,manger\nThé,Du thé,manger\n'
     run = read(bron, text)
-    assert take(run) == {"taken": 2, "aside": 1}
+    assert run_import(run) == {"taken": 2, "aside": 1}
     assert run.rows.get(outcome="aside").number == 2
 
 
-def test_rows_that_cannot_be_taken_say_why(bron: Territory) -> None:
+def test_rejected_rows_have_a_reason(bron: Territory) -> None:
     rows = [
         "1;;;;Bron;;",
         "2;Sans description;;;;;",
@@ -166,8 +166,8 @@ def test_rows_that_cannot_be_taken_say_why(bron: Territory) -> None:
         SOUP,
     ]
     run = read(bron, "\n".join([HEADER, *rows]))
-    assert take(run) == {"aside": 6, "taken": 2, "known": 1}
-    said = sentences(run)
+    assert run_import(run) == {"aside": 6, "taken": 2, "known": 1}
+    said = list_row_messages(run)
     assert "Donnez-lui un titre court" in said[0] or "title" in said[0]
     assert all(said[:7])
     assert "nord" in said[5], "taken without its point, which is said"
@@ -178,23 +178,23 @@ def test_rows_that_cannot_be_taken_say_why(bron: Territory) -> None:
 def test_a_long_title_is_cut_and_the_whole_of_it_opens_the_text(bron: Territory) -> None:
     title = "Distribution de soupe chaude " * 6
     run = read(bron, f"Nom,Description,Thème\n{title},Debout.,manger\n")
-    assert take(run) == {"taken": 1}
+    assert run_import(run) == {"taken": 1}
     row = Contribution.objects.get()
     assert len(row.title) <= 120
     assert row.text.startswith(title.strip())
-    assert sentences(run) != [""]
+    assert list_row_messages(run) != [""]
 
 
 def test_private_data_lands_in_contact_only_and_no_cell_stays(bron: Territory) -> None:
     header = "Nom;Description;Thème;Email du contact;Portable"
     run = read(bron, f"{header}\nSoupe;Debout.;manger;awa@bron.example;06 00 00 00 00\n")
-    assert take(run) == {"taken": 1}
+    assert run_import(run) == {"taken": 1}
     assert Contact.objects.get().email == "awa@bron.example"
     assert "awa" not in json.dumps(list(Revision.objects.values_list("content", flat=True)))
     assert list(ImportRow.objects.values_list("cells", flat=True)) == [{}]
 
 
-def test_a_trial_writes_nothing(bron: Territory) -> None:
+def test_a_dry_run_writes_nothing(bron: Territory) -> None:
     run = read(bron, f"{HEADER}\n{SOUP}\n")
     actions.start_dry_run(run=run)
     while actions.process_batch(run_id=run.pk):
@@ -207,20 +207,20 @@ def test_a_trial_writes_nothing(bron: Territory) -> None:
 def test_a_category_can_be_given_a_theme(bron: Territory) -> None:
     choices = actions.ImportChoices(themes={"chronobiologie": "soins"})
     run = read(bron, f"{HEADER}\n1;Sommeil;Mieux dormir.;chronobiologie;Bron;;\n", choices=choices)
-    assert take(run) == {"taken": 1}
+    assert run_import(run) == {"taken": 1}
 
 
 def test_the_rows_of_unknown_category_can_have_a_theme_of_their_own(bron: Territory) -> None:
     choices = actions.ImportChoices(default_theme="liens")
     run = read(bron, f"{HEADER}\n1;Sommeil;Mieux dormir.;chronobiologie;Bron;;\n", choices=choices)
-    assert take(run) == {"taken": 1}
+    assert run_import(run) == {"taken": 1}
 
 
 @pytest.mark.parametrize(
     ("text", "name"),
     [(b"", "a.csv"), (b"titre\n", "a.csv"), (b"\x89PNG\r\n\x1a\n\x00\x00", "a.csv"), (b"[1", "a.geojson")],
 )
-def test_a_file_that_cannot_be_read_is_refused_with_a_sentence(bron: Territory, text: bytes, name: str) -> None:
+def test_an_unreadable_file_is_rejected_with_a_message(bron: Territory, text: bytes, name: str) -> None:
     with pytest.raises(rules.ImportRefusedError):
         read(bron, text, name)
     assert ImportRun.objects.count() == 0
@@ -239,7 +239,7 @@ def test_a_geojson_file_gives_points_and_its_licence(bron: Territory) -> None:
     }
     text = json.dumps({"type": "FeatureCollection", "copyright": "© OSM, ODbL 1.0", "features": [feature]})
     run = read(bron, text, "lieux.geojson")
-    assert take(run) == {"taken": 1}
+    assert run_import(run) == {"taken": 1}
     row = Contribution.objects.get()
     assert (row.title, row.licence, row.source_key) == ("Pharmacie", "ODbL-1.0", "node/1")
     assert row.theme is not None and row.theme.slug == "pharmacies"
@@ -256,7 +256,7 @@ def test_the_command_prints_a_report_that_adds_up(
     assert [row["outcome"] for row in report["rows"]] == ["taken", "aside"]
 
 
-def test_the_command_tried_out_leaves_nothing(bron: Territory, tmp_path: Path) -> None:
+def test_a_dry_run_of_the_command_leaves_nothing(bron: Territory, tmp_path: Path) -> None:
     file = tmp_path / "fiches.csv"
     file.write_text(f"{HEADER}\n{SOUP}\n", encoding="utf-8")
     call_command("import", str(file), "--territory", bron.code, "--dry-run")
@@ -302,8 +302,8 @@ PRIVATE = "zzprive"
 
 
 @pytest.mark.parametrize("is_chosen", [True, False])
-def test_what_is_left_out_or_unknown_is_shown_nowhere(bron: Territory, client: Client, is_chosen: bool) -> None:
-    """Rows with and without a description; columns that somebody left out, or that the guess does not know."""
+def test_ignored_and_unknown_columns_are_displayed_nowhere(bron: Territory, client: Client, is_chosen: bool) -> None:
+    """Rows with and without a description; columns ignored by the user or not recognised."""
     columns = ["Nom", "Description", "Catégorie", "Mot clé", "Née le", "Mesure", "Contact", "Portable", "capacité"]
     secret = [f"{PRIVATE} 12/03/1931", f"{PRIVATE} sous tutelle", f"{PRIVATE} Jeanne", f"06 {PRIVATE}"]
     rows = [
@@ -316,7 +316,7 @@ def test_what_is_left_out_or_unknown_is_shown_nowhere(bron: Territory, client: C
     mapping = {**dict.fromkeys(columns, ""), **chosen, "Portable": "contact_phone", "capacité": "details"}
     choices = actions.ImportChoices(columns=mapping if is_chosen else {}, default_theme="liens", publishes=True)
     run = read(bron, text, user=accounts.coordinator(bron), choices=choices)
-    assert take(run) == {"taken": 3}
+    assert run_import(run) == {"taken": 3}
     while jobs.process_outbox():
         pass
     texts = dict(Contribution.objects.values_list("title", "text"))
@@ -332,10 +332,9 @@ def test_what_is_left_out_or_unknown_is_shown_nowhere(bron: Territory, client: C
     assert PRIVATE not in json.dumps(list(Revision.objects.values_list("content", flat=True)))
 
 
-def test_what_an_earlier_import_showed_of_a_column_that_was_left_out_is_taken_out(bron: Territory) -> None:
-    """As the migration does it to a database that was written before."""
+def test_the_migration_removes_ignored_columns_that_earlier_imports_displayed(bron: Territory) -> None:
     run = read(bron, f"Nom;Thème;Née le\nSoupe;manger;{PRIVATE} 1931\nPain;manger;{PRIVATE} 1940\n")
-    take(run)
+    run_import(run)
     soup, bread = Contribution.objects.order_by("pk")
     shown = f"- Thème : manger\n- Née le : {PRIVATE} 1931"
     Contribution.objects.filter(pk=soup.pk).update(text=shown)

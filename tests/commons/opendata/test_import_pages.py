@@ -1,4 +1,4 @@
-"""The import in the browser's pages: for coordinators only, and every mistake is a sentence."""
+"""Import pages: for coordinators only, with a message for every error."""
 
 import csv
 import io
@@ -28,8 +28,8 @@ def upload(client: Client, territory: Territory, text: str = TEXT, name: str = "
     return client.post(f"/t/{territory.slug}/import/", {"file": file, "situation": "", "kind": "initiative"})
 
 
-def chosen(client: Client, address: str) -> dict[str, Any]:
-    """The form of the columns, filled in as it was guessed."""
+def get_default_mapping(client: Client, address: str) -> dict[str, Any]:
+    """Return the column form's data as it was guessed."""
     form = client.get(address).context["form"]
     return {bound.html_name: bound.value() or "" for bound in form if bound.value() not in (None, False)}
 
@@ -38,7 +38,7 @@ def test_a_file_goes_from_upload_to_report(bron: Territory, office: Client) -> N
     answer = upload(office, bron)
     assert answer.status_code == 302
     address = answer["Location"]
-    typed = chosen(office, address)
+    typed = get_default_mapping(office, address)
     assert (typed["column_0"], typed["column_2"], typed["theme_0"]) == ("title", "theme", "manger")
     assert office.post(address, {**typed, "try": "1"}).status_code == 302
     assert b"<progress" in office.get(address).content
@@ -58,7 +58,7 @@ def test_a_file_goes_from_upload_to_report(bron: Territory, office: Client) -> N
 
 def test_the_progress_leads_to_the_report_when_it_is_done(bron: Territory, office: Client) -> None:
     address = upload(office, bron)["Location"]
-    office.post(address, {**chosen(office, address), "go": "1"})
+    office.post(address, {**get_default_mapping(office, address), "go": "1"})
     assert "HX-Redirect" not in office.get(f"{address}progress/").headers
     jobs.process_imports()
     assert office.get(f"{address}progress/")["HX-Redirect"] == address
@@ -66,7 +66,7 @@ def test_the_progress_leads_to_the_report_when_it_is_done(bron: Territory, offic
 
 def test_a_title_column_is_needed(bron: Territory, office: Client) -> None:
     address = upload(office, bron)["Location"]
-    answer = office.post(address, {**chosen(office, address), "column_0": "", "go": "1"})
+    answer = office.post(address, {**get_default_mapping(office, address), "column_0": "", "go": "1"})
     assert answer.status_code == 422
     assert Contribution.objects.count() == 0
 
@@ -80,9 +80,9 @@ def test_a_file_that_cannot_be_read_is_refused_beside_its_field(
     assert list(answer.context["form"].errors) == ["file"]
 
 
-def test_a_file_can_be_stopped_and_forgotten(bron: Territory, office: Client) -> None:
+def test_an_import_can_be_cancelled_and_deleted(bron: Territory, office: Client) -> None:
     address = upload(office, bron)["Location"]
-    office.post(address, {**chosen(office, address), "go": "1"})
+    office.post(address, {**get_default_mapping(office, address), "go": "1"})
     office.post(f"{address}forget/")
     assert ImportRun.objects.get().stage == "stopped"
     office.post(f"{address}forget/")
@@ -102,7 +102,7 @@ def test_strangers_and_referents_import_nothing(bron: Territory, office: Client)
     assert office.get("/t/nowhere/import/").status_code == 404
 
 
-def test_the_file_of_another_territory_is_not_there(bron: Territory, office: Client) -> None:
+def test_an_import_of_another_territory_returns_404(bron: Territory, office: Client) -> None:
     from tests.factories import contributions
 
     address = upload(office, bron)["Location"]

@@ -1,4 +1,4 @@
-"""The two real files: every row accounted for; what was taken is in the list, the search and the exports."""
+"""The two real files: every row is accounted for, and imported rows appear in the list, search and exports."""
 
 import csv
 import io
@@ -90,7 +90,7 @@ def test_the_limousin_cards_are_all_accounted_for(limousin: Territory, client: C
     assert [item["title"] for item in found["items"]][:1] == ["1,2,3...Parents"]
 
 
-def test_the_places_of_niort_and_around_it_are_taken(niortais: Territory, client: Client) -> None:
+def test_the_places_in_and_around_niort_are_imported(niortais: Territory, client: Client) -> None:
     run = publish(NIORT, niortais)
     counts = queries.count_outcomes(run)
     assert sum(counts.values()) == run.total == 81
@@ -100,7 +100,7 @@ def test_the_places_of_niort_and_around_it_are_taken(niortais: Territory, client
     assert {feature["properties"]["licence"] for feature in features} == {"ODbL-1.0"}
 
 
-def test_the_places_outside_the_commune_are_set_aside_with_their_reason(niort: Territory) -> None:
+def test_the_places_outside_the_commune_are_skipped_with_a_reason(niort: Territory) -> None:
     run = publish(NIORT, niort)
     counts = queries.count_outcomes(run)
     assert sum(counts.values()) == run.total == 81
@@ -109,7 +109,7 @@ def test_the_places_outside_the_commune_are_set_aside_with_their_reason(niort: T
     assert all("Niort" in row.sentence for row in aside)
 
 
-def test_the_same_real_file_again_makes_no_double(niort: Territory) -> None:
+def test_reimporting_a_real_file_creates_no_duplicates(niort: Territory) -> None:
     first = queries.count_outcomes(publish(NIORT, niort))
     second = queries.count_outcomes(publish(NIORT, niort))
     assert second["taken"] == 0

@@ -1,4 +1,4 @@
-"""Saved searches: confirmed, told of what is new and fits, once, and of nothing else."""
+"""Saved searches: confirmed, then notified once of each new match and of nothing else."""
 
 import re
 from datetime import date, timedelta
@@ -46,8 +46,8 @@ def saved(place: Territory, email: str = "awa@bron.example", **typed: object) ->
     return messages_actions.confirm_subscription(subscription=made)
 
 
-def tell() -> list[list[str]]:
-    """The titles of every digest so far, after one round of them."""
+def send_digests() -> list[list[str]]:
+    """Run the digest task and return the titles of every digest so far."""
     search.work()
     Subscription.objects.filter(confirmed_at__isnull=False).update(next_at=clock.now())
     jobs.send_digests()
@@ -55,7 +55,7 @@ def tell() -> list[list[str]]:
     return [[fiche["title"] for fiche in letter.context["fiches"]] for letter in letters]
 
 
-def test_a_search_is_saved_confirmed_told_and_left(place: Territory, client: Client) -> None:
+def test_a_search_is_saved_confirmed_notified_and_unsubscribed(place: Territory, client: Client) -> None:
     address = f"/t/{place.slug}/search/follow/?q=fontaine&quoi=sheet"
     page = client.get(address).content.decode()
     assert f"{FOLLOWED}, Bron" in page
@@ -66,8 +66,8 @@ def test_a_search_is_saved_confirmed_told_and_left(place: Territory, client: Cli
     assert found is not None
     assert FOLLOWED in client.get(found[1]).content.decode()
     client.post(found[1])
-    library.sheet(territory=place, title="Une fontaine à clé")
-    assert tell() == [["Une fontaine à clé"]]
+    library.article(territory=place, title="Une fontaine à clé")
+    assert send_digests() == [["Une fontaine à clé"]]
     jobs.send_due()
     text = str(mail.outbox[-1].body)
     assert FOLLOWED.replace("\u00a0", " ") in mail.outbox[-1].subject
@@ -77,7 +77,7 @@ def test_a_search_is_saved_confirmed_told_and_left(place: Territory, client: Cli
     assert [model.objects.count() for model in (Alert, AlertKey, AlertHit, Subscription)] == [0, 0, 0, 0]
 
 
-def test_a_wrong_address_is_told_and_loses_nothing(place: Territory, client: Client) -> None:
+def test_an_invalid_email_shows_an_error_and_preserves_the_input(place: Territory, client: Client) -> None:
     address = f"/t/{place.slug}/search/follow/?q=fontaine&du=2026-01-01"
     answer = client.post(address, {"email": "awa", "rhythm": "hourly", "website": ""})
     assert answer.status_code == 422
@@ -93,14 +93,14 @@ def test_a_wrong_address_is_told_and_loses_nothing(place: Territory, client: Cli
 def test_an_alert_never_names_the_same_thing_twice(place: Territory) -> None:
     saved(place, q="soupe")
     row = contributions.contribution(State.PUBLISHED, territory=place, title="Soupe du soir")
-    assert tell() == [["Soupe du soir"]]
+    assert send_digests() == [["Soupe du soir"]]
     by = rules.Principal(user=accounts.coordinator(place))
     contributions.with_revision(row, by)
     lifecycle_actions.publish(contribution=row, by=by)
-    assert tell() == [["Soupe du soir"]]
+    assert send_digests() == [["Soupe du soir"]]
     first = Transition.objects.filter(contribution=row, verb="publish").earliest("number")
     global_search_actions.match_alerts(transition=first)  # a worker that stopped halfway does it again
-    assert tell() == [["Soupe du soir"]]
+    assert send_digests() == [["Soupe du soir"]]
     with pytest.raises(IntegrityError), transaction.atomic():
         AlertHit.objects.create(alert=Alert.objects.get(), contribution=row)
 
@@ -119,24 +119,24 @@ def test_an_alert_never_names_the_same_thing_twice(place: Territory) -> None:
         ({"situation": "crue"}, {"Repas"}),
     ],
 )
-def test_an_alert_tells_what_its_search_would_show(place: Territory, typed: dict[str, Any], told: set[str]) -> None:
+def test_an_alert_matches_what_its_search_would_show(place: Territory, typed: dict[str, Any], told: set[str]) -> None:
     around = territories_actions.open_territory(territory=contributions.metropole())
     flood = contributions.situation(around)
     flood.slug = "crue"
     flood.save()
     saved(around, **typed)
     contributions.contribution(State.PUBLISHED, territory=place, title="Soupe de Bron", lat=45.76, lon=4.95)
-    library.sheet(territory=place, title="Fontaine", text="Rien.", theme="", phase="before")
+    library.article(territory=place, title="Fontaine", text="Rien.", theme="", phase="before")
     contributions.contribution(
         State.PUBLISHED, territory=place, title="Repas", text="Rien.", theme="repas-chauds", situation=flood
     )
-    assert {title for digest in tell() for title in digest} == told
+    assert {title for digest in send_digests() for title in digest} == told
     asked, _ = filters.parse_global_filter({name: str(value) for name, value in typed.items()}, around)
     shown = {row.title for row in results.get_global_page(asked).rows}
     assert told <= shown, "what is told is on the page of the search"
 
 
-def test_an_exercise_another_place_and_what_came_before_are_never_told(place: Territory) -> None:
+def test_exercises_other_places_and_earlier_fiches_are_never_notified(place: Territory) -> None:
     contributions.contribution(State.PUBLISHED, territory=place, title="Avant")
     search.work()
     saved(place)
@@ -144,25 +144,25 @@ def test_an_exercise_another_place_and_what_came_before_are_never_told(place: Te
     contributions.contribution(State.PUBLISHED, territory=place, title="Exercice", situation=drill)
     contributions.contribution(State.PUBLISHED, territory=contributions.commune("Oullins"), title="Ailleurs")
     contributions.contribution(State.PROPOSED, territory=place, title="Pas encore")
-    assert tell() == []
+    assert send_digests() == []
 
 
-def test_nothing_is_told_to_an_address_that_did_not_confirm(place: Territory) -> None:
+def test_an_unconfirmed_address_is_never_notified(place: Territory) -> None:
     asked, _ = filters.parse_global_filter({"q": "soupe"}, place)
     global_search_actions.save_search(
         search_filter=asked, email="awa@bron.example", rhythm=Frequency.DAILY, language="fr"
     )
     contributions.contribution(State.PUBLISHED, territory=place, title="Soupe")
-    assert tell() == []
+    assert send_digests() == []
     assert AlertHit.objects.count() == 0
 
 
-def test_what_is_withdrawn_before_the_digest_is_not_told(place: Territory) -> None:
+def test_a_fiche_withdrawn_before_the_digest_is_left_out(place: Territory) -> None:
     saved(place, q="soupe")
     row = search.published(title="Soupe", territory=place)
     assert AlertHit.objects.count() == 1
     lifecycle_actions.archive(contribution=row, by=rules.SYSTEM)
-    assert tell() == []
+    assert send_digests() == []
 
 
 def test_the_same_search_saved_again_takes_the_place_of_the_first_and_another_does_not(place: Territory) -> None:
@@ -171,7 +171,7 @@ def test_the_same_search_saved_again_takes_the_place_of_the_first_and_another_do
     assert sorted(Subscription.objects.values_list("search", flat=True)) == ["?q=fontaine", "?q=soupe"]
 
 
-def test_an_address_that_expires_takes_its_searches_with_it(place: Territory) -> None:
+def test_an_expired_subscription_deletes_its_searches(place: Territory) -> None:
     from boucle.foundation.lifecycle.actions import purge_contacts
 
     saved(place, q="soupe")
@@ -181,7 +181,7 @@ def test_an_address_that_expires_takes_its_searches_with_it(place: Territory) ->
     assert [model.objects.count() for model in (Alert, AlertKey, AlertHit, Subscription)] == [0, 0, 0, 0]
 
 
-def test_a_search_keeps_nothing_of_a_person_and_its_feed_neither(place: Territory, client: Client) -> None:
+def test_neither_a_saved_search_nor_its_feed_stores_personal_data(place: Territory, client: Client) -> None:
     row = saved(place, q="soupe")
     page = client.get(f"/t/{place.slug}/search/follow/?q=soupe").content.decode()
     assert f'href="/t/{place.slug}/search/?q=soupe&amp;format=atom"' in page
@@ -190,13 +190,13 @@ def test_a_search_keeps_nothing_of_a_person_and_its_feed_neither(place: Territor
     assert fields.isdisjoint({"email", "name", "phone", "contact"})
 
 
-def test_a_word_that_nobody_said_yet_is_awaited_as_written(place: Territory) -> None:
+def test_a_word_not_yet_indexed_is_matched_as_written(place: Territory) -> None:
     saved(place, q="cerfs-volants")
     contributions.contribution(State.PUBLISHED, territory=place, title="Atelier de cerfs-volants")
-    assert tell() == [["Atelier de cerfs-volants"]]
+    assert send_digests() == [["Atelier de cerfs-volants"]]
 
 
-def test_a_new_fiche_meets_few_of_many_alerts_in_as_many_queries(
+def test_a_new_fiche_is_checked_against_few_alerts_in_constant_queries(
     place: Territory, django_assert_max_num_queries: Any
 ) -> None:
     for number in range(12):
@@ -208,7 +208,7 @@ def test_a_new_fiche_meets_few_of_many_alerts_in_as_many_queries(
         global_search_actions.match_alerts(transition=transition)
 
 
-def test_a_new_fiche_reads_no_alert_of_another_kind_moment_theme_or_situation(place: Territory) -> None:
+def test_a_new_fiche_loads_no_alert_of_another_kind_phase_theme_or_situation(place: Territory) -> None:
     flood = contributions.situation(place)
     others = [{"quoi": "sheet"}, {"moment": "after"}, {"theme": "soins"}, {"situation": flood.slug}]
     own = [{}, {"quoi": "initiative"}, {"moment": "during"}, {"theme": "manger"}, {"q": "soupe"}]
@@ -221,10 +221,10 @@ def test_a_new_fiche_reads_no_alert_of_another_kind_moment_theme_or_situation(pl
     assert AlertHit.objects.count() == len(own)
 
 
-def test_what_was_told_or_went_before_is_forgotten_after_three_months(place: Territory) -> None:
+def test_notification_records_are_purged_after_three_months(place: Territory) -> None:
     saved(place)
     told = search.published(title="Soupe", territory=place)
-    assert tell() == [["Soupe"]]
+    assert send_digests() == [["Soupe"]]
     waiting = search.published(title="Fontaine", territory=place)
     gone = search.published(title="Repas", territory=place)
     lifecycle_actions.archive(contribution=gone, by=rules.SYSTEM)
@@ -241,7 +241,7 @@ def test_a_circle_without_a_size_is_refused(place: Territory) -> None:
         Alert.objects.update(lat=45.0, lon=4.0)
 
 
-def test_a_stem_stands_once_for_an_alert(place: Territory) -> None:
+def test_a_stem_is_unique_per_alert(place: Territory) -> None:
     saved(place, q="soupe")
     key = AlertKey.objects.first()
     assert key is not None
@@ -252,7 +252,7 @@ def test_a_stem_stands_once_for_an_alert(place: Territory) -> None:
 def test_a_weekly_subscription_waits_for_monday(place: Territory) -> None:
     row = saved(place, q="soupe")
     Subscription.objects.update(rhythm=Frequency.WEEKLY)
-    tell()
+    send_digests()
     row.refresh_from_db()
     assert row.next_at is not None
     monday: date = timezone.localtime(row.next_at).date()

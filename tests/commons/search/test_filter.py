@@ -1,4 +1,4 @@
-"""Filters: what is read from an address, what is said about the rest, and the address that comes out."""
+"""Filters: parsing the query string, reporting invalid parameters, and serialising it back."""
 
 import pytest
 from django.http import QueryDict
@@ -17,11 +17,11 @@ def place() -> Territory:
     return contributions.commune()
 
 
-def sentences(**typed: str) -> list[str]:
+def list_errors(**typed: str) -> list[str]:
     return parser.parse_filter(typed, contributions.commune())[1]
 
 
-def test_an_address_comes_out_as_it_went_in_in_one_order() -> None:
+def test_a_query_string_round_trips_in_canonical_order() -> None:
     contributions.theme()
     place = contributions.commune()
     address = "q=soupe&theme=manger&public=families&cote=need&ouvert=1&depuis=7&zone=4.8,45.6,5,45.9&vue=carte"
@@ -38,14 +38,14 @@ def test_an_address_comes_out_as_it_went_in_in_one_order() -> None:
 def test_a_change_goes_back_to_the_first_page(place: Territory) -> None:
     for index in range(21):
         search.published(title=f"Fiche {index}", theme="")
-    second = search.follow(place, pagination.get_page(search.ask(place)).next).filter
+    second = search.follow(place, pagination.get_page(search.build_filter(place)).next).filter
     assert "apres=" in second.to_query()
     assert second.to_query(depuis=30) == "?depuis=30"
     assert second.without == {}
 
 
-def test_each_parameter_can_be_taken_away() -> None:
-    asked = search.ask(contributions.commune(), q="soupe", lat="45.7", lon="4.9", depuis=7)
+def test_each_parameter_can_be_removed() -> None:
+    asked = search.build_filter(contributions.commune(), q="soupe", lat="45.7", lon="4.9", depuis=7)
     assert asked.without == {
         "q": "?lat=45.70000&lon=4.90000&depuis=7",
         "lat": "?q=soupe&depuis=7",
@@ -53,7 +53,7 @@ def test_each_parameter_can_be_taken_away() -> None:
         "depuis": "?q=soupe&lat=45.70000&lon=4.90000",
     }
     assert asked.is_narrowed
-    assert not search.ask(contributions.commune(), vue="carte").is_narrowed
+    assert not search.build_filter(contributions.commune(), vue="carte").is_narrowed
 
 
 @pytest.mark.parametrize(
@@ -74,7 +74,7 @@ def test_each_parameter_can_be_taken_away() -> None:
         ("apres", "x"),
     ],
 )
-def test_what_cannot_be_understood_is_left_out_and_said(name: str, typed: str) -> None:
+def test_invalid_parameters_are_ignored_and_reported(name: str, typed: str) -> None:
     asked, said = parser.parse_filter({name: typed}, contributions.commune())
     assert len(said) == 1
     assert pagination.get_page(asked).rows == []
@@ -91,27 +91,27 @@ def test_no_parameter_can_break_a_list(typed: str) -> None:
     assert pagination.get_page(asked).total == 0
 
 
-def test_the_usual_order_follows_what_is_asked(place: Territory) -> None:
-    assert search.ask(place).sort == Sort.FRESHNESS
-    assert search.ask(place, q="soupe").sort == Sort.RELEVANCE
-    assert search.ask(place, ou="Bron").sort == Sort.DISTANCE
-    assert search.ask(place, q="soupe", tri="fraicheur").sort == Sort.FRESHNESS
-    assert search.ask(place, tri="pertinence").sort == Sort.FRESHNESS
-    assert search.ask(place, tri="distance").to_query() == "?"
+def test_the_default_order_depends_on_the_query(place: Territory) -> None:
+    assert search.build_filter(place).sort == Sort.FRESHNESS
+    assert search.build_filter(place, q="soupe").sort == Sort.RELEVANCE
+    assert search.build_filter(place, ou="Bron").sort == Sort.DISTANCE
+    assert search.build_filter(place, q="soupe", tri="fraicheur").sort == Sort.FRESHNESS
+    assert search.build_filter(place, tri="pertinence").sort == Sort.FRESHNESS
+    assert search.build_filter(place, tri="distance").to_query() == "?"
 
 
-def test_a_commune_reaches_a_little_over_its_border_unless_told_otherwise(place: Territory) -> None:
-    assert search.ask(place, ou="Bron").distance == 5
-    assert search.ask(place, ou="Bron").to_query() == "?ou=Bron"
-    assert search.ask(place, ou="Bron", distance="0").distance is None
-    assert search.ask(place, ou="Bron", distance="1 km").distance == 1
-    assert search.ask(place, ou="Bron", distance="3").distance == 5
-    assert search.ask(place, ou="Bron", distance="0").to_query() == "?ou=Bron&distance=0"
+def test_a_commune_search_extends_slightly_past_its_border_by_default(place: Territory) -> None:
+    assert search.build_filter(place, ou="Bron").distance == 5
+    assert search.build_filter(place, ou="Bron").to_query() == "?ou=Bron"
+    assert search.build_filter(place, ou="Bron", distance="0").distance is None
+    assert search.build_filter(place, ou="Bron", distance="1 km").distance == 1
+    assert search.build_filter(place, ou="Bron", distance="3").distance == 5
+    assert search.build_filter(place, ou="Bron", distance="0").to_query() == "?ou=Bron&distance=0"
 
 
 def test_a_point_may_be_pasted_as_a_place() -> None:
     contributions.commune()
-    asked = search.ask(contributions.metropole(), ou="45.733, 4.913")
+    asked = search.build_filter(contributions.metropole(), ou="45.733, 4.913")
     assert asked.point == (45.733, 4.913)
     assert asked.to_query().startswith("?ou=45.733")
 

@@ -1,4 +1,4 @@
-"""What a home says, what looks alike, and what is searched in vain."""
+"""Home page counts, duplicate detection and searches without results."""
 
 import json
 from datetime import timedelta
@@ -48,7 +48,7 @@ def test_the_latest_are_the_freshest() -> None:
     assert [row.title for row in counts_queries.list_latest(contributions.commune())] == ["D", "C", "B"]
 
 
-def test_a_double_is_recognised_with_the_reason(place: Territory) -> None:
+def test_a_duplicate_is_detected_with_the_reason(place: Territory) -> None:
     search.published(title="Recharge de téléphones, salle des Tilleuls", text="Six multiprises sur groupe.")
     search.published(title="Soupe chaude", text="À midi.", lat=45.733, lon=4.913)
     [same] = similarity.list_similar("Recharge de téléphone à la salle des Tilleuls", "Apportez un câble", place)
@@ -64,7 +64,7 @@ def test_a_double_is_recognised_with_the_reason(place: Territory) -> None:
     assert similarity.list_similar("", "", place) == []
 
 
-def test_what_waits_is_compared_on_request_only_and_never_with_itself(place: Territory) -> None:
+def test_pending_fiches_are_compared_on_request_only_and_never_with_themselves(place: Territory) -> None:
     waiting = contributions.proposed(title="Prêt de couvertures").contribution
     assert similarity.list_similar("Prêt de couvertures", "", place) == []
     [found] = similarity.list_similar("Prêt de couvertures", "", place, include_waiting=True)
@@ -73,38 +73,38 @@ def test_what_waits_is_compared_on_request_only_and_never_with_itself(place: Ter
 
 
 def searched(place: Territory, q: str, people: int) -> None:
-    """By so many different people, from as many addresses; the last of them asks three times."""
+    """Search as this many people, each from a different IP address; the last one searches three times."""
     for address in [f"192.0.2.{number + 1}" for number in range(people)] + [f"192.0.2.{people}"] * 2:
         counts_actions.record_empty_search(territory=place, q=q, address=address)
     counters.flush()
 
 
-def everything_kept() -> str:
+def dump_stored_data() -> str:
     kept = [list(model.objects.values()) for model in (EmptySearch, Searcher)]
     return json.dumps(kept, default=str)
 
 
-def test_what_fewer_than_five_people_look_for_in_vain_is_kept_nowhere() -> None:
+def test_a_failed_search_by_fewer_than_five_people_is_not_stored() -> None:
     place = contributions.commune()
     for day in range(6):  # always the same person
         with clock.freeze(clock.now() + timedelta(days=day)):
             searched(place, "Jeanne Zzyzx", 1)
     searched(place, "jeanne zzyzx !", 4)
     assert EmptySearch.objects.count() == 0
-    assert "zzyzx" not in everything_kept() and "192.0.2" not in everything_kept()
+    assert "zzyzx" not in dump_stored_data() and "192.0.2" not in dump_stored_data()
     searched(place, "Jeanne ZZYZX", 5)
     searched(place, "jeanne zzyzx", 6)
     assert sum(EmptySearch.objects.values_list("count", flat=True)) == 6
 
 
-def test_a_search_in_vain_is_counted_by_day_without_anything_personal() -> None:
+def test_a_failed_search_is_counted_by_day_without_personal_data() -> None:
     place = contributions.commune()
     for q in ("Piscine", "appelez le 06 12 34 56 78", "moi@exemple.fr piscine", "0612345678"):
         searched(place, q, 5)
     assert dict(EmptySearch.objects.values_list("words", "count")) == {"piscine": 5, "appelez": 5}
 
 
-def test_who_searched_is_forgotten_after_a_fortnight_and_rare_words_of_before_at_once() -> None:
+def test_searchers_are_purged_after_a_fortnight_and_old_rare_terms_at_once() -> None:
     place, today = contributions.commune(), clock.today()
     searched(place, "piscine", 5)
     searched(place, "rare", 4)
@@ -117,7 +117,7 @@ def test_who_searched_is_forgotten_after_a_fortnight_and_rare_words_of_before_at
     assert (Searcher.objects.count(), EmptySearch.objects.count()) == (0, 1)
 
 
-def test_a_search_in_vain_is_shown_from_five_people_on_here_and_above() -> None:
+def test_a_failed_search_is_shown_from_five_people_on_here_and_above() -> None:
     place, today = contributions.commune(), clock.today()
     counts_actions.save_empty_searches({(place.pk, "piscine", today): 4, (place.pk, "rare", today): 4})
     counts_actions.save_empty_searches({(place.pk, "piscine", today): 1})
@@ -143,7 +143,7 @@ def test_visits_are_added_up_by_day() -> None:
     assert counts_queries.list_visits(contributions.metropole(), today) == [(today, 4)]
 
 
-def test_a_count_that_cannot_be_written_waits(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_count_that_cannot_be_saved_stays_buffered(monkeypatch: pytest.MonkeyPatch) -> None:
     place, today = contributions.commune(), clock.today()
 
     def fails(counts: object) -> None:

@@ -1,4 +1,4 @@
-"""The index: the same whether written once or twice, one by one or all at once."""
+"""The search index is the same whether built once or twice, incrementally or in bulk."""
 
 from typing import Any
 
@@ -19,8 +19,8 @@ from tests.factories import accounts, contributions, search
 pytestmark = pytest.mark.django_db
 
 
-def everything() -> list[Any]:
-    """Every table of the search, without the numbers of rows."""
+def dump_index() -> list[Any]:
+    """Return every search table, without row ids."""
     columns = ("lane", "territory_id", "theme_id", "rank", "tile", "contribution_id")
     return [
         sorted(IndexRow.objects.values_list(*columns)),
@@ -54,22 +54,22 @@ def some() -> list[Any]:
 
 
 def test_indexing_twice_changes_nothing(some: list[Any]) -> None:
-    before = everything()
+    before = dump_index()
     update.index_contributions(ids=[row.pk for row in some])
     update.index_contributions(ids=[row.pk for row in reversed(some)])
-    assert everything() == before
+    assert dump_index() == before
 
 
 def test_everything_at_once_is_the_same_as_one_by_one(some: list[Any]) -> None:
-    before = everything()
+    before = dump_index()
     assert rebuild.rebuild_index() == 4
-    assert everything() == before
+    assert dump_index() == before
     update.index_contributions(ids=[row.pk for row in some])
-    assert everything() == before
+    assert dump_index() == before
 
 
 def test_the_command_repairs_an_index_that_was_lost(some: list[Any], capsys: pytest.CaptureFixture[str]) -> None:
-    before = everything()
+    before = dump_index()
     for model in (IndexRow, Document, Term, Neighbour):
         model.objects.all().delete()
     assert search.titles(contributions.metropole()) == []
@@ -77,10 +77,10 @@ def test_the_command_repairs_an_index_that_was_lost(some: list[Any], capsys: pyt
     assert capsys.readouterr().out == insert_no_break_spaces(
         "Fiches remises dans les listes, les cartes et la recherche : 4.\n"
     )
-    assert everything() == before
+    assert dump_index() == before
 
 
-def test_what_leaves_the_public_leaves_every_table(some: list[Any]) -> None:
+def test_unpublished_content_is_removed_from_every_table(some: list[Any]) -> None:
     for row in some:
         lifecycle_actions.archive(contribution=row, by=rules.SYSTEM)
     search.work()
@@ -89,12 +89,12 @@ def test_what_leaves_the_public_leaves_every_table(some: list[Any]) -> None:
     assert [found(word) for word in ("soup", "gratin")] == [[], []]
 
 
-def test_an_exercise_stands_on_no_public_shelf(some: list[Any]) -> None:
+def test_an_exercise_has_no_public_index_row(some: list[Any]) -> None:
     lanes = set(IndexRow.objects.filter(contribution=some[2]).values_list("lane", flat=True))
     assert lanes == {some[2].situation_id * 100 + 1}
 
 
-def test_a_publication_moves_the_revision_here_and_around_and_nowhere_else() -> None:
+def test_a_publication_bumps_the_revision_of_its_territory_and_ancestors_only() -> None:
     here, around, elsewhere = contributions.commune(), contributions.metropole(), contributions.commune("Oullins")
     search.published()
 
@@ -129,7 +129,7 @@ def pieces() -> int:
 
 
 @pytest.mark.django_db(transaction=True)
-def test_the_full_text_is_joined_and_says_the_same() -> None:
+def test_merging_the_full_text_index_preserves_results() -> None:
     rows = [search.published(title=f"Soupe {number}").pk for number in range(3)]
     before = found("soup")
     assert sorted(before) == sorted(rows)

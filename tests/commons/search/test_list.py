@@ -58,7 +58,7 @@ def many(time: search.Clock, number: int, **options: Any) -> list[str]:
 def test_a_published_fiche_is_listed_wherever_its_commune_lies() -> None:
     row = search.published(title="Soupe de la gare", lat=45.733, lon=4.913)
     for place in (contributions.commune(), contributions.metropole()):
-        [shown] = pagination.get_page(search.ask(place)).rows
+        [shown] = pagination.get_page(search.build_filter(place)).rows
         assert (shown.reference, shown.title, shown.territory) == (row.reference, "Soupe de la gare", "Bron")
         assert shown.contribution == row
         assert shown.own == row.initiative  # type: ignore[attr-defined]
@@ -75,10 +75,10 @@ def test_what_is_not_published_is_on_no_list(state: State) -> None:
     search.work()
     assert search.titles(contributions.commune()) == []
     assert search.titles(contributions.commune(), q="soupe") == []
-    assert pagination.get_page(search.ask(contributions.commune())).total == 0
+    assert pagination.get_page(search.build_filter(contributions.commune())).total == 0
 
 
-def test_a_withdrawn_fiche_leaves_lists_before_the_worker_comes() -> None:
+def test_a_withdrawn_fiche_disappears_from_lists_before_the_worker_runs() -> None:
     made = contributions.proposed(title="Soupe", lat=45.733, lon=4.913)
     by = rules.Principal(user=accounts.coordinator(made.contribution.territory))
     row = lifecycle_actions.publish(contribution=made.contribution, by=by)
@@ -88,10 +88,10 @@ def test_a_withdrawn_fiche_leaves_lists_before_the_worker_comes() -> None:
     lifecycle_actions.withdraw(contribution=row, by=rules.Principal(secret=made.secret))
     assert [search.titles(contributions.commune(), **typed) for typed in asked] == [[]] * 3
     search.work()
-    assert pagination.get_page(search.ask(contributions.commune())).total == 0
+    assert pagination.get_page(search.build_filter(contributions.commune())).total == 0
 
 
-def test_the_freshest_comes_first_and_a_check_brings_a_fiche_back_up(time: search.Clock) -> None:
+def test_the_freshest_comes_first_and_a_confirmation_moves_a_fiche_back_up(time: search.Clock) -> None:
     first, second, third = (search.published(title=title) for title in ("A", "B", "C") if time.later(minutes=1) is None)
     place = contributions.commune()
     assert search.titles(place) == ["C", "B", "A"]
@@ -127,7 +127,7 @@ def test_an_exercise_is_only_ever_on_the_list_of_its_situation(place: Territory,
         assert search.titles(place, **typed) == ["Vraie"]
         assert search.titles(place, **typed, situation=drill.slug) == ["Exercice"]
     assert [row.title for row in counts_queries.list_latest(place)] == ["Vraie"]
-    assert [cluster.count for cluster in clusters.list_clusters(search.ask(place))] == [1]
+    assert [cluster.count for cluster in clusters.list_clusters(search.build_filter(place))] == [1]
 
 
 def test_a_situation_lists_its_fiches_within_its_territory_only() -> None:
@@ -142,7 +142,7 @@ def test_a_situation_lists_its_fiches_within_its_territory_only() -> None:
 
 
 def test_pages_hold_every_row_once_forward_and_back(place: Territory, titles: list[str]) -> None:
-    first = pagination.get_page(search.ask(place))
+    first = pagination.get_page(search.build_filter(place))
     assert (first.previous, first.total, first.is_more) == ("", 45, False)
     assert [title for page in search.walk(first) for title in page] == titles
     second = search.follow(place, first.next)
@@ -160,7 +160,7 @@ def test_rows_published_between_two_pages_repeat_and_skip_nothing(
     place: Territory, titles: list[str], typed: dict[str, str]
 ) -> None:
     referent = accounts.coordinator(place)
-    page = pagination.get_page(search.ask(place, **typed))
+    page = pagination.get_page(search.build_filter(place, **typed))
     seen = [row.title for row in page.rows]
     while page.next:
         search.published(title="Nouvelle fiche", lat=45.7331, lon=4.9131, decider=referent)
@@ -175,11 +175,11 @@ def test_everything_is_streamed_in_the_order_of_the_list(
     from boucle.commons.search.lists import pagination
 
     monkeypatch.setattr(pagination, "CHUNK_SIZE", 7)
-    assert [row.title for row in pagination.iter_all_rows(search.ask(place))] == titles
+    assert [row.title for row in pagination.iter_all_rows(search.build_filter(place))] == titles
 
 
-def test_a_tampered_page_leads_to_the_first_one_with_a_sentence(place: Territory, titles: list[str]) -> None:
-    cursor = pagination.get_page(search.ask(place)).next.removeprefix("?apres=")
+def test_a_tampered_cursor_leads_to_the_first_page_with_a_message(place: Territory, titles: list[str]) -> None:
+    cursor = pagination.get_page(search.build_filter(place)).next.removeprefix("?apres=")
     forged = ("A" if cursor[0] != "A" else "B") + cursor[1:]
     for typed in (forged, "x", "é", cursor[:-3], "A" * 5000, "....", "=" * 8):
         asked, sentences = parser.parse_filter({"apres": typed}, place)
@@ -194,7 +194,7 @@ def test_a_page_costs_three_queries_whatever_its_size(time: search.Clock) -> Non
     many(time, 5)
     place = contributions.commune()
     for typed in ({}, {"theme": "manger"}, {"public": "families", "ouvert": "1"}):
-        asked = search.ask(place, **typed)
+        asked = search.build_filter(place, **typed)
         with CaptureQueriesContext(connection) as run:
             page = pagination.get_page(asked)
             [row.contribution.territory.name + str(row.theme) + str(row.own) for row in page.rows]
@@ -207,7 +207,7 @@ def test_counts_stop_at_a_thousand(time: search.Clock, monkeypatch: pytest.Monke
     for module in (pagination, sorting):
         monkeypatch.setattr(module, "COUNT_LIMIT", 4)
     many(time, 6)
-    page = pagination.get_page(search.ask(contributions.commune()))
+    page = pagination.get_page(search.build_filter(contributions.commune()))
     assert (page.total, page.is_more) == (4, True)
 
 
@@ -234,14 +234,14 @@ def few_that_give(place: Territory) -> list[str]:
 
 
 @pytest.mark.parametrize("typed", [{}, {"ou": "Bron", "tri": "fraicheur"}])
-def test_a_walk_that_meets_few_rows_ends_its_page_and_the_next_goes_on(
+def test_a_scan_with_few_matches_ends_its_page_and_the_next_one_resumes(
     place: Territory, few_that_give: list[str], monkeypatch: pytest.MonkeyPatch, typed: dict[str, str]
 ) -> None:
     from boucle.commons.search.lists import sorting
 
     for name in ("MAX_SCANNED_ROWS", "FIRST_SCAN_SIZE", "MAX_SCAN_SIZE", "MAX_SORTED_ROWS"):
         monkeypatch.setattr(sorting, name, 3)
-    asked = search.ask(place, cote="give", **typed)
+    asked = search.build_filter(place, cote="give", **typed)
     pages = search.walk(pagination.get_page(asked))
     assert [title for page in pages for title in page] == few_that_give
     assert len(pages) > 1
@@ -263,7 +263,7 @@ def test_filters_of_a_kind_narrow_every_order(place: Territory, time: search.Clo
         search.published(title=f"Soupe {side}", side=side, lat=45.733, lon=4.913)
     search.published(title="Soupe partout", side="need", territory=contributions.metropole())
     for typed in ({}, {"q": "soupe"}, {"ou": "Bron"}, {"zone": "4.9,45.7,4.95,45.75"}, {"q": "soupe", "ou": "Bron"}):
-        asked = search.ask(contributions.metropole(), cote="give", **typed)
+        asked = search.build_filter(contributions.metropole(), cote="give", **typed)
         page = pagination.get_page(asked)
         assert ({row.title for row in page.rows}, page.total) == ({"Soupe give", "Soupe both"}, 2), typed
         assert sum(cluster.count for cluster in clusters.list_clusters(asked)) == 2

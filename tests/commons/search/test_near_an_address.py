@@ -26,7 +26,7 @@ def test_a_list_is_measured_from_the_house(lyon: Territory) -> None:
     assert asked.place.name == "Villeurbanne"
 
 
-def test_several_addresses_are_told_in_one_sentence(lyon: Territory) -> None:
+def test_ambiguous_addresses_are_reported_in_one_message(lyon: Territory) -> None:
     asked, said = parser.parse_filter({"ou": "10 rue gambetta"}, lyon)
     assert (asked.point, asked.place) == (None, None)
     assert [sentence.replace("\xa0", " ") for sentence in said] == [

@@ -1,4 +1,4 @@
-"""Places: the nearest first, circles, boxes, and a map that says what the list says."""
+"""Spatial search: nearest first, circles, boxes, and a map consistent with the list."""
 
 import math
 import random
@@ -54,7 +54,7 @@ def is_nearest_first(titles: list[str], points: dict[str, tuple[float, float]]) 
 def test_the_nearest_comes_first_page_after_page_and_back(
     place: Territory, spread: dict[str, tuple[float, float]]
 ) -> None:
-    first = pagination.get_page(search.ask(place, lat=HERE[0], lon=HERE[1]))
+    first = pagination.get_page(search.build_filter(place, lat=HERE[0], lon=HERE[1]))
     pages = search.walk(first)
     assert is_nearest_first([title for titles in pages for title in titles], spread)
     assert [row.distance_m for row in first.rows] == [round(metres(spread[row.title])) for row in first.rows]
@@ -66,19 +66,19 @@ def test_a_circle_holds_what_is_in_it_in_every_order(place: Territory, spread: d
     for distance in (1, 5, 15, 50):
         expected = {title for title, point in spread.items() if metres(point) <= distance * 1000}
         for order in ("distance", "fraicheur"):
-            asked = search.ask(place, lat=HERE[0], lon=HERE[1], distance=distance, tri=order)
+            asked = search.build_filter(place, lat=HERE[0], lon=HERE[1], distance=distance, tri=order)
             assert {row.title for row in pagination.iter_all_rows(asked)} == expected
             assert pagination.get_page(asked).total == len(expected)
 
 
-def test_a_box_holds_what_is_in_it_walked_or_sorted(
+def test_a_box_returns_its_contents_whether_scanned_or_sorted(
     spread: dict[str, tuple[float, float]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     from boucle.commons.search.lists import sorting
 
     west, south, east, north = 4.90, 45.72, 4.93, 45.75
     expected = {title for title, (lat, lon) in spread.items() if south <= lat <= north and west <= lon <= east}
-    asked = search.ask(contributions.commune(), zone=f"{west},{south},{east},{north}")
+    asked = search.build_filter(contributions.commune(), zone=f"{west},{south},{east},{north}")
     sorted_ = [row.title for row in pagination.iter_all_rows(asked)]
     monkeypatch.setattr(sorting, "MAX_SORTED_ROWS", 2)
     walked = [row.title for row in pagination.iter_all_rows(asked)]
@@ -86,23 +86,25 @@ def test_a_box_holds_what_is_in_it_walked_or_sorted(
     assert pagination.get_page(asked).total == len(expected) > 20
 
 
-def test_a_fiche_that_only_says_its_commune_is_near_its_middle_but_on_no_map() -> None:
+def test_a_fiche_with_only_a_commune_is_near_its_centre_but_on_no_map() -> None:
     place = contributions.metropole()
     search.published(title="Sans adresse")
     search.published(title="Loin", lat=45.75, lon=4.90)
     search.published(title="Partout", territory=place)
     assert search.titles(place, lat=HERE[0], lon=HERE[1]) == ["Sans adresse", "Loin", "Partout"]
     assert search.titles(place, lat=HERE[0], lon=HERE[1], distance=1) == ["Sans adresse", "Partout"]
-    [row] = [row for row in pagination.get_page(search.ask(place, ou="Bron")).rows if row.title == "Sans adresse"]
+    [row] = [
+        row for row in pagination.get_page(search.build_filter(place, ou="Bron")).rows if row.title == "Sans adresse"
+    ]
     assert row.distance_m is None
-    assert [cluster.count for cluster in clusters.list_clusters(search.ask(place))] == [1]
+    assert [cluster.count for cluster in clusters.list_clusters(search.build_filter(place))] == [1]
 
 
 def test_the_map_counts_what_the_list_counts(place: Territory, spread: dict[str, tuple[float, float]]) -> None:
     around = {"lat": HERE[0], "lon": HERE[1]}
     circles = ({**around, "distance": 1}, {**around, "distance": 2}, {**around, "distance": 5, "q": "fiche"})
     for typed in ({}, {"theme": "manger"}, {"q": "fiche"}, {"depuis": 7}, {"cote": "need"}, *circles):
-        asked = search.ask(place, **typed, zone="4.6,45.4,5.3,46.0")
+        asked = search.build_filter(place, **typed, zone="4.6,45.4,5.3,46.0")
         total = pagination.get_page(asked).total
         for zoom in (None, 6, 12, 18):
             found = clusters.list_clusters(asked, zoom)
@@ -114,9 +116,9 @@ def test_the_map_counts_what_the_list_counts(place: Territory, spread: dict[str,
                 assert (cluster.row is not None) == (cluster.count == 1)
 
 
-def test_a_fiche_alone_on_the_map_says_its_name() -> None:
+def test_a_lone_fiche_on_the_map_shows_its_name() -> None:
     row = search.published(title="Seule", lat=HERE[0], lon=HERE[1])
-    [cluster] = clusters.list_clusters(search.ask(contributions.commune()))
+    [cluster] = clusters.list_clusters(search.build_filter(contributions.commune()))
     assert cluster.row is not None
     assert (cluster.row.reference, cluster.count, cluster.is_more) == (row.reference, 1, False)
     assert tiles.distance_metres(cluster.lat, cluster.lon, *HERE) < 5
@@ -128,12 +130,12 @@ def test_a_crowded_place_is_read_in_bounded_steps(
     from boucle.commons.search.lists import sorting
 
     monkeypatch.setattr(sorting, "MAX_CIRCLE_ROWS", 30)
-    asked = search.ask(contributions.commune(), lat=HERE[0], lon=HERE[1])
+    asked = search.build_filter(contributions.commune(), lat=HERE[0], lon=HERE[1])
     assert is_nearest_first([row.title for row in pagination.get_page(asked).rows], spread)
 
 
 def test_an_empty_territory_has_an_empty_map() -> None:
-    assert clusters.list_clusters(search.ask(contributions.commune())) == []
+    assert clusters.list_clusters(search.build_filter(contributions.commune())) == []
 
 
 @pytest.mark.parametrize("seed", range(20))

@@ -1,4 +1,4 @@
-"""Does a question find its answer by what it is close to, without any model? The benchmark asks the whole FAQ."""
+"""Recall of similarity search without a model. The benchmark uses the whole FAQ."""
 
 import json
 from pathlib import Path
@@ -12,10 +12,10 @@ from tests.factories import library, search
 pytestmark = pytest.mark.django_db
 
 FAQ = Path(__file__).parents[4] / "shared" / "data" / "textes-fr" / "faq-covid-2020.jsonl"
-LEAST = 0.75  # of the questions find their answer among the first five
+MIN = 0.75  # of the questions find their answer among the first five
 ASKED = 24
 
-# Invented: an answer is a sheet, a question never says its title.
+# Invented: each answer is an article, and no question quotes its title.
 PAIRS = {
     "Comment garder ses médicaments au frais sans courant ?": "Une glacière et deux pains de glace gardent l’insuline"
     " au frais douze heures : un médicament ne se congèle pas.",
@@ -39,7 +39,7 @@ PAIRS = {
 def recall(here: Territory, pairs: dict[str, str]) -> float:
     """The share of the questions whose answer is among the first five."""
     rows = {
-        question: library.sheet(territory=here, title=f"Réponse {number}", text=answer)
+        question: library.article(territory=here, title=f"Réponse {number}", text=answer)
         for number, (question, answer) in enumerate(pairs.items(), 1)
     }
     search.work()
@@ -58,4 +58,4 @@ def test_every_invented_question_finds_its_answer() -> None:
 def test_three_questions_of_four_of_a_real_faq_find_their_answer() -> None:
     lines = [json.loads(line) for line in FAQ.read_text(encoding="utf-8").splitlines()]
     pairs = {line["question"]: line["reponse"][:8000] for line in lines[:ASKED]}
-    assert recall(library.place(), pairs) >= LEAST
+    assert recall(library.place(), pairs) >= MIN

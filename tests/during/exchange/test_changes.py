@@ -143,7 +143,7 @@ def test_a_weekly_request_keeps_its_weekday_and_time(place: Territory) -> None:
         assert Need.objects.get().due_at == local(4, 3, 10)
 
 
-def test_a_default_deadline_says_so_until_it_is_set(place: Territory, staff: Client) -> None:
+def test_a_default_deadline_is_marked_as_such_until_it_is_set(place: Territory, staff: Client) -> None:
     need, secret = exchange_factories.need(place, "Des courses dans trois semaines")
     paths = (staff_path(need), f"/neighbours/need/{secret}/", f"/t/{place.slug}/neighbours/board/")
     assert all("aucune date saisie" in read(staff, path) for path in paths)

@@ -21,7 +21,7 @@ def place() -> Territory:
 
 
 def fill(device: Client, path: str, /, **typed: str) -> str:
-    """Sends the form of a page a minute after it was given out."""
+    """Submit a page's form a minute after it was rendered."""
     with clock.freeze(clock.now() - timedelta(minutes=1)):
         page = device.get(path).content.decode()
     hidden = {name: page.partition(f'name="{name}" value="')[2].partition('"')[0] for name in ("key", "stamp")}
@@ -59,7 +59,7 @@ def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territo
 
 
 @pytest.mark.parametrize("typed", [{"name": "", "nickname": "Odile"}, {"name": "La place", "nickname": ""}])
-def test_a_circle_needs_a_name_and_somebody(place: Territory, typed: dict[str, str]) -> None:
+def test_a_circle_requires_a_name_and_a_founder(place: Territory, typed: dict[str, str]) -> None:
     fill(Client(), f"/t/{place.slug}/neighbours/circle/", **typed)
     assert not Circle.objects.exists()
 

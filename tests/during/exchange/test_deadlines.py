@@ -88,7 +88,7 @@ def test_a_match_due_in_three_weeks_stands_until_that_day(place: Territory) -> N
     assert match.standing == MatchStatus.AGREED and need.notifications.filter(event=Event.CHECK).count() == 2
 
 
-def test_the_helpers_word_alone_closes_nothing(place: Territory) -> None:
+def test_a_helper_alone_cannot_close_a_need(place: Territory) -> None:
     match = exchange_factories.agreed(exchange_factories.need(place)[0], exchange_factories.offer(place)[0])
     workflow.record_outcome(match=match, is_helper=True, happened=True)
     work_after(days=3)
@@ -131,7 +131,7 @@ def test_three_unanswered_callbacks_ask_for_a_visit(place: Territory, staff: Cli
     assert "Prévoyez une visite" in page and exchange_factories.items("callback")[0].is_urgent
 
 
-def test_an_email_that_does_not_leave_becomes_a_callback(place: Territory, staff: Client) -> None:
+def test_an_undelivered_email_becomes_a_callback(place: Territory, staff: Client) -> None:
     need, _ = exchange_factories.need(place)
     workflow.propose_match(need=need, offer=exchange_factories.offer(place, phone="06 39 98 00 01")[0], user=None)
     assert exchange_factories.items("callback") == []
@@ -155,7 +155,7 @@ def test_an_email_that_does_not_leave_becomes_a_callback(place: Territory, staff
         ("06 39 98 00 01 ou 04 65 71 20 01", "FR", False),
     ],
 )
-def test_mobiles_are_told_from_landlines(phone: str, country: str, is_mobile: bool) -> None:
+def test_mobiles_are_distinguished_from_landlines(phone: str, country: str, is_mobile: bool) -> None:
     assert identity.is_mobile(phone, country) == is_mobile
 
 

@@ -159,7 +159,7 @@ def test_only_a_price_makes_an_offer_paid(text: str, is_paid: bool) -> None:
 
 
 @pytest.mark.shared
-def test_the_shared_words(place: Territory) -> None:
+def test_the_shared_samples_of_emergencies_and_paid_offers_are_classified(place: Territory) -> None:
     with (SHARED / "data/cases/neighbours/words.csv").open(encoding="utf-8") as file:
         for form, words, expected in list(csv.reader(file, delimiter=";"))[1:]:
             if form == "offer":

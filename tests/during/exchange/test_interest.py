@@ -1,4 +1,4 @@
-"""A service asks for offers, compares them, and each hears the decision with its reason."""
+"""A service calls for offers and compares them; each respondent is notified of the decision and its reason."""
 
 from datetime import timedelta
 
@@ -56,7 +56,7 @@ def test_a_call_is_answered_compared_and_decided(place: Territory, client: Clien
 
 
 @pytest.mark.parametrize("missing", ["email", "answer_1"])
-def test_an_incomplete_answer_says_what_is_missing(place: Territory, missing: str) -> None:
+def test_an_incomplete_answer_shows_what_is_missing(place: Territory, missing: str) -> None:
     call = InterestCall.objects.create(
         territory=place, title="Salles", text="…", criteria=["Accès", "Surface"], closes_on=clock.today(),
         created_at=clock.now(),

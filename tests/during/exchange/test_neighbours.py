@@ -42,7 +42,7 @@ def place() -> Territory:
     return exchange_factories.place()
 
 
-def test_an_agent_types_a_need_and_two_neighbours_meet(place: Territory, client: Client) -> None:
+def test_an_agent_enters_a_need_and_two_neighbours_meet(place: Territory, client: Client) -> None:
     agent = accounts.coordinator(place)
     client.force_login(agent)
     helper, secret = exchange_factories.offer(place)
@@ -89,7 +89,7 @@ def test_nothing_of_a_need_is_public(place: Territory, client: Client) -> None:
         f"/t/{place.slug}/neighbours/", f"/api/v1/contributions/{reference}", f"/f/{reference}/",
     ):  # fmt: skip
         answer = client.get(address, follow=True)
-        page = b"".join(answer).decode()  # type: ignore[arg-type]  # some answers are streams
+        page = b"".join(answer).decode()  # type: ignore[arg-type]  # some responses are streamed
         assert not any(word in page for word in CANARIES), address
     assert client.get(f"/neighbours/{reference}/follow/").status_code == 302
     client.force_login(accounts.user())
@@ -105,9 +105,7 @@ def test_nothing_of_a_need_is_public(place: Territory, client: Client) -> None:
         ({"text": ""}, "Dites en quelques mots ce qu’il vous faut"),
     ],
 )
-def test_a_request_that_cannot_go_on_says_why(
-    place: Territory, client: Client, typed: dict[str, str], sentence: str
-) -> None:
+def test_an_invalid_request_shows_why(place: Territory, client: Client, typed: dict[str, str], sentence: str) -> None:
     client.force_login(accounts.coordinator(place))
     answer = client.post(f"/t/{place.slug}/neighbours/board/new/", {**ASKED, "has_agreed": "on", **typed})
     assert answer.status_code == 422 and sentence in answer.content.decode().replace("\xa0", " ")
@@ -159,7 +157,7 @@ def test_silence_puts_the_need_back_on_the_board(place: Territory) -> None:
     assert sum("a-t-elle été apportée" in each.subject for each in mail.outbox) == 2
 
 
-def test_a_report_stops_everything_and_keeps_two_people_apart(place: Territory) -> None:
+def test_a_report_stops_the_match_and_blocks_the_pair(place: Territory) -> None:
     need, secret = exchange_factories.need(place)
     helper, _ = exchange_factories.offer(place)
     match = exchange_factories.agreed(need, helper)
@@ -171,7 +169,7 @@ def test_a_report_stops_everything_and_keeps_two_people_apart(place: Territory) 
         workflow.propose_match(need=need, offer=helper, user=None)
 
 
-def test_whoever_takes_back_their_offer_or_need_leaves_nobody_waiting(place: Territory) -> None:
+def test_withdrawing_an_offer_or_need_leaves_nobody_waiting(place: Territory) -> None:
     need, need_secret = exchange_factories.need(place)
     helper, helper_secret = exchange_factories.offer(place)
     match = workflow.propose_match(need=need, offer=helper, user=None)
@@ -197,7 +195,7 @@ def test_whoever_takes_back_their_offer_or_need_leaves_nobody_waiting(place: Ter
     assert again != need and secret
 
 
-def test_two_people_who_are_kept_apart_stay_so_under_other_needs(place: Territory) -> None:
+def test_a_blocked_pair_stays_blocked_for_other_needs(place: Territory) -> None:
     need, _ = exchange_factories.need(place)
     helper, _ = exchange_factories.offer(place, email="sami@exemple.fr")
     match = exchange_factories.agreed(need, helper)
@@ -218,7 +216,7 @@ def test_somebody_is_trusted_from_the_page_of_the_need(place: Territory, client:
     assert "identité vérifiée par un service" in page and "Mettre en relation" in page
 
 
-def test_help_of_every_week_is_asked_about_again(place: Territory) -> None:
+def test_weekly_help_is_reconfirmed(place: Territory) -> None:
     need, _ = exchange_factories.need(place, is_weekly=True)
     match = workflow.propose_match(need=need, offer=exchange_factories.offer(place)[0], user=None)
     for is_helper in (True, False):
@@ -233,7 +231,7 @@ def test_help_of_every_week_is_asked_about_again(place: Territory) -> None:
     assert need.stage == Stage.WAITING
 
 
-def test_a_home_or_children_ask_for_somebody_who_is_known(place: Territory) -> None:
+def test_home_visits_and_childcare_require_a_verified_helper(place: Territory) -> None:
     need, _ = exchange_factories.need(place, cares=["children"])
     helper, _ = exchange_factories.offer(place)
     far, _ = exchange_factories.offer(place, lat=45.9)
@@ -244,7 +242,7 @@ def test_a_home_or_children_ask_for_somebody_who_is_known(place: Territory) -> N
     assert candidates.find_candidates(need) == []
 
 
-def test_a_helper_offers_rests_and_comes_back(place: Territory, client: Client) -> None:
+def test_a_helper_offers_pauses_and_resumes(place: Territory, client: Client) -> None:
     address = f"/t/{place.slug}/neighbours/offer/"
     page = read(client, address)
     typed = {
@@ -280,7 +278,7 @@ def test_pairs_are_computed_again_from_files_without_names(tmp_path: Path, capsy
     assert answer["unmet"] == ["b"]
 
 
-def test_a_territory_says_how_well_helpers_are_known_and_where_nobody_follows(place: Territory, client: Client) -> None:
+def test_a_territory_sets_trust_levels_and_automatically_matched_themes(place: Territory, client: Client) -> None:
     client.force_login(accounts.coordinator(place))
     page = f"/t/{place.slug}/neighbours/board/rules/"
     assert "Règles de l’entraide" in read(client, f"/t/{place.slug}/neighbours/board/")
@@ -318,7 +316,7 @@ def test_where_a_problem_was_reported_nobody_is_asked_without_a_dispatcher(place
     assert not Match.objects.filter(standing=MatchStatus.ASKED).exists()
 
 
-def test_the_dashboard_says_where_helpers_are_missing(place: Territory, client: Client) -> None:
+def test_the_dashboard_shows_where_helpers_are_missing(place: Territory, client: Client) -> None:
     client.force_login(accounts.coordinator(place))
     dashboard = f"/t/{place.slug}/dashboard/"
     assert "Voisins que personne" not in read(client, dashboard)

@@ -1,4 +1,4 @@
-"""Pairs cost nearly as little as they can, nobody is asked for more than they can, and whoever waits comes first."""
+"""Pairing is near optimal, respects capacity, and favours those who have waited."""
 
 import numpy as np
 import pytest

@@ -80,7 +80,7 @@ def test_no_free_text_crosses_before_both_consents(place: Territory, staff: Clie
         ("trajets", "J’ai 86 ans et je ne conduis plus depuis 3 ans", TrustLevel.NEW),
     ],
 )
-def test_the_theme_and_the_words_set_the_level(place: Territory, theme: str, text: str, level: TrustLevel) -> None:
+def test_the_theme_and_the_text_set_the_trust_level(place: Territory, theme: str, text: str, level: TrustLevel) -> None:
     assert get_required_trust(exchange_factories.need(place, text, theme=theme)[0]) == level
 
 
@@ -213,7 +213,9 @@ def test_a_dispatcher_sets_the_categories_of_the_text_that_they_read(place: Terr
         "Clé sous le pot",
     ],
 )
-def test_a_summary_with_private_details_is_refused_and_kept(place: Territory, staff: Client, summary: str) -> None:
+def test_a_summary_with_private_details_is_rejected_and_the_input_preserved(
+    place: Territory, staff: Client, summary: str
+) -> None:
     (need, _), (helper, _) = exchange_factories.need(place), exchange_factories.offer(place)
     path, data = f"{staff_path(need)}do/", {"do": "propose", "offer": helper.pk}
     response = staff.post(path, {**data, "summary": summary})

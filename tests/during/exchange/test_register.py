@@ -60,7 +60,7 @@ def test_each_number_of_a_cell_can_be_dialled(cell, country, phones):
     assert parser.parse_phones(cell, country) == phones
 
 
-def test_columns_are_recognised_by_their_words_and_no_cell_is_lost():
+def test_columns_are_recognised_by_their_headers_and_no_cell_is_lost():
     [person] = parse(
         "N°;Nom de famille;Prénom(s);N° de rue;Rue;Commune;Tél. domicile;Nom du référent;Tél. référent;Santé\n"
         "17;Roux;Ida;4;rue Basse;Bron;465712001;Paul Roux;639982011;sous oxygène\n"
@@ -118,7 +118,7 @@ def test_comments_on_cells_are_reported_as_not_imported():
     assert ["commentaires" in each for each in parser.parse_register(saved, "a.ods").warnings] == [True]
 
 
-def test_every_sheet_is_imported_or_reported(staff):
+def test_every_worksheet_is_imported_or_reported(staff):
     workbook, saved = Document("spreadsheet"), io.BytesIO()
     workbook.body.clear()
     for sheet, name in (("Centre", "Ida Roux"), ("Sorties d’hôpital", "Léo Blanc"), ("Décédés", "Max Gris")):

@@ -30,7 +30,7 @@ def place() -> Territory:
     return exchange_factories.place()
 
 
-def test_codes_are_told_from_other_numbers() -> None:
+def test_access_codes_are_distinguished_from_other_numbers() -> None:
     codes = ("Pour entrer faire le 27B46 en bas, 2e gauche", "6 rue Verte, 2580B", "tapez 4512", "A1234", "1789#")
     others = (
         *("112B rue Verte, 69500 Bron", "Rue Haute 112b, 4870 Trooz", "code postal 69500", "appartement B204"),
@@ -56,7 +56,7 @@ def test_contact_details_set_the_level(place: Territory, field: str, value: str,
     assert get_required_trust(need) == level
 
 
-def test_a_summary_needs_the_level_of_its_words(place: Territory) -> None:
+def test_a_summary_requires_the_trust_level_of_its_text(place: Territory) -> None:
     (need, _), (offer, _) = exchange_factories.need(place), exchange_factories.offer(place)
     with pytest.raises(workflow.PrivateSummaryError):
         workflow.propose_match(need=need, offer=offer, user=None, summary="Garder deux enfants")
@@ -74,7 +74,7 @@ def test_a_code_added_to_a_reviewed_address_ends_the_match(place: Territory) -> 
     assert "27B46" not in read(Client(), f"/neighbours/offer/{helper_secret}/")
 
 
-def test_scams_are_told_from_refunds() -> None:
+def test_scams_are_distinguished_from_refunds() -> None:
     suspicious = (
         *("préparez votre carte bleue et son code, je passe à 17h", "200 euros en liquide", "Prévoyez 300 €"),
         *("N’en parlez pas à la mairie", "ça reste entre nous", "Il me faut votre carte", "Ne dites rien à votre fils"),

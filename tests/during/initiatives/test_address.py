@@ -1,4 +1,4 @@
-"""An address typed in the form of a fiche becomes its point, or a choice with everything still there."""
+"""An address entered in the fiche form is geocoded, or offered as a choice with the input preserved."""
 
 from typing import Any
 
@@ -25,22 +25,22 @@ def lyon() -> Territory:
 
 
 def send(client: Client, **changes: Any) -> tuple[int, str]:
-    typed = initiatives_factories.typed(**{"commune": "", "point": "", **changes})
+    typed = initiatives_factories.build_form_data(**{"commune": "", "point": "", **changes})
     answer = client.post(PROPOSE, typed, headers={"accept-language": "fr"})
     return answer.status_code, answer.content.decode()
 
 
-def kept() -> tuple[str, str, float | None, float | None]:
+def get_stored_location() -> tuple[str, str, float | None, float | None]:
     row = Contribution.objects.get()
     return row.address, row.territory.name, row.lat, row.lon
 
 
-def test_an_address_that_is_sure_gives_the_point_and_the_commune(lyon: Territory, client: Client) -> None:
+def test_an_unambiguous_address_gives_the_point_and_the_commune(lyon: Territory, client: Client) -> None:
     assert send(client, address="3 r. de la republique")[0] == 200
-    assert kept() == ("3 r. de la republique", "Villeurbanne", *REPUBLIQUE)
+    assert get_stored_location() == ("3 r. de la republique", "Villeurbanne", *REPUBLIQUE)
 
 
-def test_an_address_that_is_not_sure_is_a_choice(lyon: Territory, client: Client) -> None:
+def test_an_ambiguous_address_offers_a_choice(lyon: Territory, client: Client) -> None:
     status, html = send(client, address="10 rue gambeta", title="Soupe au garage")
     assert status == 422
     assert not Contribution.objects.exists()
@@ -49,29 +49,29 @@ def test_an_address_that_is_not_sure_is_a_choice(lyon: Territory, client: Client
     label = "10 Rue Gambetta, 69100 Villeurbanne"
     assert f'name="spot" value="{label}"' in html
     assert send(client, address="10 rue gambeta", spot=label)[0] == 200
-    assert kept() == ("10 Rue Gambetta", "Villeurbanne", 45.778, 4.888)
+    assert get_stored_location() == ("10 Rue Gambetta", "Villeurbanne", 45.778, 4.888)
 
 
-def test_what_was_typed_can_be_kept_without_a_point(lyon: Territory, client: Client) -> None:
+def test_the_entered_address_can_be_stored_without_a_point(lyon: Territory, client: Client) -> None:
     assert send(client, address="10 rue gambeta", commune="Bron", spot="-")[0] == 200
-    assert kept() == ("10 rue gambeta", "Bron", None, None)
+    assert get_stored_location() == ("10 rue gambeta", "Bron", None, None)
 
 
 def test_the_name_of_a_hall_is_not_lost_by_a_choice(lyon: Territory, client: Client) -> None:
     typed = "Salle Hugo, 10 rue gambetta"
     assert send(client, address=typed, spot="10 Rue Gambetta, 69100 Villeurbanne")[0] == 200
-    assert kept() == (typed, "Villeurbanne", 45.778, 4.888)
+    assert get_stored_location() == (typed, "Villeurbanne", 45.778, 4.888)
 
 
 def test_a_pin_put_by_hand_wins(lyon: Territory, client: Client) -> None:
     assert send(client, address="3 rue de la République", point="45.7344, 4.9117")[0] == 200
-    assert kept() == ("3 rue de la République", "Bron", 45.7344, 4.9117)
+    assert get_stored_location() == ("3 rue de la République", "Bron", 45.7344, 4.9117)
 
 
-def test_an_import_takes_what_is_sure_and_refuses_nothing(lyon: Territory) -> None:
+def test_an_import_geocodes_unambiguous_addresses_and_rejects_nothing(lyon: Territory) -> None:
     for address, point in (("3 rue de la République", REPUBLIQUE), ("10 rue gambetta", (None, None))):
         form = InitiativeForm(
-            {**initiatives_factories.typed(), "commune": "", "point": "", "address": address}, territory=lyon
+            {**initiatives_factories.build_form_data(), "commune": "", "point": "", "address": address}, territory=lyon
         )
         assert form.is_valid(), form.errors
         assert (form.content()["lat"], form.content()["lon"]) == point
@@ -80,7 +80,7 @@ def test_an_import_takes_what_is_sure_and_refuses_nothing(lyon: Territory) -> No
 def test_a_corrected_address_moves_its_point(lyon: Territory) -> None:
     before = {"address": "10 rue Gambetta", "point": "45.778, 4.888"}
     typed = {
-        **initiatives_factories.typed(),
+        **initiatives_factories.build_form_data(),
         "commune": "",
         "point": before["point"],
         "address": "3 rue de la République",
@@ -90,7 +90,7 @@ def test_a_corrected_address_moves_its_point(lyon: Territory) -> None:
     assert (form.content()["lat"], form.content()["lon"]) == REPUBLIQUE
 
 
-def test_only_who_runs_the_site_reads_that_addresses_are_missing(client: Client) -> None:
+def test_only_the_site_administrator_is_told_that_address_data_is_missing(client: Client) -> None:
     place = initiatives_factories.metropole()
     said, page = "boucle addresses load", PROPOSE
     assert said not in client.get(page).content.decode()

@@ -34,7 +34,7 @@ def page(client: Client, row: Contribution, status: int = 200) -> str:
     return answer.content.decode().replace("\xa0", " ")
 
 
-def test_a_fiche_says_everything_that_is_public(lyon: Territory, client: Client) -> None:
+def test_a_fiche_displays_all_its_public_fields(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon, hours="Mo-Su 08:00-12:00,14:00-19:00", audiences=["families"])
     html = page(client, row)
     for said in (
@@ -55,7 +55,7 @@ def test_a_fiche_says_everything_that_is_public(lyon: Territory, client: Client)
     assert "auteur@tilleuls.example" not in html
 
 
-def test_the_card_of_a_pin_says_what_counts(lyon: Territory, client: Client) -> None:
+def test_a_map_popup_shows_the_essentials(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon, hours="24/7")
     card = client.get(f"/f/{row.reference}/card/").content.decode().replace("\xa0", " ")
     for said in (row.title, "04 65 71 08 21", 'href="geo:45.', "Itinéraire, sur OpenStreetMap", 'class="mark open"'):
@@ -76,7 +76,7 @@ def test_the_history_names_roles_and_places_never_people(lyon: Territory, client
     assert html.index("toujours vraie") < html.index("après relecture")
 
 
-def test_small_letters_and_confused_signs_lead_to_the_reference(lyon: Territory, client: Client) -> None:
+def test_lowercase_and_lookalike_characters_resolve_to_the_reference(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon)
     answer = client.get(f"/f/{row.reference.lower()}/")
     if row.reference.lower() != row.reference:
@@ -109,14 +109,14 @@ def test_a_rejected_fiche_is_not_found(lyon: Territory, client: Client) -> None:
     page(client, made.contribution, 404)
 
 
-def test_a_merged_fiche_leads_to_the_one_that_stays(lyon: Territory, client: Client) -> None:
+def test_a_merged_fiche_redirects_to_the_survivor(lyon: Territory, client: Client) -> None:
     row, other = initiatives_factories.several(lyon, 2)
     lifecycle_actions.merge(contribution=row, into=other, by=rules.Principal(user=accounts.coordinator(lyon)))
     answer = client.get(f"/f/{row.reference}/")
     assert (answer.status_code, answer["Location"]) == (301, f"/f/{other.reference}/")
 
 
-def test_an_archived_fiche_stays_and_says_why(lyon: Territory, client: Client) -> None:
+def test_an_archived_fiche_stays_visible_with_the_reason(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon)
     lifecycle_actions.archive(contribution=row, by=rules.SYSTEM, reason=Reason.OUTDATED)
     html = page(client, row)
@@ -147,7 +147,7 @@ def test_an_erased_fiche_is_gone_with_its_photo_its_reports_and_its_claims(lyon:
     row = initiatives_factories.publish(made, lyon)
     actions.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
     by = rules.Principal(secret=made.secret)
-    picture = images.reencode(initiatives_factories.picture())
+    picture = images.reencode(initiatives_factories.build_image())
     proposals.revise_initiative(
         contribution=row, content=initiatives_factories.content(), by=by, photo=picture, description="Une porte"
     )
@@ -180,7 +180,7 @@ def test_hostile_markdown_is_harmless(lyon: Territory, client: Client) -> None:
 
 
 def test_a_photo_is_shown_once_it_is_public_and_a_new_one_waits(lyon: Territory, client: Client) -> None:
-    first, second = (images.reencode(initiatives_factories.picture(width=width)) for width in (400, 500))
+    first, second = (images.reencode(initiatives_factories.build_image(width=width)) for width in (400, 500))
     made = proposals.propose_initiative(
         territory=Territory.objects.get(code="69029"),
         content=initiatives_factories.content(),
@@ -204,7 +204,7 @@ def test_a_photo_is_shown_once_it_is_public_and_a_new_one_waits(lyon: Territory,
     assert 'alt="Une porte rouge"' in page(client, row)
 
 
-def test_a_fiche_without_place_hours_or_contact_still_holds(lyon: Territory, client: Client) -> None:
+def test_a_fiche_without_place_hours_or_contact_still_renders(lyon: Territory, client: Client) -> None:
     bare = {"lat": None, "lon": None, "address": "", "hours": "", "public_phone": "", "organisation": "", "access": ""}
     row = initiatives_factories.published(
         lyon, email="", territory=lyon.code, title="Ligne d’écoute " + "très longue " * 8, **bare
@@ -214,11 +214,11 @@ def test_a_fiche_without_place_hours_or_contact_still_holds(lyon: Territory, cli
     assert "Horaires" not in html
 
 
-def test_a_fiche_asks_the_database_a_fixed_number_of_times(
+def test_a_fiche_takes_a_fixed_number_of_queries(
     lyon: Territory, client: Client, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     row = initiatives_factories.published(lyon)
-    with django_assert_max_num_queries(13):  # with what stands beside it, and the alerts in force
+    with django_assert_max_num_queries(13):  # including related content and active alerts
         page(client, row)
     initiatives_factories.several(lyon, 5)
     lifecycle_actions.verify(contribution=row, by=rules.Principal(user=accounts.coordinator(lyon)))
@@ -230,7 +230,7 @@ def test_references_are_not_guessed_in_order() -> None:
     assert len({ids.generate_reference() for _ in range(100)}) == 100
 
 
-def test_a_fiche_is_also_linked_data_that_cannot_close_its_element(lyon: Territory, client: Client) -> None:
+def test_a_fiche_embeds_json_ld_that_cannot_close_its_script_element(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon, title="Soupe </script><b>", hours="Mo-Fr 12:00-14:00")
     html = client.get(f"/f/{row.reference}/").content.decode()
     start = html.index('<script type="application/ld+json">') + len('<script type="application/ld+json">')
@@ -240,6 +240,6 @@ def test_a_fiche_is_also_linked_data_that_cannot_close_its_element(lyon: Territo
     assert "auteur@tilleuls.example" not in html
 
 
-def test_an_exercise_is_no_linked_data(lyon: Territory, client: Client) -> None:
+def test_an_exercise_has_no_json_ld(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon, situation=contributions.situation(lyon, nature=Nature.EXERCISE))
     assert "ld+json" not in page(client, row)

@@ -35,8 +35,8 @@ def post(client: Client, path: str, typed: dict[str, Any] | None = None, status:
     return answer.content.decode().replace("\xa0", " ")
 
 
-def filled(row: Contribution, place: Territory, **changes: Any) -> dict[str, Any]:
-    """What a browser sends back of the form to revise."""
+def build_form_data(row: Contribution, place: Territory, **changes: Any) -> dict[str, Any]:
+    """Return what a browser submits from the revision form."""
     values = initiative.build_initiative_initial(queries.get_content(queries.list_with_related().get(pk=row.pk)), place)
     last = queries.get_last_transition(row)
     assert last is not None
@@ -45,12 +45,12 @@ def filled(row: Contribution, place: Territory, **changes: Any) -> dict[str, Any
 
 
 @pytest.mark.parametrize("step", ["", "revise/", "verify/", "withdraw/", "restore/", "erase/"])
-def test_a_false_or_expired_link_says_so(lyon: Territory, client: Client, step: str) -> None:
+def test_an_invalid_or_expired_link_shows_an_error(lyon: Territory, client: Client, step: str) -> None:
     for secret in ("forged", "x" * 200):
         assert "Ce lien ne marche plus" in get(client, f"/follow/{secret}/{step}", 410)
 
 
-def test_the_page_says_the_state_in_words_and_is_kept_by_nobody(lyon: Territory, client: Client) -> None:
+def test_the_page_displays_the_state_and_is_never_cached(lyon: Territory, client: Client) -> None:
     made = initiatives_factories.proposed(lyon)
     answer = client.get(f"/follow/{made.secret}/", headers={"accept-language": "fr"})
     assert "Des référents la relisent." in answer.content.decode()
@@ -58,25 +58,25 @@ def test_the_page_says_the_state_in_words_and_is_kept_by_nobody(lyon: Territory,
     assert answer["X-Robots-Tag"] == "noindex"
 
 
-def test_a_revision_of_a_public_fiche_waits(lyon: Territory, client: Client) -> None:
+def test_a_revision_of_a_public_fiche_awaits_review(lyon: Territory, client: Client) -> None:
     made = initiatives_factories.proposed(lyon)
     row = initiatives_factories.publish(made, lyon)
     path = f"/follow/{made.secret}/revise/"
     assert row.title in get(client, path)
-    post(client, path, filled(row, lyon, title="Un autre titre"))
+    post(client, path, build_form_data(row, lyon, title="Un autre titre"))
     row.refresh_from_db()
     assert (row.title != "Un autre titre", row.has_waiting_revision) == (True, True)
     assert 'value="Un autre titre"' in get(client, path)
     assert "Votre correction attend un référent" in get(client, f"/follow/{made.secret}/")
 
 
-def test_a_correction_that_comes_back_to_what_is_public_waits_no_longer(lyon: Territory, client: Client) -> None:
+def test_reverting_to_the_public_content_cancels_the_pending_revision(lyon: Territory, client: Client) -> None:
     made = initiatives_factories.proposed(lyon, hours="24/7")
     row = initiatives_factories.publish(made, lyon)
     path = f"/follow/{made.secret}/revise/"
-    before = filled(row, lyon)
-    post(client, path, filled(row, lyon, title="Un autre titre"))
-    post(client, path, {**before, "seen": filled(row, lyon)["seen"]})
+    before = build_form_data(row, lyon)
+    post(client, path, build_form_data(row, lyon, title="Un autre titre"))
+    post(client, path, {**before, "seen": build_form_data(row, lyon)["seen"]})
     row.refresh_from_db()
     assert not row.has_waiting_revision
     html = get(client, f"/follow/{made.secret}/")
@@ -92,7 +92,7 @@ def test_a_question_is_answered_by_correcting(lyon: Territory, client: Client) -
     post(
         client,
         f"/follow/{made.secret}/revise/",
-        filled(row, lyon, note="À midi.", always="", opens="12:00", closes="14:00"),
+        build_form_data(row, lyon, note="À midi.", always="", opens="12:00", closes="14:00"),
     )
     row.refresh_from_db()
     assert row.state == State.PROPOSED
@@ -102,18 +102,20 @@ def test_a_question_is_answered_by_correcting(lyon: Territory, client: Client) -
     assert last.note == "À midi."
 
 
-def test_a_form_opened_before_a_decision_is_told_so_and_loses_nothing(lyon: Territory, client: Client) -> None:
+def test_a_form_opened_before_a_decision_shows_an_error_and_preserves_the_input(
+    lyon: Territory, client: Client
+) -> None:
     made = initiatives_factories.proposed(lyon)
-    typed = filled(made.contribution, lyon, title="Un titre écrit avant")
+    typed = build_form_data(made.contribution, lyon, title="Un titre écrit avant")
     initiatives_factories.publish(made, lyon)
     html = post(client, f"/follow/{made.secret}/revise/", typed, 409)
     assert 'value="Un titre écrit avant"' in html
     assert 'name="seen" value="2"' in html
 
 
-def test_bad_answers_keep_what_was_typed(lyon: Territory, client: Client) -> None:
+def test_an_invalid_form_preserves_the_input(lyon: Territory, client: Client) -> None:
     made = initiatives_factories.proposed(lyon)
-    typed = filled(made.contribution, lyon, title="", text="Un texte nouveau")
+    typed = build_form_data(made.contribution, lyon, title="", text="Un texte nouveau")
     html = post(client, f"/follow/{made.secret}/revise/", typed, 422)
     assert "Donnez-lui un titre court." in html
     assert "Un texte nouveau" in html
@@ -130,7 +132,7 @@ def test_reading_a_link_changes_nothing_and_a_press_verifies(lyon: Territory, cl
     assert "vérifiée aujourd’hui" in get(client, f"/follow/{made.secret}/")
 
 
-def test_a_fiche_is_withdrawn_then_brought_back_to_its_referents(lyon: Territory, client: Client) -> None:
+def test_a_fiche_is_withdrawn_then_resubmitted_to_its_referents(lyon: Territory, client: Client) -> None:
     made = initiatives_factories.proposed(lyon)
     row = initiatives_factories.publish(made, lyon)
     post(client, f"/follow/{made.secret}/withdraw/")
@@ -143,7 +145,7 @@ def test_a_fiche_is_withdrawn_then_brought_back_to_its_referents(lyon: Territory
     assert row.state == State.PROPOSED
 
 
-def test_an_archived_fiche_comes_back_in_one_press(lyon: Territory, client: Client) -> None:
+def test_an_archived_fiche_is_restored_in_one_click(lyon: Territory, client: Client) -> None:
     made = initiatives_factories.proposed(lyon)
     row = initiatives_factories.publish(made, lyon)
     lifecycle_actions.archive(contribution=row, by=rules.SYSTEM, reason=Reason.OUTDATED)
@@ -152,7 +154,7 @@ def test_an_archived_fiche_comes_back_in_one_press(lyon: Territory, client: Clie
     assert row.state == State.PUBLISHED
 
 
-def test_what_cannot_be_revised_says_why(lyon: Territory, client: Client) -> None:
+def test_a_fiche_that_cannot_be_revised_shows_why(lyon: Territory, client: Client) -> None:
     made = initiatives_factories.proposed(lyon)
     lifecycle_actions.withdraw(contribution=made.contribution, by=rules.Principal(secret=made.secret))
     get(client, f"/follow/{made.secret}/revise/", 409)

@@ -1,4 +1,4 @@
-"""The one form: what it takes, what it gives, what it says of bad input."""
+"""The initiative form: input, output and validation errors."""
 
 from typing import Any
 
@@ -27,16 +27,16 @@ def lyon() -> Territory:
     return places["200046977"]
 
 
-def typed(**changes: Any) -> dict[str, Any]:
+def build_form_data(**changes: Any) -> dict[str, Any]:
     return {"title": "Soupe chaude", "text": "À midi.", "theme": "manger", "commune": "Bron", **changes}
 
 
 def form(lyon: Territory, **changes: Any) -> forms.InitiativeForm:
-    return forms.InitiativeForm(typed(**changes), territory=lyon)
+    return forms.InitiativeForm(build_form_data(**changes), territory=lyon)
 
 
-def said(lyon: Territory, field: str, **changes: Any) -> str:
-    """The sentence that a field gets, in French."""
+def get_field_error(lyon: Territory, field: str, **changes: Any) -> str:
+    """Return a field's error message, in French."""
     with translation.override("fr"):
         filled = form(lyon, **changes)
         assert not filled.is_valid()
@@ -51,7 +51,7 @@ def test_a_title_a_theme_and_a_text_are_enough(lyon: Territory) -> None:
     assert (content["territory"], content["variety"], content["side"]) == ("69029", "initiative", "need")
 
 
-def test_what_it_gives_is_what_the_lifecycle_keeps(lyon: Territory) -> None:
+def test_the_form_output_is_what_the_lifecycle_stores(lyon: Territory) -> None:
     filled = form(
         lyon,
         audiences=["families", "carers"],
@@ -74,7 +74,7 @@ def test_what_it_gives_is_what_the_lifecycle_keeps(lyon: Territory) -> None:
     assert OpenSpan.objects.count() == 7
 
 
-def test_what_is_kept_prefills_the_form_and_comes_back_the_same(lyon: Territory) -> None:
+def test_stored_content_prefills_the_form_and_round_trips(lyon: Territory) -> None:
     weeks = ["", "24/7", "Mo-Fr 08:00-12:00,14:00-19:00", "Mo-Su 20:00-08:00", "Mo-Fr 08:00-12:00; PH closed"]
     for hours in weeks:
         with translation.override("fr"):
@@ -91,7 +91,7 @@ def test_no_commune_means_everywhere_in_the_territory(lyon: Territory) -> None:
     assert filled.content()["territory"] == lyon.code
 
 
-def test_a_point_says_the_commune(lyon: Territory) -> None:
+def test_a_point_determines_the_commune(lyon: Territory) -> None:
     filled = form(lyon, commune="", point="45.7344, 4.9117")
     assert filled.is_valid(), filled.errors
     assert filled.place.name == "Bron"
@@ -141,10 +141,10 @@ def test_a_point_says_the_commune(lyon: Territory) -> None:
         ),
     ],
 )
-def test_bad_input_gets_a_sentence_on_its_field(
+def test_invalid_input_gets_an_error_on_its_field(
     lyon: Territory, field: str, changes: dict[str, Any], sentence: str
 ) -> None:
-    assert said(lyon, field, **changes) == sentence
+    assert get_field_error(lyon, field, **changes) == sentence
 
 
 def test_a_commune_whose_name_is_shared_offers_the_choice() -> None:
@@ -165,14 +165,14 @@ def test_the_code_of_a_chosen_candidate_wins(lyon: Territory) -> None:
     assert filled.place.name == "Saint-Genis-Laval"
 
 
-def test_signs_that_hide_are_taken_out_and_the_rest_is_kept(lyon: Territory) -> None:
+def test_hidden_characters_are_stripped_and_the_rest_preserved(lyon: Territory) -> None:
     filled = form(lyon, title="Soupe 🍲\x00 \u202eשלום", text="مرحبا\n<script>alert(1)</script>")
     assert filled.is_valid(), filled.errors
     assert filled.content()["title"] == "Soupe 🍲 שלום"
     assert filled.content()["text"] == "مرحبا\n<script>alert(1)</script>"
 
 
-def test_a_theme_below_those_that_are_shown_is_taken(lyon: Territory) -> None:
+def test_a_child_of_a_displayed_theme_is_accepted(lyon: Territory) -> None:
     assert "salles-chauffees" not in dict(form(lyon).fields["theme"].choices)  # type: ignore[attr-defined]
     filled = form(lyon, theme="salles-chauffees")
     assert filled.is_valid(), filled.errors
@@ -181,12 +181,12 @@ def test_a_theme_below_those_that_are_shown_is_taken(lyon: Territory) -> None:
 def test_a_situation_opens_its_own_themes(lyon: Territory) -> None:
     situation = contributions_factories.situation(lyon)
     situation.themes.add(contributions_factories.theme("manger"))
-    filled = forms.InitiativeForm(typed(theme="chaleur"), territory=lyon, situation=situation)
+    filled = forms.InitiativeForm(build_form_data(theme="chaleur"), territory=lyon, situation=situation)
     assert [slug for slug, _ in filled.fields["theme"].choices] == ["manger"]  # type: ignore[attr-defined]
     assert list(filled.errors) == ["theme"]
 
 
-def test_hours_that_vary_are_cut_anew(lyon: Territory) -> None:
+def test_variable_hours_are_recomputed(lyon: Territory) -> None:
     filled = form(lyon, hours="Mo-Su 10:00-12:00; PH off")
     assert filled.is_valid()
     lifecycle_actions.propose(kind="initiative", territory=lyon, content=filled.content(), by=rules.ANONYMOUS)

@@ -1,4 +1,4 @@
-"""Spam: the trap, the time, the throttle, the proof of work, and the mail for whoever has no script."""
+"""Spam protection: honeypot, timing, throttling, proof of work, and email confirmation without scripts."""
 
 import re
 from datetime import timedelta
@@ -30,12 +30,12 @@ def lyon() -> Territory:
 
 
 def send(client: Client, status: int = 200, **changes: Any) -> str:
-    answer = client.post(PROPOSE, initiatives_factories.typed(**changes), headers={"accept-language": "fr"})
+    answer = client.post(PROPOSE, initiatives_factories.build_form_data(**changes), headers={"accept-language": "fr"})
     assert answer.status_code == status
     return answer.content.decode().replace("\xa0", " ")
 
 
-def warm(number: int = rules.PROOF_THRESHOLD) -> None:
+def set_submission_count(number: int = rules.PROOF_THRESHOLD) -> None:
     cache.set(rules.build_throttle_key(rules.hash_network("127.0.0.1")), number)
 
 
@@ -53,7 +53,7 @@ def solved() -> str:
     return altcha.Payload("SHA-256", asked.challenge, found.number, asked.salt, asked.signature).to_base64()
 
 
-def test_the_field_that_people_do_not_see_stays_empty(client: Client) -> None:
+def test_the_honeypot_field_must_stay_empty(client: Client) -> None:
     assert "Un champ que les gens ne voient pas a été rempli." in send(client, 422, website="http://spam.example")
 
 
@@ -72,7 +72,7 @@ def test_a_forged_stamp_is_refused(client: Client, stamp: str) -> None:
     send(client, 422, stamp=stamp)
 
 
-def test_no_address_is_kept_only_a_hash_of_the_network_that_changes_every_day(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_no_ip_address_is_stored_only_a_daily_hash_of_the_network(monkeypatch: pytest.MonkeyPatch) -> None:
     hashed = rules.hash_network("192.0.2.17")
     assert hashed != rules.hash_network("192.0.2.200")
     assert hashed != rules.hash_network("192.0.3.17")
@@ -83,7 +83,7 @@ def test_no_address_is_kept_only_a_hash_of_the_network_that_changes_every_day(mo
     assert hashed != rules.hash_network("192.0.2.17")
 
 
-def test_behind_our_own_proxy_the_address_is_the_one_that_it_saw(settings: Any) -> None:
+def test_behind_our_proxy_the_client_ip_is_the_one_it_saw(settings: Any) -> None:
     request = RequestFactory().get("/", headers={"x-forwarded-for": "203.0.113.9, 198.51.100.7"})
     assert rules.get_client_ip(request) == "127.0.0.1"
     settings.BOUCLE = {**settings.BOUCLE, "BEHIND_PROXY": True}
@@ -98,7 +98,7 @@ def test_only_trusted_proxies_are_believed(settings: Any) -> None:
     assert rules.get_client_ip(RequestFactory().get("/", headers=said, REMOTE_ADDR="198.51.100.4")) == "198.51.100.4"
 
 
-def test_a_proxy_without_its_setting_is_noticed_and_a_visitor_who_forges_is_not() -> None:
+def test_an_unconfigured_proxy_is_detected_but_a_forged_header_is_not() -> None:
     said = {"x-forwarded-for": "203.0.113.9"}
     rules.get_client_ip(RequestFactory().get("/", headers=said, REMOTE_ADDR="198.51.101.4"))
     assert diagnostics.diagnose_proxy().level == "ok"
@@ -106,14 +106,14 @@ def test_a_proxy_without_its_setting_is_noticed_and_a_visitor_who_forges_is_not(
     assert "BOUCLE_BEHIND_PROXY=1" in diagnostics.diagnose_proxy().mend
 
 
-def test_a_calm_network_is_asked_for_nothing(client: Client) -> None:
+def test_a_quiet_network_gets_no_challenge(client: Client) -> None:
     assert "data-challenge" not in client.get(PROPOSE).content.decode()
     send(client)
     assert Contribution.objects.count() == 1
 
 
-def test_a_warm_network_shows_a_proof_of_work_once(client: Client) -> None:
-    warm()
+def test_a_busy_network_must_solve_a_proof_of_work_once(client: Client) -> None:
+    set_submission_count()
     assert 'data-challenge="/challenge/"' in client.get(PROPOSE).content.decode()
     proof = solved()
     send(client, proof=proof)
@@ -124,14 +124,14 @@ def test_a_warm_network_shows_a_proof_of_work_once(client: Client) -> None:
 
 
 @pytest.mark.parametrize("proof", ["", "x", "e30=", "bnVsbA==", "W10=", "é", "eyJhbGdvcml0aG0iOiAxfQ=="])
-def test_a_false_proof_is_no_proof(client: Client, proof: str) -> None:
-    warm()
+def test_an_invalid_proof_is_rejected(client: Client, proof: str) -> None:
+    set_submission_count()
     assert "Encore un pas" in send(client, proof=proof)
     assert not Contribution.objects.exists()
 
 
-def test_without_script_the_fiche_waits_for_the_link_of_a_mail(client: Client) -> None:
-    warm()
+def test_without_scripts_the_fiche_awaits_email_confirmation(client: Client) -> None:
+    set_submission_count()
     send(client)
     waiting = PendingProposal.objects.get()
     letter = OutgoingEmail.objects.get()
@@ -148,22 +148,22 @@ def test_without_script_the_fiche_waits_for_the_link_of_a_mail(client: Client) -
     assert client.post(path).status_code == 410
 
 
-def test_a_waiting_form_sent_twice_waits_once(client: Client) -> None:
-    warm()
-    typed = initiatives_factories.typed()
+def test_an_unconfirmed_form_sent_twice_is_stored_once(client: Client) -> None:
+    set_submission_count()
+    typed = initiatives_factories.build_form_data()
     for _ in range(2):
         assert client.post(PROPOSE, typed).status_code == 200
     assert (PendingProposal.objects.count(), Contact.objects.count(), OutgoingEmail.objects.count()) == (1, 1, 1)
 
 
 def test_without_script_nor_e_mail_the_form_asks_for_one(client: Client) -> None:
-    warm()
+    set_submission_count()
     html = send(client, 422, email="", phone="06 00 00 00 00")
     assert "Donnez un courriel : nous y envoyons un lien pour confirmer." in html
 
 
-def test_what_nobody_confirms_is_deleted_with_its_address(client: Client) -> None:
-    warm()
+def test_an_unconfirmed_submission_is_deleted_with_its_email_address(client: Client) -> None:
+    set_submission_count()
     send(client)
     assert initiatives_actions.purge_expired() == 0
     PendingProposal.objects.update(created_at=clock.now() - timedelta(days=3))
@@ -171,14 +171,14 @@ def test_what_nobody_confirms_is_deleted_with_its_address(client: Client) -> Non
     assert (PendingProposal.objects.count(), Contact.objects.count(), OutgoingEmail.objects.count()) == (0, 0, 0)
 
 
-def test_a_hot_network_waits_an_hour(client: Client) -> None:
-    warm(rules.BLOCK_THRESHOLD)
+def test_a_network_over_the_limit_is_blocked_for_an_hour(client: Client) -> None:
+    set_submission_count(rules.BLOCK_THRESHOLD)
     assert "Énormément de formulaires" in send(client, 429)
 
 
-def test_a_message_needs_a_proof_on_a_warm_network_while_a_report_never_does(lyon: Territory, client: Client) -> None:
+def test_on_a_busy_network_a_message_needs_a_proof_but_a_report_never_does(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon)
-    warm()
+    set_submission_count()
     refused = client.post(f"/f/{row.reference}/message/", initiatives_factories.guarded(text="Bonjour"))
     assert refused.status_code == 422
     sent = client.post(f"/f/{row.reference}/message/", initiatives_factories.guarded(text="Bonjour", proof=solved()))

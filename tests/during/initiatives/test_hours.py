@@ -1,4 +1,4 @@
-"""Opening hours: what people type, what is kept, what is open, and how it is said."""
+"""Opening hours: parsing, storage, open state and display."""
 
 import json
 from datetime import UTC, date, datetime, timedelta
@@ -54,7 +54,7 @@ def test_a_day_is_read_as_people_write_it(typed: str, spans: list[weekly_hours.S
         ("🕗", "unreadable"),
     ],
 )
-def test_a_day_that_cannot_be_read_says_why(typed: str, code: str) -> None:
+def test_an_unparsable_day_gives_a_reason(typed: str, code: str) -> None:
     with pytest.raises(weekly_hours.HoursError) as refused:
         weekly_hours.parse_day(typed)
     assert refused.value.code == code
@@ -77,13 +77,13 @@ def test_a_night_belongs_to_the_evening_on_which_it_begins() -> None:
     assert hours.list_week_spans("Su 22:00-02:00", MONDAY) == [(0, 120), (9960, 10080)]
 
 
-def test_what_is_kept_reads_back_the_same() -> None:
+def test_stored_hours_round_trip() -> None:
     for expression in ("24/7", "Mo-Fr 08:00-12:00; PH off", 'Mo 10:00-12:00 "sur rendez-vous"'):
         kept = normalisation.normalise(expression)
         assert normalisation.normalise(kept) == kept
 
 
-def test_slashes_between_stretches_are_forgiven_and_a_day_of_its_own_wins() -> None:
+def test_slashes_between_intervals_are_tolerated_and_a_specific_day_wins() -> None:
     kept = normalisation.normalise("Mo-Sa 09:15-12:15 / 14:15-19:15, We 09:00-12:15 / 16:15-19:15")
     assert kept == "Mo-Tu,Th-Sa 09:15-12:15,14:15-19:15; We 09:00-12:15,16:15-19:15"
 
@@ -138,7 +138,7 @@ def test_hours_are_read_as_people_mean_them(expression: str, week: list[list[wee
     assert normalisation.normalise(kept) == kept
 
 
-def test_different_nights_are_kept_whole_for_whoever_reads_the_syntax_by_the_letter() -> None:
+def test_differing_nights_are_stored_whole_for_strict_syntax_parsers() -> None:
     assert weekly_hours.format_week([[NIGHT], [LATER_NIGHT], [], [], [], [], []]) == "Mo 19:00-08:00, Tu 20:00-08:00"
     assert normalisation.normalise("We 19:00-08:00; Th 20:00-08:00") == "We 19:00-08:00, Th 20:00-08:00"
 
@@ -148,7 +148,7 @@ def test_a_public_holiday_ends_no_night_before_it() -> None:
     assert hours.list_open_spans_by_day("Mo-Su 19:00-08:00; PH off", christmas) == [*[[NIGHT]] * 5, [], [NIGHT]]
 
 
-def test_the_first_monday_of_a_month_is_cut_again_each_week() -> None:
+def test_the_first_monday_of_a_month_is_recomputed_each_week() -> None:
     first = "Mo[1] 08:00-12:00"
     assert (hours.list_week_spans(first, MONDAY), hours.list_week_spans(first, date(2027, 2, 1))) == ([], [MORNING])
 
@@ -183,7 +183,7 @@ WEEK = "Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00"
         ("Mo-Fr 08:00-12:00; SH off", 0, "open", "Ouvert jusqu’à 12 h, hors vacances scolaires"),
     ],
 )
-def test_the_state_is_said_in_plain_french(expression: str, wait: int, css: str, words: str) -> None:
+def test_the_state_is_displayed_in_plain_french(expression: str, wait: int, css: str, words: str) -> None:
     initiative = Initiative(hours=normalisation.normalise(expression))
     with translation.override("fr"):
         said = queries.get_open_badge(initiative, TUESDAY_TEN + timedelta(hours=wait))
@@ -191,7 +191,7 @@ def test_the_state_is_said_in_plain_french(expression: str, wait: int, css: str,
     assert (said.css, said.words.replace("\xa0", " ")) == (css, words)
 
 
-def test_the_fiche_says_the_rest_of_the_day() -> None:
+def test_the_fiche_shows_the_rest_of_the_day() -> None:
     with translation.override("fr"):
         said = queries.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
     assert said is not None
@@ -228,9 +228,7 @@ def test_the_table_of_the_week_marks_today() -> None:
         ("Mo-Su 10:00-12:00; SH Mo-Fr 14:00-16:00", [*["10 h à 12 h"] * 7, "Appelez avant de venir"]),
     ],
 )
-def test_the_table_of_the_week_says_what_is_not_sure_and_what_school_holidays_change(
-    expression: str, said: list[str]
-) -> None:
+def test_the_week_table_shows_uncertain_hours_and_school_holiday_changes(expression: str, said: list[str]) -> None:
     with translation.override("fr"):
         rows = queries.build_week_table(normalisation.normalise(expression), date(2027, 1, 19))
     assert [row.words.replace("\xa0", " ") for row in rows] == said
@@ -248,13 +246,13 @@ def test_the_table_of_the_week_says_what_is_not_sure_and_what_school_holidays_ch
         ("Mo-Fr 08:00-12:00; PH off", "Mo-Fr 08:00-12:00; PH closed"),
     ],
 )
-def test_other_programs_do_not_take_an_appointment_for_an_open_door(expression: str, sent: str) -> None:
+def test_by_appointment_is_not_exported_as_open(expression: str, sent: str) -> None:
     column = next(each for each in exports.COLUMNS if each.name == "hours")
     row = SimpleNamespace(initiative=Initiative(hours=normalisation.normalise(expression)))
     assert column.read(row) == sent
 
 
-def test_a_week_without_an_opening_says_when_the_next_one_is() -> None:
+def test_a_week_without_an_opening_shows_the_next_one() -> None:
     with translation.override("fr"):
         state = queries.get_open_badge(Initiative(hours="Mo[1] 14:00-17:00"), TUESDAY_TEN)
         said = initiatives_queries_hours.format_uniform_week(
@@ -263,14 +261,14 @@ def test_a_week_without_an_opening_says_when_the_next_one_is() -> None:
     assert said.replace("\xa0", " ") == "Fermé, ouvre le 1er février à 14 h"
 
 
-def test_english_says_it_too() -> None:
+def test_the_state_is_displayed_in_english_too() -> None:
     with translation.override("en"):
         said = queries.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
     assert said is not None
     assert said.words == "Open until 12:00"
 
 
-def test_stretches_that_were_cut_otherwise_are_cut_anew(db: None) -> None:
+def test_intervals_computed_differently_before_are_recomputed(db: None) -> None:
     place = initiatives_factories.metropole()
     row = initiatives_factories.published(place, hours="Mo 08:00-12:00").initiative
     migration = import_module("boucle.during.initiatives.migrations.0003_nights_and_appointments")

@@ -1,4 +1,4 @@
-"""The list of a territory: rows, filters, ways out, map, other formats."""
+"""A territory's list: rows, filters, empty-state suggestions, map, other formats."""
 
 import re
 from datetime import timedelta
@@ -60,7 +60,7 @@ def test_what_is_not_published_is_not_listed(lyon: Territory, client: Client) ->
     assert titles(page(client)) == []
 
 
-def test_an_exercise_is_only_listed_on_its_own_address_with_its_watermark(lyon: Territory, client: Client) -> None:
+def test_an_exercise_is_listed_only_at_its_own_url_with_its_watermark(lyon: Territory, client: Client) -> None:
     situation = contributions.situation(lyon, nature=Nature.EXERCISE)
     row = initiatives_factories.published(lyon, situation=situation)
     assert titles(page(client)) == []
@@ -101,7 +101,7 @@ def test_near_a_commune_the_nearest_comes_first_with_its_distance(lyon: Territor
     assert "près de Bron" in html
 
 
-def test_a_distance_and_the_map_say_from_where_they_count(lyon: Territory, client: Client) -> None:
+def test_distances_and_the_map_show_their_origin(lyon: Territory, client: Client) -> None:
     initiatives_factories.published(lyon)
     ways = {
         ("le centre de Bron", "du centre de Bron"): {"ou": "Bron"},
@@ -115,14 +115,14 @@ def test_a_distance_and_the_map_say_from_where_they_count(lyon: Territory, clien
         assert f"Distance {after}<" in page(client, **query, vue="tableau")
 
 
-def test_the_map_says_what_is_on_the_list_only(lyon: Territory, client: Client) -> None:
+def test_the_map_mentions_the_fiches_that_are_only_in_the_list(lyon: Territory, client: Client) -> None:
     initiatives_factories.published(lyon)
     assert "sur la liste seulement" not in page(client)
     initiatives_factories.published(lyon, lat=None, lon=None)
     assert "1 fiche sans adresse précise est sur la liste seulement" in page(client)
 
 
-def test_the_table_for_a_spreadsheet_is_the_one_that_it_opens(lyon: Territory, client: Client) -> None:
+def test_the_spreadsheet_link_gives_the_variant_that_spreadsheets_open(lyon: Territory, client: Client) -> None:
     initiatives_factories.published(lyon)
     html = page(client)
     link = re.search(r'<a href="([^"]+)" type="text/csv[^"]*">CSV \(tableur\)', html)
@@ -151,7 +151,7 @@ def test_an_ambiguous_place_shows_the_candidates(client: Client) -> None:
     assert html.count("ou=01373") == 1
 
 
-def test_a_page_follows_a_page_with_the_numbers_of_its_rows(more_than_a_page: list[str], client: Client) -> None:
+def test_row_numbers_continue_across_pages(more_than_a_page: list[str], client: Client) -> None:
     first = page(client)
     assert "1 à 20 sur 21" in first
     following = re.search(r'<a href="(\?[^"]+)" rel="next">Suivante</a>', first)
@@ -164,7 +164,7 @@ def test_a_page_follows_a_page_with_the_numbers_of_its_rows(more_than_a_page: li
     assert set(titles(first)) & set(titles(second)) == set()
 
 
-def test_an_empty_list_gives_ways_out_that_lead_somewhere(lyon: Territory, client: Client) -> None:
+def test_an_empty_list_offers_suggestions_that_have_results(lyon: Territory, client: Client) -> None:
     initiatives_factories.published(lyon, theme="manger", hours="", lat=45.7705, lon=4.8889, territory="69266")
     html = page(client, ou="Bron", distance="1", theme="manger")
     assert "Aucune fiche ne correspond, pour l’instant" in html
@@ -201,7 +201,7 @@ def test_pins_never_hide_each_other_and_groups_count_the_rest(lyon: Territory, m
 def page_of(place: Territory) -> Any:
     from boucle.commons.search.lists import pagination
 
-    return pagination.get_page(search.ask(place))
+    return pagination.get_page(search.build_filter(place))
 
 
 def test_the_table_holds_the_same_rows_in_the_same_order(lyon: Territory, client: Client) -> None:
@@ -213,7 +213,7 @@ def test_the_table_holds_the_same_rows_in_the_same_order(lyon: Territory, client
 @pytest.mark.parametrize(
     ("form", "kind"), [("json", "application/json"), ("csv", "text/csv"), ("geojson", "application/geo+json")]
 )
-def test_the_same_address_gives_the_same_rows_in_other_formats(
+def test_the_same_url_gives_the_same_rows_in_other_formats(
     lyon: Territory, client: Client, form: str, kind: str
 ) -> None:
     rows = initiatives_factories.several(lyon, 2)
@@ -241,7 +241,7 @@ def test_an_unknown_format_is_refused(lyon: Territory, client: Client) -> None:
         {"ou": "x" * 5000},
     ],
 )
-def test_hostile_addresses_give_a_page(lyon: Territory, client: Client, query: dict[str, str]) -> None:
+def test_hostile_query_strings_still_render_a_page(lyon: Territory, client: Client, query: dict[str, str]) -> None:
     page(client, **query)
 
 
@@ -250,7 +250,7 @@ def test_a_territory_that_is_not_open_has_no_list(lyon: Territory, client: Clien
     assert client.get("/t/nowhere/list/").status_code == 404
 
 
-def test_clusters_are_where_the_list_says(lyon: Territory, client: Client) -> None:
+def test_clusters_match_the_list(lyon: Territory, client: Client) -> None:
     rows = initiatives_factories.several(lyon, 4)
     answer = client.get("/t/metropole-de-lyon/clusters/", {"z": "10", "box": "4.5,45.5,5.2,46.0"}).json()
     assert sum(each["count"] for each in answer["clusters"]) == 4
@@ -260,7 +260,7 @@ def test_clusters_are_where_the_list_says(lyon: Territory, client: Client) -> No
     assert client.get("/t/metropole-de-lyon/outline/").json()["box"]
 
 
-def test_a_list_asks_the_database_a_fixed_number_of_times(
+def test_a_list_takes_a_fixed_number_of_queries(
     lyon: Territory, client: Client, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     initiatives_factories.several(lyon, 2)
@@ -271,7 +271,7 @@ def test_a_list_asks_the_database_a_fixed_number_of_times(
         assert len(titles(page(client))) == 17
 
 
-def test_the_heading_says_what_and_where_in_plain_words(lyon: Territory) -> None:
+def test_the_heading_states_what_and_where_in_plain_words(lyon: Territory) -> None:
     from django.utils import translation
 
     contributions.theme("recharge")
@@ -282,7 +282,8 @@ def test_the_heading_says_what_and_where_in_plain_words(lyon: Territory) -> None
     }
     with translation.override("fr"):
         assert {
-            listing.format_heading(search.ask(lyon, **typed)).replace("\xa0", " "): typed for typed in asked.values()
+            listing.format_heading(search.build_filter(lyon, **typed)).replace("\xa0", " "): typed
+            for typed in asked.values()
         } == asked
 
 
@@ -303,7 +304,7 @@ def test_a_program_may_ask_for_its_format_by_the_accept_header(
     assert client.get(LIST, headers={"accept": accept})["Content-Type"].startswith(kind)
 
 
-def test_a_search_that_finds_nothing_is_counted_without_knowing_who(lyon: Territory) -> None:
+def test_a_search_without_results_is_counted_anonymously(lyon: Territory) -> None:
     for number in range(5):
         client = Client(REMOTE_ADDR=f"192.0.2.{number}")
         page(client, q="couches 06 12 34 56 78 moi@ici.example")

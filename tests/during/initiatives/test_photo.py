@@ -1,4 +1,4 @@
-"""Photos: drawn anew, small, without metadata; what is no photo is refused."""
+"""Photos are re-encoded, resized and stripped of metadata; other files are rejected."""
 
 import io
 import zlib
@@ -10,14 +10,14 @@ from boucle.foundation.core import images
 from tests.factories import initiatives as initiatives_factories
 
 
-def code(data: bytes) -> str:
+def get_error_code(data: bytes) -> str:
     with pytest.raises(images.ImageError) as refused:
         images.reencode(data)
     return refused.value.code
 
 
 def test_a_large_photo_becomes_a_small_webp() -> None:
-    kept = images.reencode(initiatives_factories.picture(4000, 3000))
+    kept = images.reencode(initiatives_factories.build_image(4000, 3000))
     drawn = Image.open(io.BytesIO(kept.image))
     assert (drawn.format, drawn.size) == ("WEBP", (1600, 1200))
     assert (kept.width, kept.height) == drawn.size
@@ -25,23 +25,23 @@ def test_a_large_photo_becomes_a_small_webp() -> None:
 
 
 def test_a_small_photo_is_not_enlarged() -> None:
-    assert images.reencode(initiatives_factories.picture(300, 200, "PNG")).width == 300
+    assert images.reencode(initiatives_factories.build_image(300, 200, "PNG")).width == 300
 
 
 def test_place_date_and_camera_are_taken_out() -> None:
     exif = Image.Exif()
     exif[0x010F] = "Telephone of somebody"
     exif.get_ifd(0x8825)[1] = "N"
-    drawn = Image.open(io.BytesIO(images.reencode(initiatives_factories.picture(exif=exif.tobytes())).image))
+    drawn = Image.open(io.BytesIO(images.reencode(initiatives_factories.build_image(exif=exif.tobytes())).image))
     assert not drawn.getexif()
     assert "exif" not in drawn.info
-    assert b"Telephone" not in images.reencode(initiatives_factories.picture(exif=exif.tobytes())).image
+    assert b"Telephone" not in images.reencode(initiatives_factories.build_image(exif=exif.tobytes())).image
 
 
 def test_a_photo_taken_sideways_stands_upright() -> None:
     exif = Image.Exif()
     exif[0x0112] = 6
-    kept = images.reencode(initiatives_factories.picture(400, 200, exif=exif.tobytes()))
+    kept = images.reencode(initiatives_factories.build_image(400, 200, exif=exif.tobytes()))
     assert (kept.width, kept.height) == (200, 400)
 
 
@@ -57,30 +57,30 @@ def test_a_photo_taken_sideways_stands_upright() -> None:
         b"%PDF-1.7",
     ],
 )
-def test_what_is_no_photo_is_refused(data: bytes) -> None:
-    assert code(data) == "unreadable"
+def test_a_file_that_is_not_a_photo_is_rejected(data: bytes) -> None:
+    assert get_error_code(data) == "unreadable"
 
 
 def test_a_photo_cut_short_is_refused() -> None:
-    assert code(initiatives_factories.picture()[:2000]) == "unreadable"
+    assert get_error_code(initiatives_factories.build_image()[:2000]) == "unreadable"
 
 
 def test_a_photo_of_more_than_ten_megabytes_is_refused() -> None:
-    assert code(b"\xff\xd8" + b"\x00" * images.MAX_BYTES) == "heavy"
+    assert get_error_code(b"\xff\xd8" + b"\x00" * images.MAX_BYTES) == "heavy"
 
 
-def test_few_bytes_that_unpack_into_gigabytes_are_refused() -> None:
-    """A PNG that says 60,000 × 60,000 pixels in a few kilobytes."""
+def test_a_decompression_bomb_is_rejected() -> None:
+    """A PNG of a few kilobytes that declares 60,000 × 60,000 pixels."""
 
     def chunk(kind: bytes, data: bytes) -> bytes:
         return len(data).to_bytes(4, "big") + kind + data + zlib.crc32(kind + data).to_bytes(4, "big")
 
     header = (60_000).to_bytes(4, "big") * 2 + b"\x08\x00\x00\x00\x00"
     bomb = b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR", header) + chunk(b"IDAT", zlib.compress(b"\x00" * 1000))
-    assert code(bomb + chunk(b"IEND", b"")) == "large"
+    assert get_error_code(bomb + chunk(b"IEND", b"")) == "large"
 
 
-def test_transparency_and_palettes_are_drawn() -> None:
+def test_transparency_and_palettes_are_converted() -> None:
     drawn = io.BytesIO()
     Image.new("RGBA", (50, 50), (0, 0, 0, 0)).save(drawn, "PNG")
     assert images.reencode(drawn.getvalue()).width == 50

@@ -1,4 +1,4 @@
-"""Proposing on the page: the receipt, double sending, similar fiches, bad input with everything still there."""
+"""The proposal page: receipt, double submission, similar fiches, input preserved on errors."""
 
 import re
 from typing import Any
@@ -29,7 +29,7 @@ def lyon() -> Territory:
 
 
 def send(client: Client, status: int = 200, address: str = PROPOSE, **changes: Any) -> str:
-    answer = client.post(address, initiatives_factories.typed(**changes), headers={"accept-language": "fr"})
+    answer = client.post(address, initiatives_factories.build_form_data(**changes), headers={"accept-language": "fr"})
     assert answer.status_code == status, answer.content.decode()[:200]
     return answer.content.decode().replace("\xa0", " ")
 
@@ -42,7 +42,7 @@ def test_the_page_asks_one_thing_after_another(lyon: Territory, client: Client) 
     assert "no-store" in answer["Cache-Control"]
 
 
-def test_what_a_search_did_not_find_is_already_typed(lyon: Territory, client: Client) -> None:
+def test_a_failed_search_prefills_the_form(lyon: Territory, client: Client) -> None:
     html = client.get(PROPOSE, {"q": "recharge de vélo\x00", "ou": "Bron", "theme": "recharge"}).content.decode()
     assert 'value="recharge de vélo"' in html
     assert 'value="Bron"' in html
@@ -60,7 +60,7 @@ def test_sending_gives_a_reference_and_a_private_link_that_works(lyon: Territory
     assert (row.state, row.territory.name) == ("proposed", "Bron")
 
 
-def test_the_private_contact_is_kept_apart_and_the_receipt_is_mailed(lyon: Territory, client: Client) -> None:
+def test_the_private_contact_is_stored_apart_and_the_receipt_is_emailed(lyon: Territory, client: Client) -> None:
     send(client, phone="06 00 00 00 00")
     contact = Contact.objects.get()
     assert (contact.email, contact.phone) == ("moi@soupe.example", "06 00 00 00 00")
@@ -70,7 +70,7 @@ def test_the_private_contact_is_kept_apart_and_the_receipt_is_mailed(lyon: Terri
 
 
 def test_a_form_sent_twice_makes_one_fiche(lyon: Territory, client: Client) -> None:
-    typed = initiatives_factories.typed(is_seen="1")
+    typed = initiatives_factories.build_form_data(is_seen="1")
     first = client.post(PROPOSE, typed)
     second = client.post(PROPOSE, typed, headers={"accept-language": "fr"}).content.decode()
     assert first.status_code == 200
@@ -102,9 +102,7 @@ def test_the_fragment_shows_similar_fiches_while_somebody_types(lyon: Territory,
     assert client.get("/t/metropole-de-lyon/similar/").status_code == 405
 
 
-def test_bad_answers_are_said_on_their_field_and_all_that_was_typed_is_still_there(
-    lyon: Territory, client: Client
-) -> None:
+def test_errors_are_displayed_on_their_field_and_all_input_is_preserved(lyon: Territory, client: Client) -> None:
     html = send(
         client,
         422,
@@ -146,7 +144,7 @@ def test_coordinates_outside_the_territory_are_refused_and_nothing_is_lost(lyon:
     assert 'value="48.8566, 2.3522"' in html
 
 
-def test_a_commune_that_several_names_answer_to_is_chosen_from_a_list(client: Client) -> None:
+def test_an_ambiguous_commune_is_chosen_from_a_list(client: Client) -> None:
     from boucle.foundation.territories import actions
     from tests.factories import territories
 
@@ -159,12 +157,12 @@ def test_a_commune_that_several_names_answer_to_is_chosen_from_a_list(client: Cl
     assert Contribution.objects.get().territory.code == "93066"
 
 
-def test_a_photo_is_drawn_anew_and_described(lyon: Territory, client: Client) -> None:
-    file = SimpleUploadedFile("porte.jpg", initiatives_factories.picture(), "image/jpeg")
+def test_a_photo_is_reencoded_and_described(lyon: Territory, client: Client) -> None:
+    file = SimpleUploadedFile("porte.jpg", initiatives_factories.build_image(), "image/jpeg")
     html = send(client, 422, photo=file)
     assert "Dites en quelques mots ce que montre la photo." in html
     assert "La photo est à choisir de nouveau" in html
-    file = SimpleUploadedFile("porte.jpg", initiatives_factories.picture(), "image/jpeg")
+    file = SimpleUploadedFile("porte.jpg", initiatives_factories.build_image(), "image/jpeg")
     send(client, photo=file, photo_description="Une porte verte")
     kept = Photo.objects.get()
     assert kept.width == images.MAX_SIDE_PIXELS
@@ -179,7 +177,7 @@ def test_a_photo_is_drawn_anew_and_described(lyon: Territory, client: Client) ->
         ("photo.jpg", b"\xff\xd8" + b"\x00" * images.MAX_BYTES, "Cette image pèse plus de 10 Mo"),
     ],
 )
-def test_an_oversized_or_disguised_photo_is_refused_with_a_sentence(
+def test_an_oversized_or_disguised_photo_is_rejected_with_a_message(
     lyon: Territory, client: Client, name: str, data: bytes, sentence: str
 ) -> None:
     html = send(client, 422, photo=SimpleUploadedFile(name, data, "image/jpeg"), photo_description="Une porte")
@@ -195,7 +193,7 @@ def test_a_situation_gives_the_fiche_its_nature(lyon: Territory, client: Client)
     assert 'class="watermark"' in html
 
 
-def test_a_situation_closed_meanwhile_says_so_and_loses_nothing(lyon: Territory, client: Client) -> None:
+def test_a_situation_closed_meanwhile_shows_an_error_and_preserves_the_input(lyon: Territory, client: Client) -> None:
     situation = contributions.situation(lyon)
     situations_actions.close(situation=situation, by=accounts.coordinator(lyon), report={})
     html = send(client, 422, f"{PROPOSE}?situation={situation.slug}")
@@ -210,9 +208,11 @@ def test_an_unknown_situation_or_territory_is_not_found(lyon: Territory, client:
     assert client.get("/t/bron/propose/").status_code == 404
 
 
-def test_a_form_of_another_site_is_refused(lyon: Territory) -> None:
+def test_a_cross_site_form_is_rejected(lyon: Territory) -> None:
     client = Client(enforce_csrf_checks=True)
-    assert client.post(PROPOSE, initiatives_factories.typed()).status_code == 422  # shown again, with its input
+    assert (
+        client.post(PROPOSE, initiatives_factories.build_form_data()).status_code == 422
+    )  # shown again, with its input
     assert not Contribution.objects.exists()
 
 

@@ -134,7 +134,7 @@ def test_an_approved_claim_gives_a_new_link_and_ends_the_old_one(lyon: Territory
         actions.approve_claim(claim=claim, user=accounts.coordinator(lyon))
 
 
-def test_a_refused_claim_changes_nothing_and_forgets_the_address(lyon: Territory) -> None:
+def test_a_refused_claim_changes_nothing_and_deletes_the_email_address(lyon: Territory) -> None:
     made = initiatives_factories.proposed(lyon)
     claim = claimed(initiatives_factories.publish(made, lyon))
     refused = actions.refuse_claim(claim=claim, user=accounts.coordinator(lyon))
@@ -178,7 +178,7 @@ def test_a_referent_sees_what_waits_and_decides_from_the_page(lyon: Territory, c
     assert client.post(address, {"do": "approve ²"}).status_code == 404
 
 
-def test_strangers_and_passers_by_do_not_enter_the_work_side(lyon: Territory, client: Client) -> None:
+def test_strangers_and_anonymous_visitors_cannot_open_staff_pages(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon)
     for address in ("/requests/", f"/f/{row.reference}/requests/"):
         assert client.get(address).status_code == 302
@@ -187,7 +187,7 @@ def test_strangers_and_passers_by_do_not_enter_the_work_side(lyon: Territory, cl
         assert client.get(address).status_code == 403
 
 
-def test_the_list_of_requests_asks_a_fixed_number_of_times(
+def test_the_request_list_takes_a_fixed_number_of_queries(
     lyon: Territory, client: Client, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     rows = initiatives_factories.several(lyon, 4)
@@ -220,7 +220,7 @@ def test_a_call_for_help_about_a_fiche_reaches_the_referents(lyon: Territory, st
 
 
 def test_a_fiche_that_calls_for_help_passes_the_guards_and_is_urgent(lyon: Territory, client: Client) -> None:
-    data = initiatives_factories.typed(
+    data = initiatives_factories.build_form_data(
         title="Au secours", text="Mon voisin se noie", stamp=initiatives_factories.stamp(0), email=""
     )
     assert "signalé comme urgent" in client.post(f"/t/{lyon.slug}/propose/", data).text

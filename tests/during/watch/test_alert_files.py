@@ -1,4 +1,4 @@
-"""Alerts as files for other programs: valid against the schema of CAP 1.2, with areas that leave nobody out."""
+"""Alert exports: valid against the CAP 1.2 schema, with areas that leave nobody out."""
 
 from datetime import UTC, datetime, timedelta, timezone
 from pathlib import Path
@@ -44,7 +44,7 @@ def draw(place: Territory, geometry: dict[str, Any]) -> None:
 
 
 @pytest.mark.shared
-def test_files_are_valid_and_an_exercise_says_so_everywhere(crew: Crew, players: Crew) -> None:
+def test_files_are_valid_and_an_exercise_is_marked_everywhere(crew: Crew, players: Crew) -> None:
     schema = etree.XMLSchema(etree.parse(SCHEMA))
     draw(crew.room.situation.territory, SQUARE)
     first = send(crew, circle="45.73,4.91 2")
@@ -74,7 +74,7 @@ def test_an_area_is_made_of_borders_and_of_circles_where_none_is_drawn(crew: Cre
     assert [code.findtext("c:value", namespaces=CAP) for code in area.findall("c:geocode", CAP)] == ["69029", "69149"]
 
 
-def test_a_polygon_is_closed_turns_against_the_clock_and_holds_everybody() -> None:
+def test_a_polygon_is_closed_counterclockwise_and_covers_everybody() -> None:
     coast = shapely.Point(4.9, 45.7).buffer(0.1, quad_segs=400).difference(shapely.Point(4.95, 45.75).buffer(0.03))
     (ring,) = areas.format_polygons([shapely.geometry.mapping(coast)])
     points = [tuple(map(float, point.split(","))) for point in ring.split(" ")]
@@ -84,13 +84,13 @@ def test_a_polygon_is_closed_turns_against_the_clock_and_holds_everybody() -> No
     assert areas.format_polygons([]) == []
 
 
-def test_moments_have_the_offset_that_the_standard_asks_for() -> None:
+def test_timestamps_have_the_offset_that_the_standard_requires() -> None:
     moment = datetime(2026, 7, 14, 20, 0, 5, 999, tzinfo=UTC)
     assert cap_xml.format_cap_time(moment) == "2026-07-14T20:00:05-00:00"
     assert cap_xml.format_cap_time(moment.astimezone(timezone(timedelta(hours=2)))) == "2026-07-14T22:00:05+02:00"
 
 
-def test_each_ready_word_is_there_in_each_language() -> None:
+def test_each_preset_text_exists_in_each_language() -> None:
     known = phrases.load_phrases()
     for group in ("frame", "events", "steps"):
         for code, each in known[group].items():
@@ -100,7 +100,7 @@ def test_each_ready_word_is_there_in_each_language() -> None:
     assert phrases.format_expiry(today, today.date() - timedelta(days=1), "en") == "Until 14/07, 22:30"
 
 
-def test_a_text_message_holds_what_it_can_and_always_where_to_read_more() -> None:
+def test_an_sms_is_truncated_to_fit_and_always_has_a_link() -> None:
     steps = phrases.get_step_labels(["upstairs", "car", "school", "emergency"], "fr")
     told = paste_texts.AlertParts(
         "Inondation : Trooz", steps, "Jusqu’à 22 h", "https://boucle.example/t/trooz/alerts/", "Trooz"

@@ -27,7 +27,7 @@ def crew() -> Crew:
 
 
 def fill(client: Client, address: str, **changes: Any) -> dict[str, Any]:
-    """What a browser sends of the form at an address, with some answers changed."""
+    """Return what a browser submits from the form at this URL, with some fields changed."""
     form = client.get(address).context["form"]
     sent = {name: form[name].value() for name in form.fields}
     if sent["expires_at"]:
@@ -53,7 +53,7 @@ def test_three_answers_make_an_alert_in_four_languages(crew: Crew, client: Clien
     assert (alert.category, alert.responses) == ("Met", ["Shelter", "Avoid"])
 
 
-def test_a_form_without_anything_to_do_or_with_a_past_end_keeps_what_was_typed(crew: Crew, client: Client) -> None:
+def test_a_form_without_instructions_or_with_a_past_end_preserves_the_input(crew: Crew, client: Client) -> None:
     client.force_login(crew.press)
     address = reverse("watch:write_alert", args=[crew.room.pk])
     for changes in (
@@ -110,7 +110,7 @@ def test_an_alert_goes_from_its_writer_to_the_public_and_ends(crew: Crew, client
 
 
 def check_feed(client: Client, slug: str, alerts: list[PublicAlert]) -> None:
-    """Each entry leads to a file that says what it follows."""
+    """Each entry links to a file that references the alert it follows."""
     feed = Xml.fromstring(client.get(reverse("watch:alerts_feed", args=[slug])).content)
     files = [entry.find(f"{ATOM}link").attrib["href"] for entry in feed.iter(f"{ATOM}entry")]  # type: ignore[union-attr]
     assert [address.rpartition("/")[2] for address in files] == [f"{alert.uid}.xml" for alert in alerts]
@@ -128,7 +128,7 @@ def test_the_alerts_of_a_room_are_for_its_members(crew: Crew, client: Client) ->
     assert client.get(reverse("watch:write_alert", args=[crew.room.pk]), {"after": "x"}).status_code == 404
 
 
-def test_every_public_page_says_that_an_alert_is_in_force(crew: Crew, client: Client) -> None:
+def test_every_public_page_shows_an_active_alert(crew: Crew, client: Client) -> None:
     place = crew.room.situation.territory
     home, other = f"/t/{place.slug}/", f"/t/{place.slug}/list/"
     assert "alerts-now" not in client.get(other).content.decode()
@@ -140,7 +140,7 @@ def test_every_public_page_says_that_an_alert_is_in_force(crew: Crew, client: Cl
         assert LOUD not in client.get(other).content.decode() + client.get(home).content.decode()
 
 
-def test_an_alert_of_others_stands_beside_ours_with_its_source(crew: Crew, client: Client) -> None:
+def test_an_external_alert_is_displayed_beside_ours_with_its_source(crew: Crew, client: Client) -> None:
     place, now = crew.room.situation.territory, clock.now()
     source = Source.objects.create(
         territory=place, variety="alerts", name="M", address="https://m.example/", next_at=now
@@ -160,7 +160,7 @@ def test_an_alert_of_others_stands_beside_ours_with_its_source(crew: Crew, clien
     assert "Orages violents" in html and "Météo inventée" in html and "javascript:" not in html
 
 
-def test_many_alerts_ask_the_database_as_often_as_one(
+def test_query_count_does_not_grow_with_alerts(
     crew: Crew, client: Client, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
     place = crew.room.situation.territory

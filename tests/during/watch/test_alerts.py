@@ -1,4 +1,4 @@
-"""Alerts: written by one, approved by another, public from then on; nothing of an exercise leaves."""
+"""Alerts: written by one person, approved by another, then public; exercises are never published."""
 
 from datetime import timedelta
 from typing import Any
@@ -63,7 +63,7 @@ def test_somebody_else_approves_and_the_log_has_it(crew: Crew) -> None:
     assert alerts_queries.list_current(crew.room.situation.territory) == [sent]
 
 
-def test_the_database_lets_nobody_approve_their_own_words(crew: Crew) -> None:
+def test_the_database_forbids_approving_ones_own_alert(crew: Crew) -> None:
     alert = write(crew)
     with pytest.raises(IntegrityError), transaction.atomic():
         PublicAlert.objects.filter(pk=alert.pk).update(approved_by=crew.press, sent_at=clock.now())

@@ -112,7 +112,7 @@ def test_a_writer_signs_their_own_report_with_a_logged_reason(crew: Crew, client
 
 def test_one_person_confirms_and_publishes_a_notice(crew: Crew) -> None:
     place = crew.room.situation.territory
-    signal, decider = watch.confirmed(place), contributions.standing_decider(place)
+    signal, decider = watch.confirmed(place), contributions.default_decider(place)
     notice = notices_actions.publish_notice(signal=signal, user=decider, content={"title": "Eau coupée"})
     assert notice.contribution.is_public
 

@@ -63,7 +63,7 @@ def test_the_sample_emergencies_are_urgent_and_none_is_an_offer(crew):
 
 @pytest.mark.parametrize("origin", [Origin.PHONE, Origin.RESIDENT, Origin.WATCHED, Origin.FILE])
 @pytest.mark.parametrize("changes", [{"urgency": "0"}, {"reading": "noise"}])
-def test_a_second_message_reopens_a_sorted_signal_with_its_new_words(crew, agent, origin, changes):
+def test_a_second_message_reopens_a_triaged_signal_with_its_new_text(crew, agent, origin, changes):
     first = receive(crew, CELLAR, origin)
     triage.triage_signal(signal=first, user=crew.phone, changes=changes)
     second = receive(crew, TRAPPED, origin)

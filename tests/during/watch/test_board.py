@@ -1,4 +1,4 @@
-"""The overview that stays on a wall."""
+"""The wall display."""
 
 from datetime import timedelta
 
@@ -31,7 +31,7 @@ def read_board(client: Client, crew: Crew, query: str = "") -> str:
     return answer.content.decode()
 
 
-def test_the_wall_shows_what_nobody_does_and_what_happened_last(client: Client, crew: Crew) -> None:
+def test_the_wall_shows_unattended_items_and_the_latest_events(client: Client, crew: Crew) -> None:
     draft = MessageDraft("Une personne est coincée rue du Lavoir", Origin.PHONE, lat=45.733, lon=4.913)
     signal = ingest_messages(room=crew.room, drafts=[draft])[0].signal
     Signal.objects.filter(pk=signal.pk).update(urgency=2)
@@ -62,7 +62,7 @@ def test_the_wall_shows_what_nobody_does_and_what_happened_last(client: Client, 
 
 
 @pytest.mark.parametrize("count", [1, 40])
-def test_the_wall_asks_as_much_for_one_signal_as_for_forty(
+def test_wall_query_count_does_not_grow_with_signals(
     client: Client, crew: Crew, count: int, django_assert_max_num_queries
 ) -> None:
     drafts = [

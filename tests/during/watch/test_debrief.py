@@ -24,7 +24,7 @@ def crew() -> Crew:
     return watch.crew()
 
 
-def live_an_hour(crew: Crew) -> None:
+def simulate_hour(crew: Crew) -> None:
     """A signal is checked after 10 minutes and denied after 25; a question is answered after 40."""
     start = clock.now() - timedelta(hours=1)
 
@@ -43,8 +43,8 @@ def live_an_hour(crew: Crew) -> None:
         entries.create_entry(room=crew.room, draft=EntryDraft("Il est intact", settles=asked), user=crew.phone)
 
 
-def test_each_step_says_how_long_it_took(client: Client, crew: Crew) -> None:
-    live_an_hour(crew)
+def test_each_step_reports_its_duration(client: Client, crew: Crew) -> None:
+    simulate_hour(crew)
     measured = [(delay.median_minutes, delay.count, delay.pending_count) for delay in delays.measure_delays(crew.room)]
     assert measured == [(10, 1, 0), (15, 1, 0), (40, 1, 0), (0, 3, 0)]
     silence = delays.find_longest_gap(crew.room.entries.values_list("happened_at", flat=True))
@@ -58,13 +58,13 @@ def test_each_step_says_how_long_it_took(client: Client, crew: Crew) -> None:
 
 def test_the_debrief_starts_from_these_facts(crew: Crew) -> None:
     assert registry.FACT_PROVIDERS["watch"](crew.room.situation) == []
-    live_an_hour(crew)
+    simulate_hour(crew)
     room = Room.objects.get(pk=crew.room.pk)
     facts = {str(fact.what): fact.figure for fact in registry.FACT_PROVIDERS["watch"](room.situation)}
     assert facts["Plus long silence de la main courante"] == 35 and facts["Lignes de la main courante"] == 3
 
 
-def test_bars_show_the_hours_without_a_line() -> None:
+def test_bars_show_the_hours_without_a_log_entry() -> None:
     start = clock.now()
     minutes, bars = delays.build_histogram([start, start + timedelta(minutes=25)])
     assert (minutes, [count for _at, count in bars]) == (10, [1, 0, 1])

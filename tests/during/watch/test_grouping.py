@@ -1,4 +1,4 @@
-"""What must never become one signal, what must never count as two voices, and where a signal stands."""
+"""Messages that must not be merged or counted as two sources, and where a signal is located."""
 
 import pytest
 
@@ -23,7 +23,7 @@ def crew() -> Crew:
     return made
 
 
-def hear(crew: Crew, text: str, origin: Origin = Origin.RESIDENT, **where: object) -> Message:
+def receive(crew: Crew, text: str, origin: Origin = Origin.RESIDENT, **where: object) -> Message:
     return ingest_messages(room=crew.room, drafts=[MessageDraft(text, origin, **where)])[0]
 
 
@@ -37,19 +37,19 @@ def hear(crew: Crew, text: str, origin: Origin = Origin.RESIDENT, **where: objec
     ],
 )
 def test_the_same_call_for_help_from_two_places_is_two_signals(crew: Crew, origin: Origin, places: tuple) -> None:
-    one, other, again = (hear(crew, HELP, origin, **where) for where in (*places, places[0]))
+    one, other, again = (receive(crew, HELP, origin, **where) for where in (*places, places[0]))
     assert again.signal == one.signal != other.signal
 
 
 @pytest.mark.parametrize("streets", [("Pasteur", "Voltaire"), ("pasteur", "voltaire"), ("Jean Moulin", "Jean Jaurès")])
 def test_two_streets_in_the_same_sentence_are_two_signals(crew: Crew, streets: tuple[str, str]) -> None:
-    one, other = (hear(crew, f"rue {name} inondée, les voitures ne passent plus") for name in streets)
+    one, other = (receive(crew, f"rue {name} inondée, les voitures ne passent plus") for name in streets)
     assert one.signal != other.signal
 
 
 @pytest.mark.parametrize("rumour", ["Barrage rompu", "Le barrage a cédé", "Le barrage a cédé, fuyez tous"])
-def test_copies_confirm_nothing_however_short_nor_once_their_original_is_gone(crew: Crew, rumour: str) -> None:
-    original, *copies = (hear(crew, text) for text in (rumour, f"{rumour} !!!", f"RT @x: {rumour}"))
+def test_duplicates_confirm_nothing_even_if_short_or_their_original_is_gone(crew: Crew, rumour: str) -> None:
+    original, *copies = (receive(crew, text) for text in (rumour, f"{rumour} !!!", f"RT @x: {rumour}"))
     for copy in copies:
         if Message.objects.get(pk=copy.pk).signal != original.signal:
             membership.merge_signals(signal=original.signal, other=copy.signal, user=crew.checker)
@@ -59,15 +59,15 @@ def test_copies_confirm_nothing_however_short_nor_once_their_original_is_gone(cr
         verification_actions.confirm_signal(signal=original.signal, user=crew.checker, evidence=evidence)
 
 
-def test_a_signal_stands_where_its_words_say_until_somebody_corrects_it(crew: Crew) -> None:
-    signal = hear(crew, "Un arbre est tombé 4 rue du lavoir, il bloque tout").signal
+def test_a_signal_is_located_from_its_text_until_somebody_corrects_it(crew: Crew) -> None:
+    signal = receive(crew, "Un arbre est tombé 4 rue du lavoir, il bloque tout").signal
     assert (signal.place, signal.lat) == ("4 Rue du Lavoir, 69500 Bron", 45.733)
     for changes, lat in (({"place": "derrière le stade"}, None), ({"point": "45.74, 4.92"}, 45.74)):
         assert triage.triage_signal(signal=signal, user=crew.phone, changes=changes).lat == lat
 
 
-def test_an_urgent_call_comes_first_even_where_the_machine_sees_nothing_to_do(crew: Crew) -> None:
-    tree, call = (hear(crew, text).signal for text in ("Un arbre est tombé", "Merci, bonne soirée"))
+def test_an_urgent_call_comes_first_even_if_classified_as_needing_no_action(crew: Crew) -> None:
+    tree, call = (receive(crew, text).signal for text in ("Un arbre est tombé", "Merci, bonne soirée"))
     Signal.objects.filter(pk=tree.pk).update(reading=MessageCategory.DAMAGE, urgency=Urgency.SOON)
     Signal.objects.filter(pk=call.pk).update(reading=MessageCategory.NOISE, urgency=Urgency.HIGH)
     assert queue.load_queue_page(crew.room, crew.phone, queue.Filters()).rows == [call, tree]

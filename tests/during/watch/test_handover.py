@@ -33,7 +33,7 @@ def write(crew: Crew, text: str, kind: EntryKind = EntryKind.NOTE, **more: objec
     return entries.create_entry(room=crew.room, draft=draft, user=crew.phone, role="phone")
 
 
-def address(crew: Crew) -> str:
+def handover_url(crew: Crew) -> str:
     return reverse("watch:handover", args=[crew.room.pk])
 
 
@@ -54,7 +54,7 @@ def test_a_shift_finds_what_is_open_and_nothing_that_is_settled(crew: Crew) -> N
     assert found.summary == "1 décision, 1 promesse, 1 question"
 
 
-def test_a_line_that_was_settled_by_mistake_is_open_again(crew: Crew) -> None:
+def test_an_entry_settled_by_mistake_is_reopened(crew: Crew) -> None:
     question = write(crew, "Qui a la clé ?", EntryKind.QUESTION)
     answer = write(crew, "La clé est au poste", settles=question)
     assert queries.load_handover(crew.room).questions == []
@@ -82,14 +82,14 @@ def test_a_shift_finds_late_tasks_and_signals_that_somebody_checks(crew: Crew) -
     assert items == {f"signal:{signal.pk}": "Checker", f"task:{late.pk}": ""}
 
 
-def test_who_takes_over_has_the_place_and_the_log_says_so_once(crew: Crew) -> None:
+def test_whoever_takes_over_gets_the_role_and_it_is_logged_once(crew: Crew) -> None:
     write(crew, "Rappeler Mme Roux", EntryKind.PROMISE)
     seat = watch_queries.find_seat(crew.room, crew.phone)
     assert seat is not None
     client = Client()
     client.force_login(crew.press)
     for _press in range(2):
-        client.post(address(crew), {"place": "phone", "seat": str(seat.pk)})
+        client.post(handover_url(crew), {"place": "phone", "seat": str(seat.pk)})
     line = crew.room.entries.first()
     assert line is not None and line.number == 2
     assert line.text == "Relève, phone. Encore ouvert à ce moment\N{NO-BREAK SPACE}: 1 promesse."
@@ -102,7 +102,7 @@ def test_who_takes_over_has_the_place_and_the_log_says_so_once(crew: Crew) -> No
     assert places["phone"] is None and places["press"] is not None
 
 
-def test_of_two_who_take_over_the_second_is_told(crew: Crew) -> None:
+def test_the_second_of_two_concurrent_takeovers_gets_an_error(crew: Crew) -> None:
     seat = watch_queries.find_seat(crew.room, crew.phone)
     actions.take_over_role(room=crew.room, user=crew.press, role="phone", seat=seat)
     with pytest.raises(NotAllowedError, match="entre-temps"):
@@ -119,9 +119,9 @@ def test_the_page_is_for_the_crew_and_has_a_fixed_number_of_queries(
         write(crew, f"Rappeler {number}", EntryKind.PROMISE, asked_roles=["press"])
     client = Client()
     client.force_login(crew.phone)
-    client.get(address(crew))
+    client.get(handover_url(crew))
     with django_assert_max_num_queries(34):
-        page = client.get(address(crew)).content.decode()
+        page = client.get(handover_url(crew)).content.decode()
     assert "Rappeler 11" in page and "12 promesses, 12 lignes à pointer" in page
     client.force_login(crew.outsider)
-    assert client.get(address(crew)).status_code == 403
+    assert client.get(handover_url(crew)).status_code == 403

@@ -12,7 +12,7 @@ from boucle.during.watch.models import LogEntry
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from tests.before.plans.test_entries_journey import sign_in
-from tests.conftest import opened
+from tests.conftest import open_page
 from tests.factories import watch
 from tests.factories.watch import Crew
 from tests.site import axe
@@ -29,11 +29,11 @@ def enter(page: Page, live_server: LiveServer, crew: Crew, user: User) -> None:
     page.goto(f"/room/{crew.room.pk}/log/")
 
 
-def test_lines_typed_by_keyboard_alone_appear_on_another_open_page(
+def test_entries_written_by_keyboard_alone_appear_on_another_open_page(
     browser: Browser, live_server: LiveServer, crew: Crew
 ) -> None:
     narrow = {"width": 375, "height": 700}
-    with opened(browser, live_server) as desk, opened(browser, live_server, viewport=narrow) as telephone:
+    with open_page(browser, live_server) as desk, open_page(browser, live_server, viewport=narrow) as telephone:
         enter(desk, live_server, crew, crew.phone)
         enter(telephone, live_server, crew, crew.mayor)
         desk.keyboard.type("Le pont est coupé <b>")  # the cursor is there
@@ -69,7 +69,7 @@ def decide(page: Page) -> None:
     expect(page.locator("#text")).to_have_value("")
 
 
-def test_what_is_being_typed_stays_when_the_page_is_read_again(page: Page, live_server: LiveServer, crew: Crew) -> None:
+def test_unsent_input_survives_a_page_refresh(page: Page, live_server: LiveServer, crew: Crew) -> None:
     enter(page, live_server, crew, crew.phone)
     page.keyboard.type("Le pont est")
     page.keyboard.press("Alt+q")
@@ -78,7 +78,7 @@ def test_what_is_being_typed_stays_when_the_page_is_read_again(page: Page, live_
     expect(page.locator("[name=kind][value=question]")).to_be_checked()
 
 
-def test_an_open_page_gets_its_next_ticket_without_losing_what_is_typed(
+def test_an_open_page_renews_its_ticket_without_losing_input(
     page: Page, live_server: LiveServer, transactional_db: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     crew = watch.crew()

@@ -1,4 +1,4 @@
-"""Pages of the log: lines written, found, printed and taken away."""
+"""Log pages: writing, searching, printing and exporting entries."""
 
 from datetime import datetime, timedelta
 from typing import Any
@@ -31,7 +31,7 @@ def crew() -> Crew:
 
 @scenes.scene
 def evening(crew: Crew) -> list[LogEntry]:
-    """Six lines of one evening."""
+    """Six entries of one evening."""
     caller = {"direction": Direction.IN, "channel": Channel.PHONE, "sender": "Riverain"}
     asked = write(crew, "Combien de lits au gymnase ?", kind=EntryKind.QUESTION, recipient="Sports")
     return [
@@ -65,7 +65,7 @@ def find_numbers(client: Client, address: str, query: dict[str, Any]) -> list[in
     return [line.entry.number for line in answer.context["lines"]]
 
 
-def test_a_line_is_written_without_a_script_and_stands_first(crew: Crew, phone: Client, address: str) -> None:
+def test_an_entry_is_written_without_scripts_and_listed_first(crew: Crew, phone: Client, address: str) -> None:
     write(crew, "Il pleut")
     page = phone.get(address)
     uid = page.context["form"]["uid"].value()
@@ -78,7 +78,7 @@ def test_a_line_is_written_without_a_script_and_stands_first(crew: Crew, phone: 
     assert phone.get(address).status_code == 403
 
 
-def test_a_decision_without_its_reason_is_refused_and_stays_typed(phone: Client, address: str) -> None:
+def test_a_decision_without_a_reason_is_rejected_and_the_input_preserved(phone: Client, address: str) -> None:
     answer = phone.post(address, {"text": "On évacue la rue basse", "kind": "decision", "rests_on": "ligne 4"})
     page = answer.content.decode()
     assert answer.status_code == 422
@@ -96,7 +96,7 @@ def test_at_three_in_the_morning_eleven_in_the_evening_is_the_day_before(
     late, ahead = crew.room.entries.order_by("number")
     assert late.happened_at == datetime(2026, 7, 15, 23, tzinfo=PARIS)
     assert ahead.happened_at == ahead.written_at
-    assert "15 juillet, 23\u00a0h" in page and page.count("écrite à") == 2  # one of them in the shape of new lines
+    assert "15 juillet, 23\u00a0h" in page and page.count("écrite à") == 2  # one of them renders new entries
 
 
 @pytest.mark.parametrize(
@@ -119,22 +119,20 @@ def test_at_three_in_the_morning_eleven_in_the_evening_is_the_day_before(
         ({"until": "2099-01-01T00:00", "kind": "promise"}, [4]),
     ],
 )
-def test_an_address_says_which_lines_are_shown(
+def test_the_query_string_filters_the_entries(
     evening: list[LogEntry], phone: Client, address: str, query: dict[str, str], numbers: list[int]
 ) -> None:
     assert find_numbers(phone, address, query) == numbers
 
 
-def test_a_question_that_cannot_be_read_is_said_and_shows_nothing(
-    evening: list[LogEntry], phone: Client, address: str
-) -> None:
+def test_an_invalid_filter_is_reported_and_shows_nothing(evening: list[LogEntry], phone: Client, address: str) -> None:
     for query in ({"since": "hier"}, {"kind": "rien"}, {"before": "x"}):
         answer = phone.get(address, query)
         assert answer.status_code == 400 and answer.context["lines"] == []
         assert phone.get(address, {**query, "format": "csv"}).status_code == 400
 
 
-def test_old_lines_are_pages_away(crew: Crew, phone: Client, address: str) -> None:
+def test_old_entries_are_paginated(crew: Crew, phone: Client, address: str) -> None:
     for number in range(1, 53):
         write(crew, f"Ligne {number}")
     answer = phone.get(address)
@@ -142,7 +140,7 @@ def test_old_lines_are_pages_away(crew: Crew, phone: Client, address: str) -> No
     assert find_numbers(phone, address + answer.context["older"], {}) == [2, 1]
 
 
-def test_a_list_asks_as_much_for_many_lines_as_for_a_few(crew: Crew, phone: Client, address: str) -> None:
+def test_query_count_does_not_grow_with_entries(crew: Crew, phone: Client, address: str) -> None:
     def count() -> int:
         with CaptureQueriesContext(
             connection,
@@ -159,7 +157,7 @@ def test_a_list_asks_as_much_for_many_lines_as_for_a_few(crew: Crew, phone: Clie
     assert count() == few
 
 
-def test_the_same_lines_are_a_file_whose_texts_run_nowhere(
+def test_the_export_has_the_same_entries_and_escapes_formulas(
     evening: list[LogEntry], phone: Client, address: str
 ) -> None:
     answer = phone.get(address, {"channel": "web", "format": "csv"})
@@ -173,7 +171,7 @@ def test_the_same_lines_are_a_file_whose_texts_run_nowhere(
     assert [(line["number"], line["settled_by"]) for line in read["lines"]][-2:] == [(2, []), (1, [5])]
 
 
-def test_paper_is_read_in_the_order_of_the_day(evening: list[LogEntry], phone: Client, address: str) -> None:
+def test_the_printout_is_in_chronological_order(evening: list[LogEntry], phone: Client, address: str) -> None:
     assert find_numbers(phone, address, {"format": "print", "direction": "in"}) == [2, 5]
 
 

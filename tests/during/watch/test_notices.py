@@ -1,4 +1,4 @@
-"""What becomes public of a signal: checked, in words of its own, corrected when it was wrong."""
+"""Public notices about signals: verified, separately worded, corrected when wrong."""
 
 from datetime import timedelta
 from typing import Any
@@ -67,7 +67,7 @@ def test_only_a_checked_signal_gives_a_notice_by_somebody_who_may_publish(crew: 
     assert (line.direction, line.written_by, line.role) == (Direction.OUT, crew.press, "Communication")
 
 
-def test_a_notice_says_a_street_never_a_house(crew: Crew, road: Signal) -> None:
+def test_a_notice_names_a_street_never_a_house(crew: Crew, road: Signal) -> None:
     row = publish(road, crew, **CLOSED, lat=45.7331234, lon=4.9139876).contribution
     assert (row.address, row.lat, row.lon) == ("rue de la Gare", 45.733, 4.914)
 
@@ -80,7 +80,7 @@ def test_no_page_publishes_a_notice_whose_signal_is_not_checked(crew: Crew, road
         lifecycle_actions.restore(contribution=row, by=Principal(user=crew.mayor))
 
 
-def test_a_denial_says_what_is_false_and_what_is_true(crew: Crew, rumour: Signal) -> None:
+def test_a_denial_states_what_is_false_and_what_is_true(crew: Crew, rumour: Signal) -> None:
     with pytest.raises(NotAllowedError):
         publish(rumour, crew, **CLEAN)
     notice = publish(rumour, crew, **CLEAN, said="L’eau est empoisonnée", seen="Groupes de la vallée")
@@ -91,7 +91,7 @@ def test_a_denial_says_what_is_false_and_what_is_true(crew: Crew, rumour: Signal
     assert words[0] == words[-1] != text.splitlines()[0]
 
 
-def test_the_same_notice_is_corrected_and_says_what_it_said(crew: Crew, road: Signal) -> None:
+def test_a_corrected_notice_shows_its_previous_text(crew: Crew, road: Signal) -> None:
     first = publish(road, crew, **CLOSED)
     again = publish(road, crew, **CLOSED)
     assert again == first and notices_queries.list_corrections(first) == []
@@ -100,7 +100,7 @@ def test_the_same_notice_is_corrected_and_says_what_it_said(crew: Crew, road: Si
     assert [each.title for each in notices_queries.list_corrections(corrected)] == [CLOSED["title"]]
 
 
-def test_a_decision_taken_back_is_taken_back_in_public_and_leads_to_what_is_true(crew: Crew, road: Signal) -> None:
+def test_a_reversed_decision_is_retracted_publicly_and_links_to_the_truth(crew: Crew, road: Signal) -> None:
     wrong = publish(road, crew, **CLOSED)
     with pytest.raises(NotAllowedError):
         verification_actions.retract_decision(signal=road, user=crew.phone, reason="Erreur")
@@ -114,7 +114,7 @@ def test_a_decision_taken_back_is_taken_back_in_public_and_leads_to_what_is_true
     assert right != wrong and notices_queries.find_replacement(wrong) == right
 
 
-def test_what_is_over_leaves_the_lists_and_may_last_longer_than_was_thought(crew: Crew, road: Signal) -> None:
+def test_an_ended_notice_leaves_the_lists_and_a_notice_can_be_extended(crew: Crew, road: Signal) -> None:
     now = clock.now()
     notice = publish(road, crew, **CLOSED, until=(now + timedelta(hours=1)).isoformat())
     assert actions.archive_expired_notices() == 0

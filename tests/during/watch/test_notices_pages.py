@@ -1,4 +1,4 @@
-"""What everybody reads of what was checked: its pages, and every other public door. Nothing unchecked passes any."""
+"""Notice pages and every other public route: nothing unverified is exposed."""
 
 from django.test import Client
 from django.urls import reverse
@@ -20,7 +20,7 @@ DENIAL = {"title": "L’eau du robinet est bonne", "said": "L’eau est empoison
 CLOSED = {"title": "La rue de la Gare est fermée", "topic": "road", "lat": 45.733, "lon": 4.913}
 
 
-def tell(crew: Crew) -> dict[str, Notice]:
+def seed_notices(crew: Crew) -> dict[str, Notice]:
     """A closed road and a denial are public; two other signals are not."""
     road = watch.signal(crew.room, f"Coupé chez {PRIVATE}, 12 rue de la Gare", "On ne passe plus")
     rumour = watch.signal(crew.room, f"{PRIVATE} dit que l’eau est empoisonnée")
@@ -45,7 +45,7 @@ def crew() -> Crew:
 
 @scenes.scene
 def told(crew: Crew) -> dict[str, Notice]:
-    return tell(crew)
+    return seed_notices(crew)
 
 
 @scenes.scene
@@ -55,7 +55,7 @@ def players() -> Crew:
 
 @scenes.scene
 def played(players: Crew) -> dict[str, Notice]:
-    return tell(players)
+    return seed_notices(players)
 
 
 def sign_in(user: User) -> Client:
@@ -67,15 +67,15 @@ def sign_in(user: User) -> Client:
 def read(address: str) -> str:
     answer = Client().get(address)
     assert answer.status_code == 200, address
-    return write_plainly(b"".join(answer).decode())
+    return normalize_spaces(b"".join(answer).decode())
 
 
-def write_plainly(page: str) -> str:
-    """With plain spaces where French has narrow ones."""
+def normalize_spaces(page: str) -> str:
+    """Replace French non-breaking spaces with plain ones."""
     return page.replace("\u00a0", " ").replace("\u202f", " ")
 
 
-def test_the_list_says_what_is_true_and_what_is_false(crew: Crew, told: dict[str, Notice]) -> None:
+def test_the_list_shows_what_is_true_and_what_is_false(crew: Crew, told: dict[str, Notice]) -> None:
     address = reverse("watch:notices", args=[crew.room.situation.territory.slug])
     page = read(address)
     assert page.index("L’eau du robinet est bonne") < page.index("La rue de la Gare est fermée")
@@ -95,7 +95,7 @@ def test_a_denial_can_be_read_and_pasted(told: dict[str, Notice]) -> None:
     assert moved.status_code == 301 or row.reference.isdecimal()
 
 
-def list_public_doors(slug: str) -> list[str]:
+def list_public_urls(slug: str) -> list[str]:
     everywhere, notices = reverse("search:everywhere", args=[slug]), reverse("watch:notices", args=[slug])
     return [
         reverse("site:territory", args=[slug]),
@@ -110,9 +110,9 @@ def list_public_doors(slug: str) -> list[str]:
     ]
 
 
-def test_nothing_personal_or_unchecked_passes_a_public_door(crew: Crew, told: dict[str, Notice]) -> None:
+def test_no_public_url_exposes_personal_or_unverified_content(crew: Crew, told: dict[str, Notice]) -> None:
     slug = crew.room.situation.territory.slug
-    doors = list_public_doors(slug)
+    doors = list_public_urls(slug)
     doors += [reverse("watch:notice", args=[each.contribution.reference]) for each in told.values()]
     for address in doors:
         page = read(address)
@@ -121,9 +121,9 @@ def test_nothing_personal_or_unchecked_passes_a_public_door(crew: Crew, told: di
     assert PRIVATE not in read(f"{doors[2]}?q={PRIVATE}&format=csv")
 
 
-def test_an_exercise_is_marked_and_nothing_of_it_leaves(players: Crew, played: dict[str, Notice]) -> None:
+def test_an_exercise_is_marked_and_never_exported(players: Crew, played: dict[str, Notice]) -> None:
     situation = players.room.situation
-    for address in list_public_doors(situation.territory.slug):
+    for address in list_public_urls(situation.territory.slug):
         assert "robinet" not in read(address), address
     address = f"{reverse('watch:notices', args=[situation.territory.slug])}?situation={situation.slug}"
     assert "L’eau du robinet" in read(address) and "[Exercice]" in read(address)
@@ -141,7 +141,7 @@ def test_a_notice_is_written_on_its_own_page(crew: Crew, told: dict[str, Notice]
     assert PRIVATE not in client.get(address).content.decode().partition('<form class="form"')[2]
     typed = {"title": "Mme Dupont est bloquée", "topic": "road", "since": "2026-01-01T18:00"}
     refused = client.post(address, typed)
-    assert refused.status_code == 422 and "« Mme Dupont »" in write_plainly(refused.content.decode())
+    assert refused.status_code == 422 and "« Mme Dupont »" in normalize_spaces(refused.content.decode())
     assert client.post(address, typed | {"until": "2026-01-01T17:00"}).status_code == 422
     assert client.post(address, typed | {"title": "La rue du Lac est fermée"}).status_code == 302
     page = read(reverse("watch:notice", args=[told["road"].contribution.reference]))
@@ -150,7 +150,7 @@ def test_a_notice_is_written_on_its_own_page(crew: Crew, told: dict[str, Notice]
     assert "C’est terminé depuis" in read(reverse("watch:notice", args=[told["road"].contribution.reference]))
 
 
-def test_what_is_taken_back_says_so_at_its_address(crew: Crew, told: dict[str, Notice]) -> None:
+def test_a_retracted_notice_shows_the_retraction_at_its_url(crew: Crew, told: dict[str, Notice]) -> None:
     signal = told["water"].signal
     assert signal is not None
     verification_actions.retract_decision(signal=signal, user=crew.mayor, reason=f"{PRIVATE} s’est trompé")

@@ -1,4 +1,4 @@
-"""Lines that a device kept come by a file; the server says who it would take them from."""
+"""Importing log entries queued offline from a file; the server reports who is signed in."""
 
 import io
 from io import BytesIO
@@ -31,13 +31,13 @@ def crew() -> Crew:
     return watch.crew()
 
 
-def bring(crew: Crew, text: str = KEPT) -> list[offline_actions.RowResult]:
+def import_file(crew: Crew, text: str = KEPT) -> list[offline_actions.RowResult]:
     file = io.BytesIO(text.encode())
     return offline_actions.import_entries(room=crew.room, file=file, name="lignes.csv", user=crew.mayor, role="mayor")
 
 
-def test_kept_lines_come_by_a_file_once_with_their_hour_and_who_wrote_them(crew: Crew) -> None:
-    brought = bring(crew)
+def test_offline_entries_are_imported_once_with_their_time_and_author(crew: Crew) -> None:
+    brought = import_file(crew)
     assert [(one.number, one.is_duplicate, bool(one.refusal)) for one in brought] == [
         (1, False, False),
         (None, False, True),
@@ -48,24 +48,24 @@ def test_kept_lines_come_by_a_file_once_with_their_hour_and_who_wrote_them(crew:
     assert (first.role, first.written_by, first.sender) == ("Radio", crew.mayor, "Pompiers")
     assert first.happened_at.isoformat() == "2026-07-15T20:40:00+00:00"
     assert (last.text, last.kind) == ("=Rappeler le 04", "promise")
-    assert [one.is_duplicate for one in bring(crew)] == [True, False, True]
+    assert [one.is_duplicate for one in import_file(crew)] == [True, False, True]
     assert crew.room.entries.count() == 2
 
 
-def test_what_somebody_typed_in_a_spreadsheet_is_one_line_however_often_it_is_brought(crew: Crew) -> None:
+def test_a_spreadsheet_row_is_one_entry_however_often_it_is_imported(crew: Crew) -> None:
     typed = "Heure;Quoi\n15/07/2026 22:40;Le pont est coupé\n15/07/2026 22:50;La rue Pasteur est sèche\n"
-    assert [one.number for one in bring(crew, typed)] == [1, 2]
-    assert [one.number for one in bring(crew, typed)] == [1, 2]
+    assert [one.number for one in import_file(crew, typed)] == [1, 2]
+    assert [one.number for one in import_file(crew, typed)] == [1, 2]
 
 
 @pytest.mark.parametrize("text", ["", "a;b\n1;2\n", "\x00\x01", "Quoi\n"])
-def test_a_file_without_lines_is_refused_with_a_sentence(crew: Crew, text: str) -> None:
+def test_a_file_without_entries_is_rejected_with_a_message(crew: Crew, text: str) -> None:
     with pytest.raises(NotAllowedError) as refusal:
-        bring(crew, text)
+        import_file(crew, text)
     assert str(refusal.value).endswith(".")
 
 
-def test_the_page_of_files_says_what_was_written_and_what_was_refused(crew: Crew) -> None:
+def test_the_import_page_reports_what_was_written_and_what_was_rejected(crew: Crew) -> None:
     address = reverse("watch:bring_lines", args=[crew.room.pk])
     client = Client()
     client.force_login(crew.phone)
@@ -77,7 +77,7 @@ def test_the_page_of_files_says_what_was_written_and_what_was_refused(crew: Crew
     assert client.post(address, {"file": io.BytesIO(KEPT.encode())}).status_code == 403
 
 
-def test_a_page_that_slept_learns_who_is_signed_in(crew: Crew) -> None:
+def test_a_page_that_was_suspended_learns_who_is_signed_in(crew: Crew) -> None:
     address = reverse("watch:reader", args=[crew.room.pk])
     client = Client()
     assert client.get(address).status_code == 401
@@ -97,7 +97,7 @@ def test_a_key_is_of_one_person(crew: Crew) -> None:
     )
 
 
-def test_a_log_typed_in_a_spreadsheet_keeps_its_days_and_hours(crew: Crew) -> None:
+def test_a_log_kept_in_a_spreadsheet_is_imported_with_its_dates_and_times(crew: Crew) -> None:
     typed = "Date;Heure;Quoi\n14/07/2021;23h10;Le pont ferme\n15/07/2021;vers l’aube;Il rouvre\n".encode("cp1252")
     brought = import_entries(room=crew.room, file=BytesIO(typed), name="main.csv", user=crew.phone, role="")
     assert [row.number for row in brought] == [1, None]

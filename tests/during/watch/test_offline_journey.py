@@ -16,16 +16,16 @@ from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock, ids
 from tests.before.plans.test_entries_journey import sign_in
-from tests.conftest import opened
+from tests.conftest import open_page
 from tests.factories import watch
 from tests.factories.watch import Crew
 from tests.site import axe
 
-# The names of what the browser holds of each line: none of its words.
+# The keys that the browser stores for each entry: none of its text.
 RAW = """() => new Promise(done => { indexedDB.open("boucle-log").onsuccess = event => {
     event.target.result.transaction("lines").objectStore("lines").getAll().onsuccess = ({ target }) =>
         done(target.result.map(row => Object.keys(row).sort())); }; })"""
-# What was begun on the disk ends, nothing more begins: as when a page is closed as soon as its form is emptied.
+# Started disk writes finish and no new one begins, as when a page is closed right after its form is cleared.
 STOPS_AT_ONCE = """document.querySelector("#line").addEventListener("reset", () => {
     keptLines.list = () => new Promise(() => {}); })"""
 SLOW_DISK = """() => { const { put } = keptLines, ready = new Promise(done => { window.endWriting = done; });
@@ -39,7 +39,7 @@ def crew(transactional_db: None) -> Crew:
 
 
 def enter(page: Page, live_server: LiveServer, crew: Crew, user: User) -> None:
-    """Signed in, on the page of the log, which the device keeps from then on."""
+    """Sign in and open the log page, which the device then caches."""
     page.context.set_default_timeout(60_000)  # the first pages of a server take their time
     sign_in(page, live_server, user)
     page.goto(f"/room/{crew.room.pk}/log/")
@@ -60,7 +60,7 @@ def wait_for(check: Callable[[], bool], page: Page) -> None:
     pytest.fail("it did not come true within ten seconds")
 
 
-def test_ten_lines_written_without_a_network_survive_a_reload_and_arrive_once_in_order(
+def test_ten_offline_entries_survive_a_reload_and_arrive_once_in_order(
     page: Page, live_server: LiveServer, crew: Crew
 ) -> None:
     enter(page, live_server, crew, crew.phone)
@@ -86,7 +86,7 @@ def test_ten_lines_written_without_a_network_survive_a_reload_and_arrive_once_in
     expect(page.locator("#lines > li")).to_have_count(10)
 
 
-def test_a_line_whose_answer_was_lost_is_sent_again_and_written_once(
+def test_an_entry_whose_response_was_lost_is_resent_and_written_once(
     page: Page, live_server: LiveServer, crew: Crew
 ) -> None:
     enter(page, live_server, crew, crew.phone)
@@ -105,7 +105,7 @@ def test_a_line_whose_answer_was_lost_is_sent_again_and_written_once(
     assert LogEntry.objects.count() == 1
 
 
-def test_lines_leave_by_a_file_from_another_browser_and_are_not_written_again_by_the_first(
+def test_entries_imported_by_file_elsewhere_are_not_duplicated_by_the_browser(
     browser: Browser, page: Page, live_server: LiveServer, crew: Crew, tmp_path: Path
 ) -> None:
     enter(page, live_server, crew, crew.phone)
@@ -116,7 +116,7 @@ def test_lines_leave_by_a_file_from_another_browser_and_are_not_written_again_by
         page.get_by_role("button", name="Enregistrer dans un fichier").click()
     file = tmp_path / download.value.suggested_filename
     download.value.save_as(file)
-    with opened(browser, live_server, java_script_enabled=False) as other:
+    with open_page(browser, live_server, java_script_enabled=False) as other:
         sign_in(other, live_server, crew.mayor)
         other.goto(f"/room/{crew.room.pk}/log/file/")
         other.get_by_label("Fichier").set_input_files(file)
@@ -131,7 +131,7 @@ def test_lines_leave_by_a_file_from_another_browser_and_are_not_written_again_by
     ]
 
 
-def test_after_a_session_ended_lines_wait_for_their_writer_and_nobody_else_reads_them(
+def test_after_a_session_ends_entries_wait_for_their_author_and_stay_private(
     page: Page, live_server: LiveServer, crew: Crew
 ) -> None:
     enter(page, live_server, crew, crew.phone)
@@ -152,7 +152,7 @@ def test_after_a_session_ended_lines_wait_for_their_writer_and_nobody_else_reads
 
 
 def invite_somebody_else(crew: Crew) -> str:
-    """The address in their letter."""
+    """Return the URL in their invitation email."""
     secret, now = ids.generate_secret(), clock.now()
     Invitation.objects.create(
         email="nouvelle@bron.example",
@@ -166,7 +166,7 @@ def invite_somebody_else(crew: Crew) -> str:
     return f"/account/invitation/{secret}/"
 
 
-def test_signing_out_first_says_that_lines_have_not_left(page: Page, live_server: LiveServer, crew: Crew) -> None:
+def test_signing_out_first_warns_about_unsent_entries(page: Page, live_server: LiveServer, crew: Crew) -> None:
     enter(page, live_server, crew, crew.phone)
     page.context.set_offline(True)
     expect(page.get_by_role("status")).to_contain_text("Pas de réseau")
@@ -188,7 +188,7 @@ def test_signing_out_first_says_that_lines_have_not_left(page: Page, live_server
     assert page.evaluate("caches.keys().then(names => names.length)") == 0
 
 
-def test_on_a_slow_telephone_two_presses_write_one_line_and_the_next_words_stay(
+def test_on_a_slow_phone_two_clicks_write_one_entry_and_later_input_stays(
     page: Page, live_server: LiveServer, crew: Crew
 ) -> None:
     enter(page, live_server, crew, crew.phone)
@@ -201,7 +201,7 @@ def test_on_a_slow_telephone_two_presses_write_one_line_and_the_next_words_stay(
     assert [entry.text for entry in LogEntry.objects.order_by("number")] == ["Le pont est coupé", "La rue aussi"]
 
 
-def test_a_refused_line_says_why_and_stands_in_the_form_again(page: Page, live_server: LiveServer, crew: Crew) -> None:
+def test_a_rejected_entry_shows_why_and_returns_to_the_form(page: Page, live_server: LiveServer, crew: Crew) -> None:
     enter(page, live_server, crew, crew.phone)
     page.evaluate(
         """keptLines.put({ uid: "0198a1b2-0000-7000-8000-000000000001", order: Date.now(),
@@ -218,7 +218,7 @@ def test_a_refused_line_says_why_and_stands_in_the_form_again(page: Page, live_s
     assert LogEntry.objects.get().text == "On évacue"
 
 
-def test_a_server_that_answers_badly_loses_nothing(browser: Browser, live_server: LiveServer, crew: Crew) -> None:
+def test_server_errors_lose_nothing(browser: Browser, live_server: LiveServer, crew: Crew) -> None:
     with browser.new_context(base_url=live_server.url, locale="fr-FR") as context:
         page = context.new_page()
         enter(page, live_server, crew, crew.phone)
@@ -244,7 +244,7 @@ def test_two_shifts_hand_over_on_a_telephone(page: Page, live_server: LiveServer
     assert entry is not None and "1 promesse, 1 question" in entry.text
 
 
-def test_a_line_of_a_closed_page_leaves_later_with_the_right_hour_whatever_the_device_says(
+def test_an_entry_of_a_closed_page_is_sent_later_and_corrected_for_clock_skew(
     page: Page, live_server: LiveServer, crew: Crew
 ) -> None:
     began, context = clock.now(), page.context

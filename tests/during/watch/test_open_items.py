@@ -87,7 +87,7 @@ def test_every_item_of_a_long_list_is_on_one_of_its_pages(crew):
     assert (group.count, [draft.text for draft in drafts if draft.text not in pages]) == (61, [])
 
 
-def test_an_emergency_is_emailed_at_once_without_its_words(crew):
+def test_an_emergency_is_emailed_at_once_without_its_text(crew):
     signal = receive(crew.room, DROWNING)
     assert "Personne n’a encore été prévenu" in get(crew.mayor, "/open-items/")
     assert [escalation.escalate_emergencies() for _round in range(2)] == [1, 0]

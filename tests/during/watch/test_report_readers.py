@@ -1,4 +1,4 @@
-"""A signed report leaves: by mail to its readers, on paper, as data. An exercise says so everywhere."""
+"""Distributing a signed report: by email, on paper, as data. Exercises are marked everywhere."""
 
 from urllib.parse import urlsplit
 from xml.etree import ElementTree
@@ -49,25 +49,25 @@ def enrol(crew: Crew, function: str, *, is_for_exercises: bool = False) -> Reade
     )
 
 
-def post() -> list[mail.EmailMessage]:
+def send_emails() -> list[mail.EmailMessage]:
     jobs.send_all_due()
     return mail.outbox
 
 
 def find_links(sent: mail.EmailMessage) -> list[str]:
-    """Paths of the letter's links, in their order."""
+    """Return the paths of the email's links, in order."""
     return [urlsplit(line).path for line in str(sent.body).splitlines() if "/report/" in line]
 
 
-def test_a_letter_says_the_sentences_and_opens_the_report_without_an_account(crew: Crew) -> None:
+def test_an_email_contains_the_summary_and_opens_the_report_without_an_account(crew: Crew) -> None:
     enrol(crew, "Secours")
     report = signed(crew)
     assert emails.send_report(report=report, user=crew.mayor) == 1
     assert emails.send_report(report=report, user=crew.mayor) == 0  # pressed twice
     assert SituationReport.objects.get(pk=report.pk).sent_to == 1
-    (sent,) = post()
+    (sent,) = send_emails()
     assert "La Vesdre monte.\n- au pont\n- à l’école" in str(sent.body) and "=10 pompes <script>" in str(sent.body)
-    assert OutgoingEmail.objects.get().once == {}  # the words stay in the report alone
+    assert OutgoingEmail.objects.get().once == {}  # the text is stored in the report only
     page, paper_file, _leave = find_links(sent)
     shown = Client().get(page).content.decode()
     assert "<strong>Vesdre</strong>" in shown and "<script>" not in shown.partition("<main")[2].partition("</main")[0]
@@ -75,7 +75,7 @@ def test_a_letter_says_the_sentences_and_opens_the_report_without_an_account(cre
     assert Client().get(page.replace("report/", "report/1")).status_code == 404
 
 
-def test_an_old_letter_says_that_a_newer_report_is_there(crew: Crew) -> None:
+def test_the_link_of_an_old_email_shows_that_a_newer_report_exists(crew: Crew) -> None:
     reader, first = enrol(crew, "Secours"), signed(crew)
     second = signed(crew)
     assert (
@@ -84,10 +84,10 @@ def test_an_old_letter_says_that_a_newer_report_is_there(crew: Crew) -> None:
     )
 
 
-def test_a_reader_leaves_in_one_click_and_their_links_open_nothing_any_more(crew: Crew) -> None:
+def test_a_reader_unsubscribes_in_one_click_and_their_links_stop_working(crew: Crew) -> None:
     enrol(crew, "Secours")
     emails.send_report(report=signed(crew), user=crew.mayor)
-    (sent,) = post()
+    (sent,) = send_emails()
     leave = urlsplit(sent.extra_headers["List-Unsubscribe"].strip("<>")).path
     browser = Client(enforce_csrf_checks=True)
     assert "Secours" in browser.get(leave).content.decode() and Reader.objects.exists()
@@ -96,7 +96,7 @@ def test_a_reader_leaves_in_one_click_and_their_links_open_nothing_any_more(crew
     assert browser.get(find_links(sent)[0]).status_code == 404
 
 
-def test_the_list_is_kept_by_whoever_decides_and_reading_its_addresses_is_noted(crew: Crew) -> None:
+def test_deciders_manage_the_list_and_access_to_its_addresses_is_logged(crew: Crew) -> None:
     page = reverse("watch:readers", args=[crew.room.situation.territory.slug])
     client = Client()
     client.force_login(crew.phone)
@@ -117,7 +117,7 @@ def test_the_list_is_kept_by_whoever_decides_and_reading_its_addresses_is_noted(
         enrol(crew, "SECOURS")
 
 
-def test_a_report_is_data_with_the_names_of_the_standard(crew: Crew) -> None:
+def test_a_report_is_exported_with_the_field_names_of_the_standard(crew: Crew) -> None:
     signed(crew)
     report = signed(crew)
     data = orjson.loads(edxl.export_json(report))
@@ -139,7 +139,7 @@ ORDER = (  # of the elements of a SitRep, OASIS, Committee Specification 02, 201
 REQUIRED = set(ORDER[:7]) | {"incidentID", "reportConfidence", "severity", "report"}
 
 
-def test_a_draft_is_read_on_paper_and_is_no_data_yet(crew: Crew) -> None:
+def test_a_draft_can_be_printed_but_not_exported_as_data(crew: Crew) -> None:
     report = drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     client = Client()
     client.force_login(crew.phone)
@@ -151,13 +151,13 @@ def test_a_draft_is_read_on_paper_and_is_no_data_yet(crew: Crew) -> None:
 
 
 @pytest.mark.django_db
-def test_an_exercise_goes_to_those_who_take_part_and_says_so_everywhere() -> None:
+def test_an_exercise_report_goes_to_participants_and_is_marked_everywhere() -> None:
     crew = watch.crew(is_exercise=True)
     enrol(crew, "Secours")
     enrol(crew, "Mairie", is_for_exercises=True)
     report = signed(crew)
     assert emails.send_report(report=report, user=crew.mayor) == 1
-    (sent,) = post()
+    (sent,) = send_emails()
     assert sent.to == ["mairie@boucle.example"] and sent.subject.startswith("[Exercice]")
     assert "CECI EST UN EXERCICE" in str(sent.body)
     assert 'class="work exercise"' in Client().get(find_links(sent)[0]).content.decode()

@@ -34,7 +34,7 @@ def crew() -> Crew:
 
 
 def write(report: SituationReport, user: User, **texts: str) -> list[str]:
-    """Over what stands there at this moment."""
+    """Overwrite the current text."""
     there = sections.load_texts(SituationReport.objects.get(pk=report.pk))
     typed = {name: SectionEdit(text, engine.hash_text(there[name].text)) for name, text in texts.items()}
     return reports_drafts.update_draft(report=report, user=user, draft=ReportDraft(typed, is_ready=True))
@@ -59,7 +59,7 @@ def count(report: SituationReport) -> dict[str, float]:
     return {figure.name: figure.value for figure in figures.load_figures(report)}
 
 
-def test_a_report_writes_its_figures_itself_and_they_stay_as_they_were(crew: Crew) -> None:
+def test_a_report_computes_its_figures_and_freezes_them(crew: Crew) -> None:
     entries.create_entry(room=crew.room, draft=EntryDraft("Pont coupé", priority=Priority.URGENT), user=crew.phone)
     ingest.ingest_messages(room=crew.room, drafts=[MessageDraft("De l’eau dans la rue", Origin.PHONE)])
     report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
@@ -82,7 +82,7 @@ def test_each_figure_leads_to_a_page_that_opens_for_whoever_sits_in_the_room(cre
     assert {address: client.get(address).status_code for address in addresses} == dict.fromkeys(addresses, 200)
 
 
-def test_the_page_of_a_figure_of_the_log_shows_as_many_lines(crew: Crew) -> None:
+def test_the_page_of_a_log_figure_shows_as_many_entries(crew: Crew) -> None:
     entries.create_entry(room=crew.room, draft=EntryDraft("Pont coupé", priority=Priority.URGENT), user=crew.phone)
     entries.create_entry(room=crew.room, draft=EntryDraft("Il pleut"), user=crew.phone)
     report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
@@ -110,7 +110,7 @@ def test_pressed_twice_a_report_is_begun_once(crew: Crew) -> None:
         )
 
 
-def test_two_people_write_at_once_and_no_words_are_lost(crew: Crew) -> None:
+def test_two_people_write_at_once_and_no_text_is_lost(crew: Crew) -> None:
     report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     write(report, crew.phone, worries="La Vesdre monte.")
     base = engine.hash_text("La Vesdre monte.")
@@ -130,7 +130,7 @@ def test_two_people_write_at_once_and_no_words_are_lost(crew: Crew) -> None:
     assert there["worries"].text.split("\n") == ["La Vesdre monte.", "La crèche n’a plus d’eau.", "Le pont tremble."]
 
 
-def test_somebody_else_signs_and_a_few_words_make_nobody_the_writer(crew: Crew) -> None:
+def test_somebody_else_signs_and_a_small_edit_does_not_make_one_the_author(crew: Crew) -> None:
     report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     with pytest.raises(NotAllowedError):
         sign(report, crew.mayor)  # nothing is written
@@ -143,7 +143,7 @@ def test_somebody_else_signs_and_a_few_words_make_nobody_the_writer(crew: Crew) 
     assert sign(report, crew.mayor).signed_by == crew.mayor
 
 
-def test_whoever_signs_has_read_the_latest_words(crew: Crew) -> None:
+def test_whoever_signs_has_read_the_latest_text(crew: Crew) -> None:
     report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     write(report, crew.phone, worries="La Vesdre monte.")
     seen = SituationReport.objects.get(pk=report.pk).version
@@ -152,7 +152,7 @@ def test_whoever_signs_has_read_the_latest_words(crew: Crew) -> None:
         signatures.sign_report(report=report, user=crew.mayor, version=seen)
 
 
-def test_signed_it_has_a_number_without_a_gap_a_line_in_the_log_and_changes_no_more(crew: Crew) -> None:
+def test_a_signed_report_is_numbered_without_gaps_logged_and_immutable(crew: Crew) -> None:
     first, second = signed(crew), signed(crew, missing="Des pompes")
     assert [first.number, second.number] == [1, 2]
     assert sign(second, crew.mayor).number == 2  # pressed twice
@@ -171,7 +171,7 @@ def test_the_database_refuses_the_signature_of_the_writer(crew: Crew) -> None:
         SituationReport.objects.filter(pk=report.pk).update(number=1, signed_by=crew.phone, signed_at=clock.now())
 
 
-def test_the_next_report_begins_with_the_sentences_of_the_last_until_somebody_reads_them_again(crew: Crew) -> None:
+def test_the_next_report_carries_over_the_last_text_until_it_is_reviewed(crew: Crew) -> None:
     signed(crew, worries="La Vesdre monte.", changed="Le pont est coupé.", public="Restez chez vous.")
     report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     there = read(report)
@@ -185,7 +185,7 @@ def test_the_next_report_begins_with_the_sentences_of_the_last_until_somebody_re
     assert not any(each.is_taken for each in read(sign(report, crew.mayor)).values())
 
 
-def test_decisions_and_urgent_lines_are_taken_over_once_with_their_numbers(crew: Crew) -> None:
+def test_decisions_and_urgent_entries_are_included_once_with_their_numbers(crew: Crew) -> None:
     decision = EntryDraft("On évacue", kind=EntryKind.DECISION, sender="Maire", reason="L’eau monte")
     for draft in (decision, EntryDraft("Il pleut"), EntryDraft("Le pont tremble", priority=Priority.URGENT)):
         entries.create_entry(room=crew.room, draft=draft, user=crew.phone)
@@ -198,7 +198,7 @@ def test_decisions_and_urgent_lines_are_taken_over_once_with_their_numbers(crew:
     assert [entry.number for entry in reports_queries.list_suggested_entries(report)] == [3]
 
 
-def test_the_list_says_who_is_awaited(crew: Crew) -> None:
+def test_the_list_shows_who_is_awaited(crew: Crew) -> None:
     report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     assert reports_queries.get_pending_step(report).names == ["Telephone (phone)"]
     write(report, crew.checker, worries="La Vesdre monte.")
@@ -208,7 +208,7 @@ def test_the_list_says_who_is_awaited(crew: Crew) -> None:
     assert awaited.needs_signature and awaited.names == ["Mayor (mayor)", "Communication (press)"]
 
 
-def test_the_next_report_is_announced_as_long_after_as_the_last_one_said(crew: Crew) -> None:
+def test_the_next_report_is_announced_at_the_same_interval_as_the_last(crew: Crew) -> None:
     report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
     draft = ReportDraft(
         {"worries": SectionEdit("L’eau", engine.hash_text(""))}, next_at=clock.now() + timedelta(hours=2)
@@ -220,7 +220,7 @@ def test_the_next_report_is_announced_as_long_after_as_the_last_one_said(crew: C
     assert abs(following.next_at - following.to_at - timedelta(hours=2)) <= timedelta(minutes=3)
 
 
-def test_what_moved_is_said_with_its_difference(crew: Crew) -> None:
+def test_changed_figures_are_shown_with_their_difference(crew: Crew) -> None:
     signed(crew)
     drafts = [MessageDraft(f"Message {number}", Origin.PHONE) for number in range(3)]
     ingest.ingest_messages(room=crew.room, drafts=drafts)

@@ -41,7 +41,7 @@ def test_somebody_fills_one_role_at_a_time(crew: Crew) -> None:
         actions.take_seat(room=crew.room, user=crew.phone, role=" ")
 
 
-def test_lines_are_numbered_without_a_gap_and_sent_twice_they_are_one(crew: Crew) -> None:
+def test_entries_are_numbered_without_gaps_and_resending_is_idempotent(crew: Crew) -> None:
     draft = EntryDraft("Le pont est coupé")
     first = entries.create_entry(room=crew.room, draft=draft, user=crew.phone, role="Telephone")
     with pytest.raises(NotAllowedError):
@@ -52,7 +52,7 @@ def test_lines_are_numbered_without_a_gap_and_sent_twice_they_are_one(crew: Crew
         entries.create_entry(room=crew.room, draft=EntryDraft("Bonjour"), user=crew.outsider)
 
 
-def test_the_database_refuses_to_change_a_line(crew: Crew) -> None:
+def test_the_database_refuses_to_change_an_entry(crew: Crew) -> None:
     entry = entries.create_entry(room=crew.room, draft=EntryDraft("Le pont est coupé"), user=crew.phone)
     for change in (lambda: LogEntry.objects.filter(pk=entry.pk).update(text="…"), entry.delete):
         with pytest.raises(DatabaseError), transaction.atomic():

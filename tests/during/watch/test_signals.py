@@ -1,4 +1,4 @@
-"""The queue of signals: what waits, in which order, and what people say of it."""
+"""The signal queue: contents, order and manual corrections."""
 
 from typing import Any
 
@@ -39,7 +39,7 @@ def test_the_queue_and_its_signals_are_for_those_of_the_room(crew: Crew) -> None
     assert [client.get(address).status_code for address in addresses] == [403, 403]
 
 
-def test_one_press_corrects_the_first_reading(crew: Crew) -> None:
+def test_one_click_corrects_the_classification(crew: Crew) -> None:
     message = ingest.ingest_messages(room=crew.room, drafts=[MessageDraft("Le pont est coupé", Origin.PHONE)])[0]
     client = Client()
     client.force_login(crew.phone)
@@ -71,7 +71,7 @@ def test_messages_that_say_the_same_thing_are_one_signal(crew: Crew) -> None:
     assert (signal.messages_count, signal.voices) == (3, 2)
 
 
-def test_the_same_author_is_one_voice_and_nobody_can_tell_who(crew: Crew) -> None:
+def test_the_same_author_counts_as_one_source_and_stays_anonymous(crew: Crew) -> None:
     said = ("Odeur de gaz rue du Moulin", "Ça sent toujours le gaz rue du Moulin, odeur forte")
     messages = receive(crew, *said, author="06 12 34 56 78")
     signal = Signal.objects.get(pk=messages[0].signal_id)
@@ -93,7 +93,7 @@ def read(client: Client, path: str, **typed: Any) -> str:
     return response.content.decode().replace("\xa0", " ").replace("\u202f", " ")
 
 
-def test_the_queue_puts_urgency_then_voices_then_age_first_and_hides_nothing(crew: Crew) -> None:
+def test_the_queue_sorts_by_urgency_then_sources_then_age_and_hides_nothing(crew: Crew) -> None:
     said = ("Bravo à tous", "Odeur de gaz rue du Moulin", "Arbre couché route de Lyon", "Plus de pain à Carrefour")
     signals = [message.signal for message in receive(crew, *said)]
     for signal, reading, urgency, voices in zip(
@@ -112,7 +112,7 @@ def test_the_queue_puts_urgency_then_voices_then_age_first_and_hides_nothing(cre
     assert said[0] not in read(client, f"/room/{crew.room.pk}/signals/?q=pain&urgency=poem")
 
 
-def test_the_queue_asks_as_much_of_the_database_however_long_it_is(crew: Crew, django_assert_num_queries: Any) -> None:
+def test_query_count_does_not_grow_with_the_queue(crew: Crew, django_assert_num_queries: Any) -> None:
     receive(crew, *(f"Route {number} coupée à la sortie {number * 7}" for number in range(3)))
     client = Client()
     client.force_login(crew.phone)
@@ -145,7 +145,7 @@ def test_a_call_is_noted_in_seconds_and_one_press_more_writes_the_log(crew: Crew
     assert LogEntry.objects.count() == 1
 
 
-def test_people_join_signals_and_take_messages_out(crew: Crew) -> None:
+def test_people_merge_signals_and_split_messages_off(crew: Crew) -> None:
     bridge, ford, gas = (
         message.signal for message in receive(crew, "Pont coupé", "Le gué ne passe plus", "Odeur de gaz")
     )
@@ -166,7 +166,7 @@ def test_people_join_signals_and_take_messages_out(crew: Crew) -> None:
         membership.merge_signals(signal=out, other=gas, user=crew.checker)
 
 
-def test_what_is_over_comes_back_when_it_is_said_anew_and_not_when_it_is_repeated(crew: Crew) -> None:
+def test_an_ended_signal_reopens_on_new_information_but_not_on_a_repeat(crew: Crew) -> None:
     said = "Le pont de la rue Neuve est sous l'eau, on ne passe plus"
     signal = receive(crew, said)[0].signal
     triage.end_signal(signal=signal, user=crew.phone, outcome="Déviation en place")

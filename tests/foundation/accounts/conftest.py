@@ -1,4 +1,4 @@
-"""A small country, the standing themes, and no attempt at signing in counted yet."""
+"""A small country, the default themes, and reset sign-in attempt counters."""
 
 import socket
 from collections.abc import Iterator

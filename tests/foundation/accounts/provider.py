@@ -80,7 +80,7 @@ class Code(AuthorizationCodeMixin):  # type: ignore[misc]  # authlib has no type
 
 
 class Agency:
-    """The provider: its address, its key, and the agent who is signed in there now."""
+    """The provider: its URL, its key and the agent currently signed in."""
 
     def __init__(self) -> None:
         self.issuer = ""

@@ -63,14 +63,14 @@ def link(
     return link_in(mailbox.text())
 
 
-def test_the_mail_says_who_what_and_where(link: str, mailbox: Mailbox) -> None:
+def test_the_email_states_who_what_and_where(link: str, mailbox: Mailbox) -> None:
     message = mailbox.messages[0]
     assert message["To"] == ADDRESS
     assert message["Subject"] == "[Boucle] Une invitation à aider (Bron)"
     text = mailbox.text()
     assert "Coordination du Grand Lyon vous invite à aider sur Boucle" in text
     assert "Référent ou référente, Bron, Trouver de l’eau" in text
-    assert not Invitation.objects.filter(secret_hash__in=link.split("/")).exists()  # only its digest is kept
+    assert not Invitation.objects.filter(secret_hash__in=link.split("/")).exists()  # only its digest is stored
 
 
 def test_a_newcomer_joins_with_a_password_and_is_signed_in(link: str) -> None:
@@ -90,7 +90,7 @@ def test_a_newcomer_joins_without_a_password(link: str) -> None:
     assert not User.objects.get(email=ADDRESS).has_usable_password()
 
 
-def test_a_weak_password_is_refused_and_what_was_typed_stays(link: str) -> None:
+def test_a_weak_password_is_rejected_and_the_input_preserved(link: str) -> None:
     answer = Client().post(link, {"name": "Référente eau", "password": "court"})
     page = answer.content.decode()
     assert answer.status_code == 422
@@ -106,7 +106,7 @@ def test_a_link_works_once(link: str) -> None:
     assert Client().post(link, {"name": "Another", "password": ""}).status_code == 410
 
 
-def test_a_link_older_than_seven_days_is_closed(link: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_link_older_than_seven_days_is_rejected(link: str, monkeypatch: pytest.MonkeyPatch) -> None:
     later = clock.now() + timedelta(days=7, minutes=1)
     monkeypatch.setattr(clock, "now", lambda: later)
     answer = Client().get(link)
@@ -117,7 +117,7 @@ def test_a_link_older_than_seven_days_is_closed(link: str, monkeypatch: pytest.M
         actions.sign_up_with_invitation(invitation_id=invitation.pk, name="Late", password=None)
 
 
-def test_a_forged_link_is_closed(db: None) -> None:
+def test_a_forged_link_is_rejected(db: None) -> None:
     assert Client().get(f"/account/invitation/{ids.generate_secret()}/").status_code == 410
 
 
@@ -147,7 +147,7 @@ def test_a_coordinator_gives_nothing_outside_their_territory(metropole: Territor
     assert f'value="{ADDRESS}"' in page and not Invitation.objects.exists()
 
 
-def test_a_forged_scope_is_refused_below_the_form_too(places: dict[str, Territory], bron: Territory) -> None:
+def test_a_forged_scope_is_also_rejected_by_the_action(places: dict[str, Territory], bron: Territory) -> None:
     coordinator = accounts.coordinator(bron)
     with pytest.raises(PermissionDenied, match="Vous ne coordonnez pas Villeurbanne"):
         actions.invite(by=coordinator, email=ADDRESS, offer=rules.ScopeOffer(places["69266"]))
@@ -162,7 +162,7 @@ def test_a_coordinator_gives_no_right_that_they_do_not_hold(bron: Territory) -> 
     assert insert_no_break_spaces("Vous ne pouvez pas donner le droit « exporter »") in page
 
 
-def test_deciding_without_seeing_is_refused_with_a_sentence(bron: Territory) -> None:
+def test_the_right_to_decide_without_the_right_to_see_is_rejected(bron: Territory) -> None:
     status, page = invite(signed_in(accounts.coordinator(bron)), rights=["decide"])
     assert status == 422
     assert "il faut aussi le droit de voir" in page
@@ -208,7 +208,7 @@ def test_an_invitation_that_cannot_be_emailed_gives_its_sender_a_link(
     assert not User.objects.exclude(phone="").exists()
 
 
-def test_inviting_again_closes_the_earlier_link(bron: Territory) -> None:
+def test_inviting_again_invalidates_the_earlier_link(bron: Territory) -> None:
     coordinator, offer = accounts.coordinator(bron), rules.ScopeOffer(bron)
     first = actions.invite(by=coordinator, email=ADDRESS, offer=offer)
     second = actions.invite(by=coordinator, email=ADDRESS.upper(), offer=offer)
@@ -244,7 +244,7 @@ def broken_scopes(bron: Territory, eau: Theme) -> list[Scope]:
     ]
 
 
-def test_the_database_refuses_what_no_scope_may_be(bron: Territory, themes: Themes) -> None:
+def test_the_database_rejects_invalid_scopes(bron: Territory, themes: Themes) -> None:
     for scope in broken_scopes(bron, themes["eau"]):
         with pytest.raises(IntegrityError), transaction.atomic():
             scope.save()

@@ -1,4 +1,4 @@
-"""`boucle link`: a way in while no mail leaves."""
+"""`boucle link`: signing in while email is unavailable."""
 
 import io
 from datetime import timedelta
@@ -25,7 +25,7 @@ def printed(email: str = ADDRESS) -> str:
 def test_a_link_signs_in_once_with_a_password_for_the_next_time(bron: Territory) -> None:
     user = accounts.coordinator(bron, email=ADDRESS)
     link, client = printed(), Client()
-    assert client.get(link).status_code == 200 and client.get(link).status_code == 200  # looking uses nothing
+    assert client.get(link).status_code == 200 and client.get(link).status_code == 200  # a GET does not consume it
     assert client.post(link, {"name": "Awa", "password": "court"}).status_code == 422
     answer = client.post(link, {"name": "Awa", "password": "une soupe bien chaude"})
     assert answer.status_code == 302 and client.get("/account/").status_code == 200
@@ -34,7 +34,7 @@ def test_a_link_signs_in_once_with_a_password_for_the_next_time(bron: Territory)
     assert Client().post(link, {"name": "Quelqu’un"}).status_code == 410
 
 
-def test_a_link_is_refused_after_a_day_when_cut_and_for_nobody(
+def test_expired_truncated_and_unknown_user_links_are_rejected(
     bron: Territory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     accounts.coordinator(bron, email=ADDRESS)
@@ -48,7 +48,7 @@ def test_a_link_is_refused_after_a_day_when_cut_and_for_nobody(
         printed("inconnue@limoges.example")
 
 
-def test_a_link_dies_with_the_next_sign_in(bron: Territory) -> None:
+def test_a_link_is_invalidated_by_the_next_sign_in(bron: Territory) -> None:
     user = accounts.coordinator(bron, email=ADDRESS)
     secret = rules.build_sign_in_secret(user)
     assert rules.find_link_user(secret) == user

@@ -42,7 +42,7 @@ def test_a_referent_with_a_theme_some_rights_and_a_password(
     assert not user.scopes.get().can_export
 
 
-def test_an_existing_member_keeps_their_password_and_run_again_makes_no_double(bron: Territory) -> None:
+def test_rerunning_preserves_the_password_and_creates_no_duplicate(bron: Territory) -> None:
     user = accounts.user(ADDRESS)
     for _ in range(2):
         member(ADDRESS, "--territory", "69029")
@@ -75,7 +75,7 @@ def test_a_password_that_is_given_to_an_existing_member_is_set_or_refused(
         (["not-an-address", "--territory", "69029"], "adresse"),
     ],
 )
-def test_a_refusal_is_one_sentence_and_makes_nothing(
+def test_an_error_is_one_message_and_creates_nothing(
     arguments: list[str], sentence: str, bron: Territory, themes: dict[str, Theme]
 ) -> None:
     with pytest.raises(CommandError, match=insert_no_break_spaces(sentence)):

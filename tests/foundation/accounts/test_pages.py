@@ -35,7 +35,7 @@ def test_a_visitor_signs_in_first(page: str, db: None) -> None:
     assert answer["Location"].startswith("/account/login/?next=/account/")
 
 
-def test_my_space_says_what_is_entrusted_to_me(bron: Territory, themes: Themes) -> None:
+def test_my_space_shows_my_scopes(bron: Territory, themes: Themes) -> None:
     page = signed_in(accounts.referent(bron, themes["eau"])).get("/account/").content.decode()
     assert "Référent ou référente, Bron, Trouver de l’eau" in page
     assert "voir, décider" in page and "Pas de second facteur" in page
@@ -64,13 +64,13 @@ def test_an_absence_is_noted_and_ended(bron: Territory) -> None:
 
 
 @pytest.mark.parametrize(("typed", "sentence"), [("2020-01-01", "Ce jour est passé"), ("hier", "Écrivez une date")])
-def test_a_wrong_absence_is_refused_and_stays_typed(typed: str, sentence: str, bron: Territory) -> None:
+def test_an_invalid_absence_is_rejected_and_the_input_preserved(typed: str, sentence: str, bron: Territory) -> None:
     answer = signed_in(accounts.referent(bron)).post("/account/absence/", {"until": typed})
     assert answer.status_code == 422
     assert sentence in answer.content.decode() and f'value="{typed}"' in answer.content.decode()
 
 
-def test_a_name_changes_and_loses_hidden_signs(db: None) -> None:
+def test_a_name_is_changed_and_stripped_of_hidden_characters(db: None) -> None:
     user = accounts.user()
     signed_in(user).post("/account/name/", {"name": "  Référente \u202eeau,   Bron "})
     user.refresh_from_db()
@@ -78,7 +78,7 @@ def test_a_name_changes_and_loses_hidden_signs(db: None) -> None:
 
 
 @pytest.mark.parametrize("name", ["", "x" * 81])
-def test_a_name_is_asked_and_short(name: str, db: None) -> None:
+def test_a_name_is_required_and_limited_in_length(name: str, db: None) -> None:
     answer = signed_in(accounts.user()).post("/account/name/", {"name": name})
     assert answer.status_code == 422
     assert 'class="why"' in answer.content.decode()
@@ -134,13 +134,13 @@ def test_many_people_cost_no_more_queries_than_two(bron: Territory, monkeypatch:
         accounts.referent(bron)
     with CaptureQueriesContext(connection) as for_many:
         page = client.get("/account/people/").content.decode()
-    assert len(for_many) == len(for_two) <= 12  # the frame's own are among them
+    assert len(for_many) == len(for_two) <= 12  # including those of the layout
     assert page.count("<tr>") == 11 and "page=2" in page
     assert client.get("/account/people/?page=2").content.decode().count("<tr>") == 11
     assert client.get("/account/people/?page=3").content.decode().count("<tr>") == 2
 
 
-def test_rights_change_and_a_scope_is_taken_back(bron: Territory) -> None:
+def test_rights_are_changed_and_a_scope_is_revoked(bron: Territory) -> None:
     client, held = signed_in(accounts.coordinator(bron)), accounts.referent(bron).scopes.get()
     url = f"/account/people/{held.pk}/"
     assert client.get(url).status_code == 200

@@ -1,4 +1,4 @@
-"""Four rights × where somebody stands, and the same answer for one place and for a list."""
+"""The four rights by scope; object checks and list filters agree."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -86,7 +86,7 @@ def test_each_right_reaches_exactly_its_places_and_themes(
 
 
 def is_covered(user: User, right: Right, territory: Territory, theme_id: int | None) -> bool:
-    """What a list says of a row at that place: a scope serves as the row."""
+    """Whether the list filter covers a row at that place; a scope serves as the row."""
     somebody = accounts.stranger()
     post = Post.REFERENT
     row = Scope.objects.create(user=somebody, territory=territory, theme_id=theme_id, post=post, can_decide=False)
@@ -135,7 +135,7 @@ def test_the_staff_that_installs_decides_nothing(bron: Territory) -> None:
     assert not any(rules.can(user, right, territory_id=bron.pk, theme_id=None) for right in Right)
 
 
-def test_a_refusal_is_a_sentence(bron: Territory) -> None:
+def test_a_denial_has_a_message(bron: Territory) -> None:
     stranger = accounts.stranger()
     with pytest.raises(PermissionDenied, match="demandez ce droit à la coordination"):
         rules.check_right(stranger, Right.DECIDE, territory_id=bron.pk, theme_id=None)

@@ -46,7 +46,7 @@ def test_somebody_without_scope_lands_on_their_space(db: None) -> None:
     assert sign_in(Client()) == (302, "/account/")
 
 
-def test_a_wrong_password_is_said_and_the_address_stays(db: None) -> None:
+def test_a_wrong_password_shows_an_error_and_preserves_the_email(db: None) -> None:
     accounts.user(ADDRESS)
     status, page = sign_in(Client(), "wrong")
     assert status == 200
@@ -78,7 +78,7 @@ def test_every_process_sees_the_same_count(db: None, settings: Settings) -> None
     assert other.stdout.strip() == "[1, 2, 3]"
 
 
-def test_a_code_that_cannot_leave_is_said(db: None, settings: Settings, closed_port: int) -> None:
+def test_a_failure_to_email_the_code_is_reported(db: None, settings: Settings, closed_port: int) -> None:
     accounts.user(ADDRESS)
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
@@ -87,7 +87,7 @@ def test_a_code_that_cannot_leave_is_said(db: None, settings: Settings, closed_p
     assert "Notre serveur de courriel ne répond pas" in answer.content.decode()
 
 
-def test_a_notice_that_cannot_leave_undoes_nothing(db: None, settings: Settings, closed_port: int) -> None:
+def test_a_failure_to_email_a_notice_rolls_nothing_back(db: None, settings: Settings, closed_port: int) -> None:
     user = accounts.user(ADDRESS)
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port

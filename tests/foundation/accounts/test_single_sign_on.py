@@ -34,8 +34,8 @@ def agency(settings: Settings, monkeypatch: pytest.MonkeyPatch) -> Iterator[prov
         yield running
 
 
-def go_round(client: Client) -> Any:
-    """Leaves for the provider, which consents at once, and comes back with its code."""
+def complete_sso_flow(client: Client) -> Any:
+    """Redirect to the provider, which consents at once, and return with its code."""
     page = client.post("/account/oidc/sso/login/").content.decode()
     leaving = re.search(r'<a class="button" href="([^"]+)"', page)
     assert leaving
@@ -49,7 +49,7 @@ def test_an_agent_with_a_verified_address_joins_their_account(agency: provider.A
     agency.person |= {"email": ADDRESS, "email_verified": True}
     client = Client()
     assert "Continuer avec Agents du Grand Lyon" in client.get("/account/login/").content.decode()
-    assert go_round(client).status_code == 302
+    assert complete_sso_flow(client).status_code == 302
     assert client.get("/account/").context["user"] == user
     assert SocialAccount.objects.get().user == user
     assert User.objects.count() == 1
@@ -59,7 +59,7 @@ def test_an_address_that_the_provider_has_not_verified_joins_nothing(agency: pro
     accounts.referent(bron, email=ADDRESS)
     agency.person |= {"email": ADDRESS, "email_verified": False}
     client = Client()
-    page = go_round(client).content.decode()
+    page = complete_sso_flow(client).content.decode()
     assert "Les comptes s’ouvrent sur invitation" in page
     assert client.get("/account/").status_code == 302
     assert not SocialAccount.objects.exists()
@@ -67,11 +67,11 @@ def test_an_address_that_the_provider_has_not_verified_joins_nothing(agency: pro
 
 def test_an_agent_without_an_account_is_told_how_to_get_one(agency: provider.Agency, db: None) -> None:
     agency.person |= {"email": "inconnue@bron.example", "email_verified": True}
-    assert "demandez une invitation" in go_round(Client()).content.decode()
+    assert "demandez une invitation" in complete_sso_flow(Client()).content.decode()
     assert not User.objects.exists()
 
 
-def test_a_forged_return_is_a_clear_page(agency: provider.Agency, db: None) -> None:
+def test_a_forged_callback_shows_a_clear_error_page(agency: provider.Agency, db: None) -> None:
     page = Client().get("/account/oidc/sso/login/callback/?code=forged&state=forged").content.decode()
     assert "La connexion n’a pas abouti" in page
 

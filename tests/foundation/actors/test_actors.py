@@ -1,4 +1,4 @@
-"""Actors: shown by agreement, taken away at once, suggested with reasons."""
+"""Actors: listed with consent, removed at once, suggested with reasons."""
 
 from typing import Any
 
@@ -32,15 +32,15 @@ def test_a_person_without_agreement_is_shown_by_nobody() -> None:
     assert Actor.objects.get().contribution.state == State.PROPOSED
 
 
-def test_leaving_takes_the_agreement_back_and_the_page_away() -> None:
-    actor, secret = actors.made("Léa Pré", is_person=True, is_shared=True)
+def test_leaving_revokes_consent_and_removes_the_page() -> None:
+    actor, secret = actors.create_actor("Léa Pré", is_person=True, is_shared=True)
     consent.withdraw_consent(contribution=actor.contribution, by=rules.Principal(secret=secret))
     left = actors.find(actor.pk)
     assert (left.contribution.state, left.agreed_at, left.is_shared) == (State.WITHDRAWN, None, False)
 
 
 def test_whoever_left_comes_back_by_agreeing_again_and_only_so() -> None:
-    actor, secret = actors.made("Léa Pré", is_person=True)
+    actor, secret = actors.create_actor("Léa Pré", is_person=True)
     by = rules.Principal(secret=secret)
     row = consent.withdraw_consent(contribution=actor.contribution, by=by)
     with pytest.raises(rules.NotAllowedError):
@@ -50,7 +50,7 @@ def test_whoever_left_comes_back_by_agreeing_again_and_only_so() -> None:
     assert (back.contribution.state, back.agreed_at is not None) == (State.PROPOSED, True)
 
 
-def test_nobody_else_takes_an_agreement_back_or_gives_it(actor: Actor) -> None:
+def test_nobody_else_can_revoke_or_give_consent(actor: Actor) -> None:
     stranger = rules.Principal(user=accounts.coordinator(actor.contribution.territory))
     with pytest.raises(rules.ForbiddenError):
         consent.set_sharing(actor=actor, is_shared=True, by=stranger)
@@ -58,8 +58,8 @@ def test_nobody_else_takes_an_agreement_back_or_gives_it(actor: Actor) -> None:
         consent.withdraw_consent(contribution=actor.contribution, by=stranger)
 
 
-def test_a_correction_that_waits_cannot_give_an_agreement_back() -> None:
-    actor, secret = actors.made("Léa Pré", is_person=True, is_shared=True)
+def test_a_pending_edit_cannot_restore_consent() -> None:
+    actor, secret = actors.create_actor("Léa Pré", is_person=True, is_shared=True)
     by = rules.Principal(secret=secret)
     change = {"knows": "Les puits.", "agrees": True, "is_shared": True}
     row = lifecycle_actions.revise(contribution=actor.contribution, content=change, by=by)
@@ -71,7 +71,7 @@ def test_a_correction_that_waits_cannot_give_an_agreement_back() -> None:
 
 @pytest.mark.parametrize("is_person", [True, False])
 def test_whoever_has_left_comes_back_before_they_share(is_person: bool) -> None:
-    actor, secret = actors.made("Léa Pré", is_person=is_person)
+    actor, secret = actors.create_actor("Léa Pré", is_person=is_person)
     by = rules.Principal(secret=secret)
     consent.withdraw_consent(contribution=actor.contribution, by=by)
     with pytest.raises(rules.NotAllowedError, match="revenez-y"):
@@ -80,14 +80,14 @@ def test_whoever_has_left_comes_back_before_they_share(is_person: bool) -> None:
 
 
 def test_sharing_moves_the_revision_of_the_territory_so_that_no_old_export_is_served() -> None:
-    actor, secret = actors.made()
+    actor, secret = actors.create_actor()
     before = actor.contribution.territory.revision
     consent.set_sharing(actor=actor, is_shared=True, by=rules.Principal(secret=secret))
     actor.contribution.territory.refresh_from_db()
     assert actor.contribution.territory.revision > before
 
 
-def test_themes_are_written_by_side_and_kept_in_the_revision() -> None:
+def test_themes_are_stored_by_side_and_in_the_revision() -> None:
     actor = actors.actor(knows_themes=["soins", "eau"], seeks_themes=["eau"])
     assert sorted(actor.subjects.values_list("side", "theme__slug")) == [
         ("knows", "eau"),
@@ -99,7 +99,7 @@ def test_themes_are_written_by_side_and_kept_in_the_revision() -> None:
     assert {"agrees", "agreed_at", "is_shared"} & set(content) == set()
 
 
-def test_erasing_leaves_no_word_of_an_actor() -> None:
+def test_erasing_leaves_no_text_of_an_actor() -> None:
     one, other = actors.researcher(), actors.practitioner()
     actors.tied(one, other[0])
     actors.asked_meeting(other, one[0])
@@ -110,7 +110,7 @@ def test_erasing_leaves_no_word_of_an_actor() -> None:
 
 
 @pytest.mark.parametrize("change", [{"role": "queen"}, {"is_person": True, "agreed_at": None, "is_shared": True}])
-def test_the_database_refuses_what_an_actor_cannot_be(actor: Actor, change: dict[str, Any]) -> None:
+def test_the_database_rejects_an_invalid_actor(actor: Actor, change: dict[str, Any]) -> None:
     with pytest.raises(IntegrityError), transaction.atomic():
         Actor.objects.filter(pk=actor.pk).update(**change)
 
@@ -123,7 +123,7 @@ def test_the_database_refuses_a_theme_twice_or_on_no_side() -> None:
         Subject.objects.create(actor=actor, theme=actors.theme("eau"), side="sells")
 
 
-def test_a_suggestion_says_why_in_words() -> None:
+def test_a_suggestion_explains_its_reasons() -> None:
     one = actors.researcher()[0]
     actors.practitioner("Régie des eaux")
     actors.actor("Club de boules", knows_themes=["animaux"])

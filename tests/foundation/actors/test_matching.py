@@ -87,7 +87,7 @@ def test_an_ask_and_its_answer_outrank_a_shared_theme() -> None:
     assert [each.id for each in engine.rank_matches(one, [alike, answers], 2)] == [2, 3]
 
 
-def test_a_theme_that_is_offered_is_not_told_as_known_or_shared_besides() -> None:
+def test_an_offered_theme_is_not_also_reported_as_known_or_shared() -> None:
     one = Profile(1, seeks=frozenset({WATER}), knows=frozenset({WATER}))
     other = Profile(2, offers=frozenset({WATER}), knows=frozenset({WATER}))
     assert grounds(engine.compute_match(one, other)) == [ReasonType.THEY_OFFER]

@@ -1,11 +1,11 @@
-"""What each connection to the database is told."""
+"""Database connection options."""
 
 import pytest
 from django.db import connection
 
 
 @pytest.mark.django_db(transaction=True)
-def test_postgresql_does_not_compile_queries() -> None:
+def test_postgresql_jit_is_disabled() -> None:
     if connection.vendor != "postgresql":
         return
     connection.close()

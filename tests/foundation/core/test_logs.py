@@ -30,7 +30,7 @@ def test_a_line_is_json_with_the_known_fields_only() -> None:
     }
 
 
-def test_the_address_of_a_request_is_not_written() -> None:
+def test_the_request_url_is_not_logged() -> None:
     record = logging.makeLogRecord({"name": "django.request", "msg": "Not Found: %s", "args": ("/follow/secret/",)})
     assert "secret" not in json.dumps(line(record))
 

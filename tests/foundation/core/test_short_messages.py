@@ -1,11 +1,11 @@
-"""A message: put together from its parts, measured as telephones do."""
+"""Short messages: built from their parts and measured in SMS segments."""
 
 import pytest
 
 from boucle.foundation.core import sms
 
 
-def test_five_parts_make_sentences_and_an_address_stays_whole() -> None:
+def test_five_parts_make_sentences_and_a_url_stays_intact() -> None:
     parts = ["INONDATION", "Commune de Trooz", "", "Montez à l’étage !", "trooz.be/crue"]
     assert sms.compose_message(parts) == "INONDATION. Commune de Trooz. Montez à l’étage ! trooz.be/crue"
     assert sms.compose_message(["Appelez le 1771"]) == "Appelez le 1771"
@@ -22,19 +22,19 @@ def test_five_parts_make_sentences_and_an_address_stays_whole() -> None:
         ("a" * 307, 307, 3),
         ("€" * 80, 80, 1),  # two units each
         ("€" * 81, 81, 2),
-        ("a" * 152 + "€" + "a" * 153, 306, 3),  # the sign that does not fit goes whole into the next message
+        ("a" * 152 + "€" + "a" * 153, 306, 3),  # the character that does not fit moves whole to the next segment
         ("ê" * 70, 70, 1),
         ("ê" * 71, 71, 2),
         ("😀" * 35, 35, 1),  # two units of sixteen bits each
         ("😀" * 36, 36, 2),
     ],
 )
-def test_a_text_is_cut_as_the_standard_says(text: str, signs: int, texts: int) -> None:
+def test_a_text_is_segmented_according_to_the_standard(text: str, signs: int, texts: int) -> None:
     size = sms.measure_message(text)
     assert (size.characters, size.texts) == (signs, texts)
 
 
-def test_french_signs_that_halve_the_room_are_named_once() -> None:
+def test_french_characters_that_halve_the_capacity_are_listed_once() -> None:
     assert sms.measure_message("À l’étage, la fenêtre et l’être : ça").non_gsm == ("À", "’", "ê", "ç")
     assert sms.measure_message("Montez à l'étage, près de l'école, où Ève éteint").non_gsm == ("È",)
     assert sms.measure_message("Coupure de 18 h à 20 h. Rechargez vos téléphones.").non_gsm == ()

@@ -1,4 +1,4 @@
-"""Templates are laid out for people; pages carry none of it."""
+"""Template whitespace is stripped from pages."""
 
 from pathlib import Path
 
@@ -43,10 +43,10 @@ def test_a_page_has_no_white_space_beside_a_block_and_one_space_in_a_line(engine
     assert page.strip() == f'<ul class="plain small">{"".join(lines)}</ul>'
 
 
-def test_a_letter_stays_as_written(engine: Engine) -> None:
+def test_an_email_template_is_left_unchanged(engine: Engine) -> None:
     assert "\n      who\n" in engine.render_to_string("list.txt", {"names": ["Ana"]})
 
 
-def test_where_errors_show_the_lines_of_a_template_it_stays_as_written(engine: Engine) -> None:
+def test_a_template_is_left_unchanged_when_errors_display_its_lines(engine: Engine) -> None:
     engine.debug = True
     assert "\n      who\n" in engine.render_to_string("list.html", {"names": ["Ana"]})

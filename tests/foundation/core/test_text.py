@@ -13,7 +13,7 @@ def test_a_line_has_no_line_feed() -> None:
     assert text.clean_line("deux\n lignes\t là") == "deux lignes là"
 
 
-def test_folding_forgives_accents_capitals_and_ligatures() -> None:
+def test_folding_ignores_accents_capitals_and_ligatures() -> None:
     assert text.fold("Œuvre d'ÉTÉ") == "oeuvre d'ete"
 
 
@@ -25,7 +25,7 @@ def test_plurals_and_conjugations_share_a_stem(one: str, other: str) -> None:
     assert text.list_stems(one) == text.list_stems(other)
 
 
-def test_words_that_say_nothing_are_left_out() -> None:
+def test_stop_words_are_left_out() -> None:
     assert text.list_stems("où est le repas chaud pour les enfants") == text.list_stems("repas chaud enfants")
 
 
@@ -42,6 +42,6 @@ def test_words_that_say_nothing_are_left_out() -> None:
         ("", ""),
     ],
 )
-def test_a_high_sign_never_begins_a_line_alone(typed: str, shown: str) -> None:
+def test_french_double_punctuation_never_starts_a_line(typed: str, shown: str) -> None:
     assert text.apply_french_spacing(typed) == shown
     assert text.apply_french_spacing(shown) == shown

@@ -1,4 +1,4 @@
-"""Addresses as QR codes."""
+"""URLs as QR codes."""
 
 import re
 from xml.etree import ElementTree
@@ -15,12 +15,12 @@ def test_a_code_is_one_path_inside_its_quiet_zone() -> None:
     assert re.match(r"^M4 4\.5h7m", path)
 
 
-def test_a_code_is_named_for_whoever_does_not_see_it() -> None:
+def test_a_code_has_an_accessible_name() -> None:
     svg = ElementTree.fromstring(documents.qr_svg("https://boucle.example/f/7Q4K2ZB/", 'Fiche "Soupe" <midi>'))
     assert svg.attrib["role"] == "img"
     assert svg.attrib["aria-label"] == 'Fiche "Soupe" <midi>'
     assert [child.tag.replace(SVG, "") for child in svg] == ["path"]
 
 
-def test_two_addresses_have_two_codes() -> None:
+def test_two_urls_have_two_codes() -> None:
     assert engine.build_qr_path("https://boucle.example/f/A") != engine.build_qr_path("https://boucle.example/f/B")

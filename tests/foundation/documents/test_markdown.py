@@ -16,7 +16,7 @@ def test_markdown_becomes_plain_html() -> None:
     )
 
 
-def test_french_signs_keep_their_space() -> None:
+def test_french_punctuation_keeps_its_space() -> None:
     assert engine.render_markdown_inline("Branché ? « Oui » : appelez le 15 !") == (
         "Branché\u00a0? «\u00a0Oui\u00a0»\u00a0: appelez le 15\u00a0!"
     )
@@ -26,7 +26,7 @@ def test_headings_stay_below_those_of_the_page() -> None:
     assert engine.render_markdown("# Venir\n\n###### Détail") == "<h3>Venir</h3>\n<h6>Détail</h6>\n"
 
 
-def test_a_link_says_that_we_do_not_vouch_for_it() -> None:
+def test_a_link_is_marked_as_untrusted() -> None:
     assert engine.render_markdown_inline("[mairie](https://mairie.example/)") == (
         '<a href="https://mairie.example/" rel="nofollow noopener">mairie</a>'
     )
@@ -85,11 +85,11 @@ class Tags(HTMLParser):
         self.links += [value or "" for name, value in attrs if name == "href"]
 
 
-def test_a_deep_nest_of_signs_ends_quickly() -> None:
+def test_deeply_nested_markup_renders_quickly() -> None:
     assert len(engine.render_markdown("> " * 2000 + "[" * 2000 + "*" * 2000)) > 0
 
 
-def test_plain_text_loses_signs_and_keeps_words() -> None:
+def test_plain_text_drops_markup_and_keeps_words() -> None:
     assert (
         engine.to_plain_text("# Soupe\n\nÀ **midi** & demi, <ici>.\n\n- un\n- deux")
         == "Soupe À midi & demi, <ici>. un deux"
@@ -123,7 +123,7 @@ def test_a_footnote_reaches_paper_with_its_number() -> None:
     assert note["children"][0]["children"][0]["children"] == [{"kind": "text", "text": "Hier."}]
 
 
-def test_the_words_of_a_text_come_without_the_signs_of_its_notes() -> None:
+def test_plain_text_omits_footnote_markers() -> None:
     assert engine.to_plain_text("Vu[^a].\n\n[^a]: Hier.") == "Vu. Hier."
 
 

@@ -1,4 +1,4 @@
-"""What is set on paper: Markdown as plain data, a template of ours, whatever people typed."""
+"""Typesetting: Markdown as plain data in our own template, whatever the user input."""
 
 from pathlib import Path
 from typing import Any
@@ -12,7 +12,7 @@ from boucle.foundation.documents import engine, exports
 TEMPLATE = '#let content = json(bytes(sys.inputs.content))\n#content.words\n#import "beside.typ": sign\n#sign'
 
 
-def words(text: str) -> dict[str, Any]:
+def text_node(text: str) -> dict[str, Any]:
     return {"kind": "text", "text": text}
 
 
@@ -22,34 +22,34 @@ def group(kind: str, *children: dict[str, Any], **known: Any) -> dict[str, Any]:
 
 def test_markdown_becomes_a_tree_of_plain_data() -> None:
     assert engine.parse_tree("## Prévenir\n\nLe **maire**\npuis `112`\n\n3. un\n") == [
-        group("heading", words("Prévenir"), level=2),
+        group("heading", text_node("Prévenir"), level=2),
         group(
             "paragraph",
-            words("Le "),
-            group("strong", words("maire")),
+            text_node("Le "),
+            group("strong", text_node("maire")),
             {"kind": "break"},
-            words("puis "),
+            text_node("puis "),
             {"kind": "code", "text": "112"},
         ),
-        group("numbers", group("item", group("paragraph", words("un"))), start=3),
+        group("numbers", group("item", group("paragraph", text_node("un"))), start=3),
     ]
 
 
 @pytest.mark.parametrize("address", ["https://exemple.be/a", "tel:112", "mailto:a@exemple.be"])
-def test_a_link_that_paper_may_carry_stays_one(address: str) -> None:
-    assert engine.parse_tree(f"[ici]({address})") == [group("paragraph", group("link", words("ici"), href=address))]
+def test_an_allowed_link_stays_a_link(address: str) -> None:
+    assert engine.parse_tree(f"[ici]({address})") == [group("paragraph", group("link", text_node("ici"), href=address))]
 
 
 @pytest.mark.parametrize("typed", ["[ici](/s/ABC/)", "[ici](ftp://exemple.be)", "![ici](https://exemple.be/a.png)"])
-def test_any_other_link_and_any_picture_is_its_words(typed: str) -> None:
-    assert engine.parse_tree(typed) == [group("paragraph", words("ici"))]
+def test_any_other_link_and_any_image_become_text(typed: str) -> None:
+    assert engine.parse_tree(typed) == [group("paragraph", text_node("ici"))]
 
 
-def test_html_stays_words() -> None:
-    assert engine.parse_tree("<b>gras</b>") == [group("paragraph", words("<b>gras</b>"))]
+def test_html_stays_text() -> None:
+    assert engine.parse_tree("<b>gras</b>") == [group("paragraph", text_node("<b>gras</b>"))]
 
 
-def test_a_code_is_a_picture_black_on_white_paper() -> None:
+def test_a_qr_code_is_a_black_on_white_image() -> None:
     root = ElementTree.fromstring(engine.render_qr_svg("https://exemple.be/plans/trooz/"))
     assert [child.attrib["stroke"] for child in root] == ["#000"]
 
@@ -61,7 +61,7 @@ def template(tmp_path: Path) -> Path:
     return tmp_path / "main.typ"
 
 
-def test_a_template_is_set_with_what_stands_beside_it(template: Path) -> None:
+def test_a_template_is_typeset_with_its_sibling_files(template: Path) -> None:
     assert exports.render_pdf(template, {"words": '#panic("non") *gras*'}).startswith(b"%PDF-")
 
 

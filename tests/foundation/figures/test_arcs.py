@@ -1,4 +1,4 @@
-"""Arcs: every pair is drawn, those who are joined stand close, shape and colour say the same."""
+"""Arc diagrams: every pair is drawn, linked actors are adjacent, shape and colour agree."""
 
 from xml.etree import ElementTree as Xml
 
@@ -23,12 +23,12 @@ def test_every_pair_has_its_arc_and_every_actor_its_mark() -> None:
     assert picture.height == 5 * 32
 
 
-def test_those_who_are_joined_stand_together_from_the_most_joined_outward() -> None:
+def test_linked_actors_are_grouped_from_the_most_linked_outward() -> None:
     picture, _svg = drawn((3, 0), (3, 4), (1, 2))
     assert picture.order_nodes() == [3, 0, 4, 1, 2]
 
 
-def test_an_arc_never_leaves_the_picture_however_far_its_ends() -> None:
+def test_an_arc_stays_inside_the_chart_however_far_its_ends() -> None:
     _picture, svg = drawn((0, 19), *((0, rank) for rank in range(1, 19)), count=20)
     widths = [float(path.attrib["d"].split("A")[1].split()[0]) for path in svg.findall("path")]
     assert max(widths) <= 460 - 292

@@ -1,4 +1,4 @@
-"""Pictures say the same as their tables, and are whole for whoever does not see them."""
+"""Charts match their tables and are accessible."""
 
 import dataclasses
 import itertools
@@ -50,14 +50,14 @@ def drawn(picture: BarChart | RangeChart | DotChart) -> ElementTree.Element:
 
 
 @pytest.mark.parametrize("picture", [BARS, RANGES, DOTS])
-def test_a_picture_has_a_title_and_a_description(picture: BarChart | RangeChart | DotChart) -> None:
+def test_a_chart_has_a_title_and_a_description(picture: BarChart | RangeChart | DotChart) -> None:
     svg = drawn(picture)
     assert (svg.attrib["role"], svg.attrib["aria-labelledby"]) == ("img", "flux-t flux-d")
     assert [svg[0].text, svg[1].text] == ["Fiches <par> jour", "Maximum : 58"]
 
 
 @pytest.mark.parametrize("picture", [BARS, RANGES, DOTS])
-def test_a_picture_has_no_style_attribute_and_no_script(picture: BarChart | RangeChart | DotChart) -> None:
+def test_a_chart_has_no_style_attribute_and_no_script(picture: BarChart | RangeChart | DotChart) -> None:
     for element in drawn(picture).iter():
         assert "style" not in element.attrib
         assert not [name for name in element.attrib if name.startswith("on")]
@@ -93,7 +93,7 @@ def test_a_dot_grows_by_its_area_and_nothing_is_drawn_for_nothing() -> None:
     assert radii == [4.1, 5.0, 8.4]
 
 
-def test_a_silent_lane_says_so_in_words() -> None:
+def test_an_empty_lane_has_a_text_label() -> None:
     words = [text.text for text in drawn(DOTS).iter("text")]
     assert "▲ jamais rien reçu" in words
 
@@ -101,11 +101,11 @@ def test_a_silent_lane_says_so_in_words() -> None:
 @pytest.mark.parametrize(
     "picture", [BarChart((), ()), BarChart(("1",), (Series("rien", (0,)),)), DotChart((), (), "", "", "")]
 )
-def test_a_picture_of_nothing_is_still_a_picture(picture: BarChart | DotChart) -> None:
+def test_a_chart_without_data_still_renders(picture: BarChart | DotChart) -> None:
     assert drawn(picture).tag == "svg"
 
 
-def test_ranges_of_nothing_are_still_a_picture() -> None:
+def test_ranges_without_data_still_render() -> None:
     assert drawn(RangeChart((), "", "", "h")).tag == "svg"
 
 
@@ -144,13 +144,13 @@ def test_a_meter_stays_within_its_track() -> None:
     assert ElementTree.fromstring(inline.render_meter(-1, "f-clay", 5))[0].attrib["width"] == "0%"
 
 
-def test_a_spark_says_in_words_what_it_shows() -> None:
+def test_a_sparkline_has_a_text_alternative() -> None:
     svg = ElementTree.fromstring(inline.render_sparkline([0, 2, 4], "De 0 à 4 fiches par jour"))
     assert svg.attrib["aria-label"] == "De 0 à 4 fiches par jour"
     assert svg[0].attrib["d"] == "M0 26L50 14L100 2"
 
 
-def test_a_spark_of_nothing_is_a_flat_line() -> None:
+def test_an_empty_sparkline_is_a_flat_line() -> None:
     assert ElementTree.fromstring(inline.render_sparkline([], "Rien"))[0].attrib["d"] == "M0 26"
 
 
@@ -187,7 +187,7 @@ def test_names_of_neighbouring_groups_do_not_cover_each_other() -> None:
     assert min(abs(one - other) for at, one in enumerate(rows) for other in rows[:at]) >= 2 * scatter.ROW
 
 
-def test_a_bar_that_leads_somewhere_is_a_link_that_says_its_figures() -> None:
+def test_a_linked_bar_has_its_figures_in_its_label() -> None:
     linked = dataclasses.replace(BARS, links=["?mois=1", "", *([""] * (len(BARS.labels) - 2))])
     svg = drawn(linked)
     (link,) = [each for each in svg.iter() if each.tag == "a"]

@@ -23,7 +23,7 @@ def test_a_loss_is_drawn_at_its_share_of_the_window_and_cut_at_its_edges() -> No
     assert [(one["x"], one["width"]) for one in styled(svg, "rect", "f-clay")] == [("0%", "30%"), ("90%", "10%")]
 
 
-def test_a_reserve_is_hatched_so_that_no_colour_says_it_alone() -> None:
+def test_a_reserve_is_hatched_so_that_colour_is_not_the_only_cue() -> None:
     svg = drawn(TimelineChart([Line("Pompe", "", [Span(0, 50, timeline.HATCH)])], 0, 100, []))
     assert [one.get("fill") for one in svg.iter("rect") if one.get("fill")] == ["url(#hach)"]
 
@@ -46,7 +46,7 @@ def test_a_chain_ends_in_what_is_asked_about_and_its_branch_hangs_beside() -> No
     assert [(one["x"], one["y"]) for one in styled(svg, "rect", "o-ink")] == [("0", "116"), ("238", "116")]
 
 
-def test_a_long_wait_stands_on_two_lines_and_a_long_title_is_cut() -> None:
+def test_a_long_wait_wraps_on_two_lines_and_a_long_title_is_truncated() -> None:
     svg = drawn(
         ChainDiagram([Box("a", ""), Box("Un nom beaucoup trop long pour sa boîte", "", "1 h 10 (50 min–1 h 40)")])
     )
@@ -54,7 +54,7 @@ def test_a_long_wait_stands_on_two_lines_and_a_long_title_is_cut() -> None:
     assert words == ["a", None, "1 h 10", "(50 min–1 h 40)", "Un nom beaucoup trop…", None]
 
 
-def test_a_level_begins_where_it_says_and_shows_its_bounds() -> None:
+def test_a_level_starts_at_its_given_value_and_shows_its_bounds() -> None:
     svg = drawn(LevelChart([Level("a", 30, "30", start=10, low=20, high=40)], top=100))
     [bar] = styled(svg, "rect", "f-loop")
     assert (bar["x"], bar["width"]) == ("10%", "20%")
@@ -66,8 +66,8 @@ def test_the_mark_is_shared_by_all() -> None:
     assert [one["x1"] for one in styled(svg, "line", "cursor")] == ["25%", "25%"]
 
 
-def test_no_picture_holds_a_style_of_its_own() -> None:
-    """The security policy of the pages refuses it."""
+def test_no_chart_has_inline_styles() -> None:
+    """The content security policy forbids them."""
     pictures: list[figure.Chart] = [
         TimelineChart([Line("a", "b", [Span(0, 1, "f-clay")])], 0, 10, [(5, "5")], [("f-clay", "arrêté")], (5, "5")),
         ChainDiagram([Box("a", "b"), Box("c", "d", "e")]),

@@ -35,7 +35,7 @@ def run(said: str, properties: str = "") -> str:
     return f'<w:r><w:rPr>{properties}</w:rPr><w:t xml:space="preserve">{said}</w:t></w:r>'
 
 
-def test_a_text_of_word_keeps_headings_lists_stars_and_links() -> None:
+def test_a_word_document_keeps_headings_lists_stars_and_links() -> None:
     listed = '<w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr>'
     file = write_docx(
         paragraph(run("Une journée"), properties='<w:pStyle w:val="Titre1"/>')
@@ -53,7 +53,7 @@ def test_a_text_of_word_keeps_headings_lists_stars_and_links() -> None:
     ]
 
 
-def test_a_text_of_libreoffice_says_the_same() -> None:
+def test_a_libreoffice_document_gives_the_same_text() -> None:
     document = Document("text")
     document.body.clear()
     document.body.append(Header(1, "Une journée"))
@@ -79,7 +79,7 @@ def test_a_plain_text_is_read_in_any_encoding(encoding: str) -> None:
 @pytest.mark.parametrize(
     "data", [b"%PDF-1.7 x", b"{\\rtf1 x}", b"\xd0\xcf\x11\xe0", b"PK\x03\x04cut short", b"\x00\x01\x02\x00\xff\x00"]
 )
-def test_what_holds_no_text_is_refused_in_one_sentence(data: bytes) -> None:
+def test_a_file_without_text_is_rejected_with_one_message(data: bytes) -> None:
     with pytest.raises(errors.TranslatableError, match="This file holds no text that can be read"):
         documents.read_text(io.BytesIO(data))
 
@@ -92,5 +92,5 @@ def test_an_archive_with_declared_entities_is_refused() -> None:
         documents.read_text(file)
 
 
-def test_a_stray_sign_that_nobody_sees_refuses_no_text() -> None:
+def test_a_stray_invisible_character_does_not_reject_a_text() -> None:
     assert documents.read_text(io.BytesIO(("Un long texte. " * 20 + "\x00").encode())).startswith("Un long texte.")

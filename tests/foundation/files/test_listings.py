@@ -65,7 +65,7 @@ def test_a_yeswiki_names_each_of_its_things() -> None:
     assert [row["bf_titre"] for row in cells_of(write_json(content))] == ["Soupe"]
 
 
-def test_a_portal_lays_its_fields_apart() -> None:
+def test_the_nested_fields_of_a_portal_are_flattened() -> None:
     record = {"recordid": "a1", "fields": {"nom": "Soupe", "geo_point_2d": [45.73, 4.91]}}
     assert cells_of(write_json({"records": [record]})) == [
         {"recordid": "a1", "nom": "Soupe", "geo_point_2d": "45.73, 4.91"}
@@ -85,7 +85,7 @@ def test_the_places_of_a_map_come_with_their_folder() -> None:
     assert cells_of(packed.getvalue()) == [soup, round_trip]
 
 
-def test_a_page_with_a_table_is_a_spreadsheet_to_some_sites() -> None:
+def test_an_html_table_is_read_as_a_spreadsheet() -> None:
     page = (
         "<html><body><table><tr><th>nom</th><th>commune</th></tr>"
         "<tr><td>Soupe &amp; pain</td><td>Bron</td></tr></table></body></html>"
@@ -101,18 +101,18 @@ def test_a_page_with_a_table_is_a_spreadsheet_to_some_sites() -> None:
         (b'{"error": "not found"}', "json"), (b'{"data": []}', "empty"), (b"[1, 2]", "json"),
     ],
 )  # fmt: skip
-def test_what_holds_no_list_is_refused_with_its_reason(data: bytes, code: str) -> None:
+def test_a_file_without_a_list_is_rejected_with_a_reason(data: bytes, code: str) -> None:
     with pytest.raises(files.UnreadableFileError) as refusal:
         read(data, name="liste.json")
     assert refusal.value.code == code
 
 
-def test_a_list_may_be_saved_as_windows_does() -> None:
+def test_a_list_may_use_a_windows_encoding() -> None:
     table, rows = read(json.dumps([GOGOCARTO]).encode("utf-16"))
     assert ([row.cells["name"] for row in rows], codes(table)) == (["Le Potager"], [])
 
 
-def test_objects_on_lines_of_their_own_are_a_list_and_a_broken_one_costs_itself() -> None:
+def test_json_lines_are_a_list_and_a_broken_line_affects_only_itself() -> None:
     lines = ['{"id": 1, "user": {"name": "Awa"}, "texte": "Pont coupé"}', "", '{"id": 2, "texte": "De l', '{"id": 3}']
     table = files.read_table(io.BytesIO("\r\n".join(lines).encode()))
     rows = list(table.rows)

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from boucle.foundation import files
-from tests.foundation.files.sheets import write_xlsx
+from tests.foundation.files.workbooks import write_xlsx
 
 COLUMNS = ["nom", "activité", "commune"]
 ROWS = [["Épicerie d’été", "Légumes, œufs", "Bâgé-le-Châtel"], ["Prêt d’outils", "Le samedi", "Bron"]]
@@ -40,12 +40,12 @@ def test_bytes_and_line_ends_do_not_matter(encoding: str, line_end: str) -> None
     assert cells_of(text.replace("\n", line_end).encode(encoding)) == expected
 
 
-def test_few_accents_are_read_as_windows_writes_them() -> None:
+def test_a_file_with_few_accents_is_decoded_as_windows_text() -> None:
     text = "nom;commune\nMairie;Bâgé-le-Châtel\nMairie;Saint-Vaast-en-Chaussée\n"
     assert [row["commune"] for row in cells_of(text.encode("cp1252"))] == ["Bâgé-le-Châtel", "Saint-Vaast-en-Chaussée"]
 
 
-def test_one_pasted_letter_changes_no_other_and_is_told() -> None:
+def test_one_character_in_another_encoding_is_isolated_and_reported() -> None:
     table, rows = read(TEXT.encode().replace("É".encode(), b"\xc9", 1))
     assert [row.cells for row in rows] == CELLS
     assert [(note.code, note.values) for note in table.notes] == [
@@ -63,14 +63,14 @@ def test_a_line_that_names_the_delimiter_is_obeyed() -> None:
     assert cells_of("sep=|\n" + TEXT.replace(";", "|")) == CELLS
 
 
-def test_a_title_and_the_details_of_an_export_stand_above() -> None:
+def test_a_title_and_export_details_above_the_header_are_skipped() -> None:
     table, rows = read(f"Liste des associations\nExporté le;12/12/2026\n\n{TEXT}")
     assert [row.cells for row in rows] == CELLS
     assert [row.line for row in rows] == [5, 6]
     assert codes(table) == ["above"]
 
 
-def test_a_line_of_groups_stands_above_the_names() -> None:
+def test_a_row_of_column_groups_above_the_header_is_recognised() -> None:
     text = "Association;;Contact;\nnom;activité;nom;téléphone\nLes Jardins;Potager;Awa;0472000001\n"
     assert cells_of(text) == [
         {"Association nom": "Les Jardins", "activité": "Potager", "Contact nom": "Awa", "téléphone": "0472000001"}
@@ -84,7 +84,7 @@ def test_names_under_merged_cells_are_joined() -> None:
     ]
 
 
-def test_what_stands_under_the_list_is_told_and_no_row() -> None:
+def test_a_footer_under_the_list_is_reported_and_is_not_a_row() -> None:
     table, rows = read(f"{TEXT}Total;;2\n\n\nMis à jour par le secrétariat;;\n")
     assert [row.cells for row in rows] == CELLS
     assert [(note.code, note.values["line"]) for note in table.notes] == [("below", 4), ("below", 7)]
@@ -101,7 +101,7 @@ def test_a_row_of_one_cell_between_others_is_a_row() -> None:
     ]  # fmt: skip
 
 
-def test_empty_lines_columns_and_repeated_headers_say_nothing() -> None:
+def test_empty_lines_empty_columns_and_repeated_headers_are_ignored() -> None:
     text = "nom;;activité;;commune;\n;;;;;\n" + "".join(f"{a};;{b};;{c};\n" for a, b, c in ROWS)
     table, rows = read(text + "nom;;activité;;commune;\n")
     assert table.columns == COLUMNS
@@ -133,7 +133,7 @@ def test_a_workbook_gives_the_values_of_its_cells() -> None:
     assert (table.worksheet, codes(table)) == ("Fiches", [])
 
 
-def test_of_several_sheets_the_list_is_read_and_the_others_are_named() -> None:
+def test_among_several_worksheets_the_list_is_read_and_the_others_are_named() -> None:
     workbook = write_xlsx(
         {"Notice": [["Comment remplir ce fichier"]], "Fiches": [COLUMNS, *ROWS], "Listes": [["oui"], ["non"]]}
     )
@@ -143,7 +143,7 @@ def test_of_several_sheets_the_list_is_read_and_the_others_are_named() -> None:
     assert [note.values["others"] for note in table.notes] == ["Notice, Listes"]
 
 
-def test_another_sheet_can_be_asked_for() -> None:
+def test_another_worksheet_can_be_chosen() -> None:
     workbook = write_xlsx({"2026": [COLUMNS, *ROWS], "2025": [COLUMNS, ROWS[0]]})
     assert cells_of(workbook, sheet="2025") == CELLS[:1]
     with pytest.raises(files.UnreadableFileError, match="Its sheets: 2026, 2025"):

@@ -10,6 +10,6 @@ def test_each_number_of_a_field_is_a_link_of_its_own() -> None:
     )
 
 
-def test_what_was_typed_stays_text() -> None:
+def test_user_input_is_escaped() -> None:
     assert telephones.link_phones("<b>18") == '<a href="tel:18">&lt;b&gt;18</a>'
     assert telephones.link_phones("") == ""

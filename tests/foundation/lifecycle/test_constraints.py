@@ -1,4 +1,4 @@
-"""The database as last word: each constraint has an insert or an update that it refuses."""
+"""Each database constraint has an insert or an update that it rejects."""
 
 import uuid
 from typing import Any
@@ -57,7 +57,7 @@ def test_the_database_refuses_the_same_row_of_a_source_twice(db: None) -> None:
         Contribution.objects.filter(pk=other.pk).update(**source)
 
 
-def line(row: Contribution, **changes: Any) -> Transition:
+def build_transition(row: Contribution, **changes: Any) -> Transition:
     sound = {"number": 2, "verb": Verb.PUBLISH, "target": State.PUBLISHED, "role": "system", "at": clock.now()}
     return Transition(contribution=row, hash="0" * 64, **{**sound, **changes})
 
@@ -72,14 +72,14 @@ def line(row: Contribution, **changes: Any) -> Transition:
         ("number", {"number": 1}),
     ],
 )
-def test_the_database_refuses_a_line_out_of_order(
+def test_the_database_rejects_a_transition_out_of_order(
     row: Contribution, db: None, name: str, changes: dict[str, Any]
 ) -> None:
     with pytest.raises(IntegrityError, match=name), transaction.atomic():
-        line(row, **changes).save()
+        build_transition(row, **changes).save()
 
 
-def test_the_database_refuses_two_deliveries_of_one_line_to_one_job(db: None) -> None:
+def test_the_database_rejects_two_deliveries_of_one_transition_to_one_job(db: None) -> None:
     transition = contributions.contribution().transitions.get()
     Delivery.objects.create(transition=transition, job="once", next_at=clock.now())
     with pytest.raises(IntegrityError), transaction.atomic():
@@ -87,7 +87,7 @@ def test_the_database_refuses_two_deliveries_of_one_line_to_one_job(db: None) ->
 
 
 @pytest.mark.parametrize(("number", "is_waiting"), [(1, False), (3, True)])
-def test_the_database_refuses_a_second_revision_of_a_number_or_waiting(
+def test_the_database_rejects_a_duplicate_revision_number_or_a_second_pending_one(
     row: Contribution, db: None, number: int, is_waiting: bool
 ) -> None:
     Revision.objects.create(
@@ -131,7 +131,7 @@ def test_the_database_refuses_the_same_identifier_twice(db: None, field: str) ->
         Contribution.objects.filter(pk=other.pk).update(**{field: value})
 
 
-def test_every_check_of_the_lifecycle_says_in_a_sentence_what_is_wrong() -> None:
+def test_every_lifecycle_check_constraint_has_an_error_message() -> None:
     checks = [
         constraint
         for model in apps.get_app_config("lifecycle").get_models()

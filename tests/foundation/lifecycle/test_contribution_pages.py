@@ -1,4 +1,4 @@
-"""The pages of whoever brought something: the same for every kind that has them."""
+"""Authors' private pages, shared by every kind that has them."""
 
 import re
 
@@ -21,7 +21,7 @@ def follow_path(kind: str, secret: str) -> str:
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_no_cache_and_no_robot_keeps_what_a_private_link_opens(client: Client, kind: str) -> None:
+def test_private_link_pages_are_neither_cached_nor_indexed(client: Client, kind: str) -> None:
     path = follow_path(kind, contributions.proposed(kind=kind).secret)
     pages = [client.get(path + step) for step in ("", "revise/", "erase/")] + [client.post(f"{path}erase/")]
     pages.append(client.get(path))  # it opens nothing any more
@@ -31,8 +31,8 @@ def test_no_cache_and_no_robot_keeps_what_a_private_link_opens(client: Client, k
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_the_private_page_of_an_exercise_says_so(client: Client, kind: str) -> None:
-    """Whatever goes on in the territory today."""
+def test_the_private_page_of_an_exercise_is_marked_as_such(client: Client, kind: str) -> None:
+    """Whatever the territory's current situation."""
     place = contributions.commune()
     exercise = contributions.situation(place, nature=Nature.EXERCISE)
     made = contributions.proposed(place, kind=kind, situation=exercise)
@@ -42,9 +42,9 @@ def test_the_private_page_of_an_exercise_says_so(client: Client, kind: str) -> N
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_the_words_of_a_referent_and_the_way_to_answer_stand_on_the_private_page(client: Client, kind: str) -> None:
+def test_the_private_page_shows_the_message_of_a_referent_and_how_to_answer(client: Client, kind: str) -> None:
     made = contributions.proposed(kind=kind)
-    by = rules.Principal(user=contributions.standing_decider(made.contribution.territory))
+    by = rules.Principal(user=contributions.default_decider(made.contribution.territory))
     lifecycle_actions.return_to_author(contribution=made.contribution, by=by, question="À quelle heure ?")
     path = follow_path(kind, made.secret)
     html = client.get(path).content.decode()

@@ -19,8 +19,8 @@ def execute(sql: str, *values: Any) -> None:
         cursor.execute(sql, values)
 
 
-def behind_the_triggers(sql: str, *values: Any) -> None:
-    """What somebody with the keys of the database could do. Undone with the test's transaction."""
+def execute_without_triggers(sql: str, *values: Any) -> None:
+    """Tamper as a database administrator could. Rolled back with the test's transaction."""
     if connection.vendor == "postgresql":
         execute("SET CONSTRAINTS ALL IMMEDIATE")
         execute("ALTER TABLE lifecycle_transition DISABLE TRIGGER USER")
@@ -38,13 +38,13 @@ def behind_the_triggers(sql: str, *values: Any) -> None:
         "DELETE FROM lifecycle_transition",
     ],
 )
-def test_the_database_refuses_to_change_or_delete_a_line(db: None, sql: str) -> None:
+def test_the_database_refuses_to_change_or_delete_a_transition(db: None, sql: str) -> None:
     contributions.contribution()
     with pytest.raises(DatabaseError, match="never changed or deleted"), transaction.atomic():
         execute(sql)
 
 
-def test_a_history_holds_after_every_verb(db: None) -> None:
+def test_the_chain_is_valid_after_every_verb(db: None) -> None:
     for state in State:
         row = contributions.contribution(state)
         assert queries.verify_history(row) is None
@@ -66,27 +66,27 @@ def test_a_history_holds_after_every_verb(db: None) -> None:
         "previous_hash = 'f'",
     ],
 )
-def test_a_changed_line_is_named(db: None, change: str) -> None:
+def test_a_modified_transition_is_detected(db: None, change: str) -> None:
     row = contributions.contribution(State.ARCHIVED)
-    behind_the_triggers(f"UPDATE lifecycle_transition SET {change} WHERE number = 2")
+    execute_without_triggers(f"UPDATE lifecycle_transition SET {change} WHERE number = 2")
     assert queries.verify_history(row) == 2
 
 
-def test_a_line_taken_out_of_the_middle_is_named(db: None) -> None:
+def test_a_transition_deleted_from_the_middle_is_detected(db: None) -> None:
     row = contributions.contribution(State.ARCHIVED)
     execute("DELETE FROM lifecycle_delivery")
-    behind_the_triggers("DELETE FROM lifecycle_transition WHERE number = 2")
+    execute_without_triggers("DELETE FROM lifecycle_transition WHERE number = 2")
     assert queries.verify_history(row) == 2
 
 
-def test_a_line_taken_off_the_end_is_named(db: None) -> None:
+def test_a_transition_deleted_from_the_end_is_detected(db: None) -> None:
     row = contributions.contribution(State.ARCHIVED)
     execute("DELETE FROM lifecycle_delivery")
-    behind_the_triggers("DELETE FROM lifecycle_transition WHERE number = 3")
+    execute_without_triggers("DELETE FROM lifecycle_transition WHERE number = 3")
     assert queries.verify_history(row) == 3
 
 
-def test_a_state_that_no_line_explains_is_named(db: None) -> None:
+def test_a_state_that_no_transition_explains_is_detected(db: None) -> None:
     row = contributions.contribution()
     Contribution.objects.filter(pk=row.pk).update(state=State.REJECTED)
     row.refresh_from_db()
@@ -99,7 +99,7 @@ def run(*arguments: str) -> str:
     return out.getvalue()
 
 
-def test_the_command_says_that_all_histories_hold(db: None) -> None:
+def test_the_command_reports_that_all_histories_are_valid(db: None) -> None:
     contributions.contribution(State.PUBLISHED)
     row = contributions.contribution()
     assert run() == "2 historiques vérifiés, aucun défaut.\n"
@@ -109,7 +109,9 @@ def test_the_command_says_that_all_histories_hold(db: None) -> None:
 def test_the_command_names_the_broken_histories_and_fails(db: None) -> None:
     contributions.contribution()
     row = contributions.contribution(State.PUBLISHED)
-    behind_the_triggers("UPDATE lifecycle_transition SET note = 'x' WHERE contribution_id = %s AND number = 2", row.pk)
+    execute_without_triggers(
+        "UPDATE lifecycle_transition SET note = 'x' WHERE contribution_id = %s AND number = 2", row.pk
+    )
     out = StringIO()
     with pytest.raises(CommandError, match=r"1 historique sur 2 a été modifié"):
         call_command("history", stdout=out)
@@ -118,7 +120,7 @@ def test_the_command_names_the_broken_histories_and_fails(db: None) -> None:
     )
 
 
-def test_the_command_refuses_an_unknown_reference_in_a_sentence(db: None) -> None:
+def test_the_command_rejects_an_unknown_reference_with_a_message(db: None) -> None:
     with pytest.raises(CommandError, match="Aucune fiche n’a la référence 0000000"):
         run("0000000")
 

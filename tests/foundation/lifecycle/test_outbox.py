@@ -1,4 +1,4 @@
-"""The outbox: each delivery until it succeeds, none because of another."""
+"""The outbox: each delivery is retried until it succeeds, independently of the others."""
 
 from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta
@@ -68,7 +68,7 @@ def test_a_delivery_that_is_not_due_is_left_alone(db: None, register: Register) 
     assert jobs.process_outbox() == 0
 
 
-def test_what_failed_is_noted_without_anybodys_address(
+def test_a_failure_is_recorded_without_any_email_address(
     db: None, register: Register, caplog: pytest.LogCaptureFixture
 ) -> None:
     register(registry.Job("fails", fails))

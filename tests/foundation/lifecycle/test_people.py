@@ -80,10 +80,10 @@ def test_a_contact_without_any_fiche_is_purged_too(db: None) -> None:
 
 
 @pytest.mark.parametrize("state", [State.PROPOSED, State.PUBLISHED, State.REJECTED, State.ARCHIVED])
-def test_erasing_leaves_the_lines_of_history_and_nothing_else(db: None, state: State) -> None:
+def test_erasing_leaves_the_history_rows_and_nothing_else(db: None, state: State) -> None:
     made = contributions.proposed(contact=DETAILS)
     author = rules.Principal(secret=made.secret)
-    row = contributions.walk(made.contribution, state, author)
+    row = contributions.advance_to_state(made.contribution, state, author)
     lines = row.transitions.count()
     lifecycle_actions.erase(contribution=row, by=author)
     row = Contribution.objects.get(pk=row.pk)
@@ -141,18 +141,18 @@ def test_a_claim_needs_the_right_to_decide(row: Contribution, db: None) -> None:
         lifecycle_actions.claim(contribution=row, user=watcher)
 
 
-def test_a_decision_ends_the_claim_and_the_question_who_is_asked(db: None) -> None:
+def test_a_decision_clears_the_claim_and_the_assignment(db: None) -> None:
     user = accounts.coordinator(contributions.commune())
     row = lifecycle_actions.claim(contribution=contributions.contribution(), user=user)
     row = lifecycle_actions.publish(contribution=row, by=rules.Principal(user=user))
     assert (row.held_by, row.held_until, row.asked_territory, row.asked_at, row.due_at, row.climbs) == (*[None] * 5, 0)
 
 
-def asked(row: Contribution) -> tuple[int | None, int | None]:
+def get_assignment(row: Contribution) -> tuple[int | None, int | None]:
     return row.asked_territory_id, row.asked_theme_id
 
 
-def test_an_item_climbs_from_the_closest_scope_to_the_widest_and_stays_there(db: None) -> None:
+def test_an_item_escalates_from_the_closest_scope_to_the_widest_and_stays_there(db: None) -> None:
     bron, food = contributions.commune(), contributions.theme()
     metropole = bron.parent
     assert metropole is not None
@@ -160,23 +160,23 @@ def test_an_item_climbs_from_the_closest_scope_to_the_widest_and_stays_there(db:
     accounts.referent(bron)
     accounts.coordinator(metropole)
     row = contributions.contribution(territory=bron)
-    ladder = [asked(row)]
+    ladder = [get_assignment(row)]
     for _ in range(4):
         lifecycle_actions.escalate(row)
-        ladder.append(asked(row))
+        ladder.append(get_assignment(row))
     top = (metropole.pk, None)
     assert ladder == [(bron.pk, food.pk), (bron.pk, None), top, top, top]
 
 
-def test_an_item_where_nobody_is_in_charge_is_asked_of_nobody_and_due_all_the_same(row: Contribution, db: None) -> None:
-    assert asked(row) == (None, None)
+def test_an_item_without_a_referent_is_unassigned_but_still_has_a_deadline(row: Contribution, db: None) -> None:
+    assert get_assignment(row) == (None, None)
     assert row.due_at is not None
     lifecycle_actions.escalate(row)
-    assert asked(row) == (None, None)
+    assert get_assignment(row) == (None, None)
 
 
 @pytest.mark.parametrize(("is_urgent", "hours"), [(False, 24), (True, 1)])
-def test_the_delay_is_the_situations_and_one_hour_when_it_presses(
+def test_the_deadline_is_that_of_the_situation_or_one_hour_when_urgent(
     bron: Territory, db: None, is_urgent: bool, hours: int
 ) -> None:
     situation = contributions.situation(bron, decision_hours=24)

@@ -14,7 +14,7 @@ from boucle.foundation.lifecycle.models import Contribution, Delivery
 from tests.factories import accounts, contributions
 
 
-def together(*calls: Callable[[], Any]) -> list[Any]:
+def run_concurrently(*calls: Callable[[], Any]) -> list[Any]:
     """What each call gave, or the exception that it raised; all start at once."""
     results: list[Any] = [None] * len(calls)
     gate = threading.Barrier(len(calls))
@@ -36,26 +36,30 @@ def together(*calls: Callable[[], Any]) -> list[Any]:
     return results
 
 
-def test_of_two_that_publish_at_once_one_wins_and_the_other_is_told(transactional_db: None) -> None:
+def test_of_two_concurrent_publishers_one_wins_and_the_other_gets_an_error(transactional_db: None) -> None:
     row = contributions.contribution()
     people = [rules.Principal(user=accounts.coordinator(row.territory)) for _ in range(2)]
-    results = together(*[lambda by=by: lifecycle_actions.publish(contribution=row, by=by, seen=1) for by in people])
+    results = run_concurrently(
+        *[lambda by=by: lifecycle_actions.publish(contribution=row, by=by, seen=1) for by in people]
+    )
     assert sorted(type(result) for result in results if not isinstance(result, Contribution)) == [rules.StaleError]
     row.refresh_from_db()
     assert (row.state, row.transitions.count(), queries.verify_history(row)) == (State.PUBLISHED, 2, None)
 
 
-def test_without_a_form_the_second_one_is_told_that_it_is_done(transactional_db: None) -> None:
+def test_without_a_form_the_second_gets_an_already_done_error(transactional_db: None) -> None:
     row = contributions.contribution()
     by = rules.Principal(user=accounts.coordinator(row.territory))
-    results = together(*[lambda: lifecycle_actions.publish(contribution=row, by=by)] * 2)
+    results = run_concurrently(*[lambda: lifecycle_actions.publish(contribution=row, by=by)] * 2)
     assert [type(result) for result in results if not isinstance(result, Contribution)] == [rules.NotAllowedError]
 
 
 def test_of_two_that_claim_at_once_one_holds(transactional_db: None) -> None:
     row = contributions.contribution()
     people = [accounts.referent(row.territory) for _ in range(2)]
-    results = together(*[lambda user=user: lifecycle_actions.claim(contribution=row, user=user) for user in people])
+    results = run_concurrently(
+        *[lambda user=user: lifecycle_actions.claim(contribution=row, user=user) for user in people]
+    )
     assert [type(result) for result in results if not isinstance(result, Contribution)] == [rules.NotAllowedError]
 
 
@@ -68,7 +72,7 @@ def test_a_form_sent_twice_at_once_makes_one_row(transactional_db: None) -> None
             kind="initiative", territory=bron, content=content, by=rules.ANONYMOUS, form_key=key
         )
 
-    results = together(send, send, send)
+    results = run_concurrently(send, send, send)
     assert sorted(result.is_new for result in results) == [False, False, True]
     assert Contribution.objects.count() == 1
 
@@ -76,7 +80,7 @@ def test_a_form_sent_twice_at_once_makes_one_row(transactional_db: None) -> None
 def test_merging_each_into_the_other_at_once_ends_with_one_survivor(transactional_db: None) -> None:
     one, other = contributions.contribution(State.PUBLISHED), contributions.contribution(State.PUBLISHED)
     by = rules.Principal(user=accounts.coordinator(one.territory))
-    results = together(
+    results = run_concurrently(
         lambda: lifecycle_actions.merge(contribution=one, into=other, by=by),
         lambda: lifecycle_actions.merge(contribution=other, into=one, by=by),
     )
@@ -89,7 +93,7 @@ def test_two_workers_never_do_the_same_delivery(transactional_db: None, monkeypa
     monkeypatch.setattr(registry, "JOBS", {"counted": registry.Job("counted", done.append)})
     for _ in range(5):
         contributions.contribution()
-    taken = together(jobs.process_outbox, jobs.process_outbox)
+    taken = run_concurrently(jobs.process_outbox, jobs.process_outbox)
     assert (sum(taken), len(set(done)), Delivery.objects.count()) == (5, 5, 0)
 
 
@@ -102,6 +106,6 @@ def test_a_writer_that_gives_up_leaves_the_row_to_the_next(transactional_db: Non
             lifecycle_actions.publish(contribution=row, by=by)
             raise InterruptedError
 
-    results = together(gives_up)
+    results = run_concurrently(gives_up)
     assert isinstance(results[0], InterruptedError)
     assert lifecycle_actions.publish(contribution=row, by=by).state == State.PUBLISHED

@@ -35,7 +35,7 @@ def bron() -> Territory:
 
 @dataclass
 class Cast:
-    """Who stands around one contribution."""
+    """The users involved with one contribution."""
 
     row: Contribution
     other: Contribution
@@ -70,7 +70,7 @@ def cast(bron: Territory, people: dict[str, User], kind: str, start: str) -> Cas
     made = contributions.proposed(bron, kind=kind)
     author = rules.Principal(secret=made.secret)
     state = State.PUBLISHED if start == WAITING else State(start)
-    row = contributions.walk(made.contribution, state, author, decider)
+    row = contributions.advance_to_state(made.contribution, state, author, decider)
     if start == WAITING:
         row = contributions.with_revision(row, author)
     by = {"author": author, "system": rules.SYSTEM, **{who: rules.Principal(user=user) for who, user in people.items()}}
@@ -86,7 +86,7 @@ def undone() -> Iterator[None]:
 
 
 def expected(start: str, verb: Verb, who: str) -> State | type[Exception]:
-    """What the table says: the state reached, or the refusal."""
+    """Return the state that the table prescribes, or the exception."""
     state = State.PUBLISHED if start == WAITING else State(start)
     move = transitions.find_move(verb, state)
     if move is None or (move.about_revision and start != WAITING):
@@ -154,7 +154,7 @@ def test_a_coordinator_without_the_right_to_decide_does_not_decide(bron: Territo
     assert not rules.can_move(row, Verb.PUBLISH, by)
 
 
-def test_what_a_referent_archived_does_not_come_back_by_its_author(bron: Territory, db: None) -> None:
+def test_an_author_cannot_restore_what_a_referent_archived(bron: Territory, db: None) -> None:
     referent = rules.Principal(user=accounts.referent(bron, rights=EVERY_RIGHT))
     made = contributions.proposed(bron)
     row = lifecycle_actions.publish(contribution=made.contribution, by=referent)

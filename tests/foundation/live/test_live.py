@@ -1,4 +1,4 @@
-"""Open pages hear what was told after the last event that they saw."""
+"""Open pages receive the events broadcast after the last one that they saw."""
 
 import json
 from collections.abc import Iterator
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture(autouse=True)
 def forgotten_tails(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """Each test begins with nothing in memory, and sees at once what is told."""
+    """Start each test with empty buffers, and deliver broadcasts at once."""
     monkeypatch.setattr(queries, "REFRESH_SECONDS", 0)
     queries.buffers.clear()
     yield
@@ -39,23 +39,23 @@ def test_a_page_gets_what_came_after_its_last_event() -> None:
     assert queries.get_last_event_number("board 7") == 4
 
 
-def test_channels_hear_nothing_of_one_another() -> None:
+def test_channels_are_isolated() -> None:
     actions.broadcast("board 7", word="here")
     assert read_events(queries.render_events("board 8", 0)) == []
 
 
-def test_what_is_not_written_in_the_end_is_not_told() -> None:
+def test_a_rolled_back_event_is_not_broadcast() -> None:
     with pytest.raises(ZeroDivisionError), transaction.atomic():
         actions.broadcast("board 7", word="never")
         1 / 0  # noqa: B018
     assert read_events(queries.render_events("board 7", 0)) == []
 
 
-def test_a_page_that_slept_too_long_is_read_again_whole() -> None:
+def test_a_page_too_far_behind_is_reloaded_in_full() -> None:
     with clock.freeze(clock.now() - timedelta(days=1)):
         for word in ("one", "two"):
             actions.broadcast("board 7", word=word)
-    assert actions.purge_events() == 1  # the latest stays: it says how far the others are behind
+    assert actions.purge_events() == 1  # the latest stays: it shows how far behind the others are
     assert queries.render_events("board 7", 0) == queries.STALE_EVENT
     assert read_events(queries.render_events("board 7", 2)) == []
 
@@ -70,7 +70,7 @@ def test_only_a_ticket_of_ours_opens_a_channel(client: Client) -> None:
     assert client.get("/live/board 7:forged/").status_code == 404
 
 
-def test_the_server_answers_before_django_and_hands_the_rest_on() -> None:
+def test_live_requests_are_served_before_django_and_the_rest_passed_on() -> None:
     actions.broadcast("board 7", word="one")
     heard: list[str] = []
     application = middleware.LiveMiddleware(lambda environ, start: [b"a page"])

@@ -10,7 +10,7 @@ from boucle.before.plans.models import Activation
 from boucle.during.watch.log.actions import entries
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories import actions as territories_actions
-from tests.before.plans.test_active_journey import PHONE, sign_in
+from tests.before.plans.test_activation_journey import PHONE, sign_in
 from tests.factories import contributions, plan_active, plans, watch
 
 

@@ -20,8 +20,8 @@ from boucle.foundation.lifecycle.models import Contact
 
 
 @dataclass
-class Post:
-    """What arrived, and what the server answers: to our address, to a recipient, to a mail."""
+class SmtpHandler:
+    """Received emails, and the server's responses to the sender, a recipient and the message."""
 
     mails: list[EmailMessage] = field(default_factory=list)
     answer: str = "250 OK"
@@ -60,12 +60,12 @@ class Post:
 
 
 @pytest.fixture
-def post(settings: Settings) -> Iterator[Post]:
-    """A real SMTP server; the letters of the test go through it."""
+def post(settings: Settings) -> Iterator[SmtpHandler]:
+    """A real SMTP server that receives the test's emails."""
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         port = free.getsockname()[1]
-    handler = Post()
+    handler = SmtpHandler()
     controller = Controller(handler, hostname="127.0.0.1", port=port)
     controller.start()
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
@@ -85,5 +85,5 @@ def somebody(db: None) -> Contact:
 
 @pytest.fixture(autouse=True)
 def no_one_asked_before(db: None) -> None:
-    """What networks asked for is counted in the cache, which outlives a test."""
+    """Reset the per-network request counts: the cache outlives a test."""
     cache.clear()

@@ -1,4 +1,4 @@
-"""What authors are told, and by whom a fiche is awaited."""
+"""Notifications to authors, and to the referents whom a fiche awaits."""
 
 import re
 
@@ -29,30 +29,30 @@ def decider(row: Contribution) -> rules.Principal:
     return rules.Principal(user=accounts.coordinator(row.territory))
 
 
-def told() -> list[str]:
+def list_queued_templates() -> list[str]:
     while lifecycle_jobs.process_outbox(limit=100):
         pass
     return list(OutgoingEmail.objects.order_by("id").values_list("template", flat=True))
 
 
-def test_each_decision_is_told_to_the_author_once(fiche: lifecycle_actions.ProposalResult) -> None:
+def test_the_author_is_notified_once_of_each_decision(fiche: lifecycle_actions.ProposalResult) -> None:
     row = fiche.contribution
     by = decider(row)
     lifecycle_actions.return_to_author(contribution=row, by=by, question="À quelle heure ?")
     lifecycle_actions.revise(contribution=row, content={"text": "À midi."}, by=rules.Principal(secret=fiche.secret))
     lifecycle_actions.publish(contribution=row, by=by)
     lifecycle_actions.archive(contribution=row, by=by, reason=Reason.OUTDATED)
-    assert told() == ["returned", "published", "archived"]
-    assert told() == ["returned", "published", "archived"]
+    assert list_queued_templates() == ["returned", "published", "archived"]
+    assert list_queued_templates() == ["returned", "published", "archived"]
     assert jobs.send_due() == 3
     assert {message.to[0] for message in mail.outbox} == {"awa@bron.example"}
     assert "À quelle heure ?" in str(mail.outbox[0].body)
 
 
-def test_a_rejection_says_its_reason(fiche: lifecycle_actions.ProposalResult) -> None:
+def test_a_rejection_email_gives_its_reason(fiche: lifecycle_actions.ProposalResult) -> None:
     row = fiche.contribution
     lifecycle_actions.reject(contribution=row, by=decider(row), reason=Reason.ADVERTISING, note="Écrivez sans prix.")
-    assert told() == ["rejected"]
+    assert list_queued_templates() == ["rejected"]
     jobs.send_due()
     text = str(mail.outbox[0].body)
     assert "Écrivez sans prix." in text
@@ -62,7 +62,7 @@ def test_a_rejection_says_its_reason(fiche: lifecycle_actions.ProposalResult) ->
     assert row.state == State.PROPOSED, "the charter promises that it is read again"
 
 
-def test_a_correction_that_is_decided_is_told(fiche: lifecycle_actions.ProposalResult) -> None:
+def test_the_author_is_notified_of_the_decision_on_an_edit(fiche: lifecycle_actions.ProposalResult) -> None:
     row = fiche.contribution
     by = decider(row)
     lifecycle_actions.publish(contribution=row, by=by)
@@ -72,24 +72,26 @@ def test_a_correction_that_is_decided_is_told(fiche: lifecycle_actions.ProposalR
             lifecycle_actions.publish(contribution=row, by=by)
         else:
             lifecycle_actions.reject(contribution=row, by=by, reason=Reason.UNVERIFIABLE)
-    assert told() == ["published", "revision_published", "revision_rejected"]
+    assert list_queued_templates() == ["published", "revision_published", "revision_rejected"]
 
 
 def test_a_merge_leads_to_the_other_fiche(fiche: lifecycle_actions.ProposalResult) -> None:
     row = fiche.contribution
     other = contributions.contribution(State.PUBLISHED)
     lifecycle_actions.merge(contribution=row, into=other, by=decider(row))
-    assert told() == ["merged"]
+    assert list_queued_templates() == ["merged"]
     jobs.send_due()
     assert other.reference in str(mail.outbox[0].body)
 
 
-def test_an_author_without_an_address_is_told_nothing(db: None) -> None:
+def test_an_author_without_an_email_address_is_not_notified(db: None) -> None:
     contributions.contribution(State.PUBLISHED)
-    assert told() == []
+    assert list_queued_templates() == []
 
 
-def test_the_receipt_carries_the_private_link_and_the_table_forgets_it(fiche: lifecycle_actions.ProposalResult) -> None:
+def test_the_receipt_carries_the_private_link_which_is_then_cleared_from_the_row(
+    fiche: lifecycle_actions.ProposalResult,
+) -> None:
     path = f"/follow/{fiche.secret}/"
     for _ in range(2):
         actions.send_receipt(contribution=fiche.contribution, path=path)
@@ -98,7 +100,7 @@ def test_the_receipt_carries_the_private_link_and_the_table_forgets_it(fiche: li
     assert fiche.secret not in str(OutgoingEmail.objects.values())
 
 
-def test_those_whom_a_fiche_awaits_are_told(db: None) -> None:
+def test_the_assigned_referents_are_notified(db: None) -> None:
     place = contributions.commune()
     referent = accounts.referent(place)
     row = contributions.proposed(place).contribution
@@ -119,7 +121,7 @@ def test_a_question_comes_with_the_link_by_which_its_author_answers(
 ) -> None:
     row = fiche.contribution
     lifecycle_actions.return_to_author(contribution=row, by=decider(row), question="À quelle heure ?")
-    assert told() == ["returned"]
+    assert list_queued_templates() == ["returned"]
     path = private_path()
     assert "À quelle heure ?" in client.get(path).content.decode()
     secret = path.split("/")[2]
@@ -128,7 +130,7 @@ def test_a_question_comes_with_the_link_by_which_its_author_answers(
     assert (row.state, row.text) == (State.PROPOSED, "À midi.")
 
 
-def test_whoever_loses_the_receipt_has_a_new_link_in_the_letter_of_publication(
+def test_the_publication_email_carries_a_new_link_in_case_the_receipt_is_lost(
     fiche: lifecycle_actions.ProposalResult, client: Client
 ) -> None:
     translations.compile_all()
@@ -136,12 +138,12 @@ def test_whoever_loses_the_receipt_has_a_new_link_in_the_letter_of_publication(
     jobs.send_due()
     assert "Si vous perdez ce mail, un prochain vous en apportera un autre." in str(mail.outbox[0].body)
     lifecycle_actions.publish(contribution=fiche.contribution, by=decider(fiche.contribution))
-    assert told()[-1] == "published"
+    assert list_queued_templates()[-1] == "published"
     path = private_path()
     assert fiche.secret not in path and client.get(path).status_code == 200
 
 
-def test_the_link_of_a_letter_opens_its_own_fiche_until_it_is_somebody_else_s(
+def test_an_email_link_opens_its_own_fiche_until_ownership_changes(
     fiche: lifecycle_actions.ProposalResult,
 ) -> None:
     row, other = fiche.contribution, contributions.proposed().contribution
@@ -155,18 +157,18 @@ def test_the_link_of_a_letter_opens_its_own_fiche_until_it_is_somebody_else_s(
     assert queries.find_by_secret(secret) is None
 
 
-def test_a_letter_about_what_was_archived_offers_its_return_only_where_it_is_possible(
+def test_an_archiving_email_offers_restoration_only_where_it_is_possible(
     fiche: lifecycle_actions.ProposalResult,
 ) -> None:
     translations.compile_all()
     row = fiche.contribution
     lifecycle_actions.publish(contribution=row, by=decider(row))
     lifecycle_actions.archive(contribution=row, by=decider(row), reason=Reason.OUTDATED)
-    told()
+    list_queued_templates()
     private_path()
     assert "remettez-la" not in str(mail.outbox[-1].body), "a referent archived it: only a referent brings it back"
     lifecycle_actions.restore(contribution=row, by=decider(row))
     lifecycle_actions.archive(contribution=row, by=rules.SYSTEM)
-    told()
+    list_queued_templates()
     private_path()
     assert "remettez-la" in str(mail.outbox[-1].body)

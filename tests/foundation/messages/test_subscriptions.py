@@ -1,4 +1,4 @@
-"""Subscriptions: confirmed from the mailbox, told of what is new, left in one click."""
+"""Subscriptions: confirmed by email, notified of new fiches, cancelled in one click."""
 
 import re
 from datetime import timedelta
@@ -44,8 +44,8 @@ def subscription(bron: Territory) -> Subscription:
     return actions.confirm_subscription(subscription=made)
 
 
-def tell() -> list[OutgoingEmail]:
-    """One round of digests, as if their time had come."""
+def send_digests() -> list[OutgoingEmail]:
+    """Run the digest task as if digests were due."""
     Subscription.objects.filter(confirmed_at__isnull=False).update(next_at=clock.now())
     jobs.send_digests()
     return list(OutgoingEmail.objects.filter(template="digest"))
@@ -57,11 +57,11 @@ def link(text: str) -> str:
     return found.group(1)
 
 
-def test_an_address_is_told_of_nothing_before_it_confirms(bron: Territory, client: Client) -> None:
+def test_an_unconfirmed_address_is_not_notified(bron: Territory, client: Client) -> None:
     answer = client.post(f"/t/{bron.slug}/subscribe/", ASKED)
     assert (answer.status_code, answer["Location"]) == (302, f"/t/{bron.slug}/subscribe/asked/")
     contributions.contribution(State.PUBLISHED)
-    assert tell() == []
+    assert send_digests() == []
     jobs.send_due()
     address = link(str(mail.outbox[0].body))
     assert client.get(address).status_code == 200
@@ -70,42 +70,42 @@ def test_an_address_is_told_of_nothing_before_it_confirms(bron: Territory, clien
     assert Subscription.objects.get().confirmed_at is not None
 
 
-def test_new_fiches_of_the_theme_are_told_once(subscription: Subscription) -> None:
+def test_new_fiches_of_the_theme_are_notified_once(subscription: Subscription) -> None:
     row = contributions.contribution(State.PUBLISHED, title="Soupe")
     contributions.contribution(State.PUBLISHED, title="Vélos", theme="trajets")
     contributions.contribution(State.PUBLISHED, title="Repas", theme="repas-chauds")
     contributions.proposed(title="Pas encore")
-    (letter,) = tell()
+    (letter,) = send_digests()
     assert sorted(fiche["title"] for fiche in letter.context["fiches"]) == ["Repas", "Soupe"]
-    assert tell() == [letter]
+    assert send_digests() == [letter]
     jobs.send_due()
     text = str(mail.outbox[-1].body)
     assert f"/f/{row.reference}/" in text
 
 
-def test_a_correction_is_no_news(subscription: Subscription) -> None:
+def test_an_edit_triggers_no_notification(subscription: Subscription) -> None:
     row = contributions.contribution(State.PUBLISHED, title="Soupe")
-    tell()
+    send_digests()
     by = lifecycle_rules.Principal(user=accounts.coordinator(row.territory))
     contributions.with_revision(row, by)
     lifecycle_actions.publish(contribution=row, by=by)
-    assert len(tell()) == 1
+    assert len(send_digests()) == 1
 
 
-def test_an_exercise_is_never_told(subscription: Subscription, bron: Territory) -> None:
+def test_an_exercise_is_never_notified(subscription: Subscription, bron: Territory) -> None:
     exercise = contributions.situation(bron, nature=Nature.EXERCISE)
     contributions.contribution(State.PUBLISHED, title="Exercice", situation=exercise)
-    assert tell() == []
+    assert send_digests() == []
 
 
-def test_a_fiche_elsewhere_is_not_told(subscription: Subscription) -> None:
+def test_a_fiche_elsewhere_is_not_notified(subscription: Subscription) -> None:
     contributions.contribution(State.PUBLISHED, territory=contributions.commune("Oullins"))
-    assert tell() == []
+    assert send_digests() == []
 
 
 def test_at_most_one_mail_an_hour(subscription: Subscription) -> None:
     contributions.contribution(State.PUBLISHED)
-    tell()
+    send_digests()
     subscription.refresh_from_db()
     assert subscription.next_at is not None
     assert subscription.next_at - clock.now() > timedelta(minutes=55)
@@ -113,15 +113,15 @@ def test_at_most_one_mail_an_hour(subscription: Subscription) -> None:
 
 def test_a_daily_subscription_waits_for_the_morning(subscription: Subscription) -> None:
     Subscription.objects.update(rhythm=Frequency.DAILY)
-    tell()
+    send_digests()
     subscription.refresh_from_db()
     assert subscription.next_at is not None
     assert timedelta(0) < subscription.next_at - clock.now() <= timedelta(days=1, hours=1)
 
 
-def test_the_mail_program_leaves_in_one_click(subscription: Subscription) -> None:
+def test_the_mail_client_unsubscribes_in_one_click(subscription: Subscription) -> None:
     contributions.contribution(State.PUBLISHED)
-    tell()
+    send_digests()
     jobs.send_due()
     headers = mail.outbox[-1].extra_headers
     assert headers["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
@@ -132,7 +132,7 @@ def test_the_mail_program_leaves_in_one_click(subscription: Subscription) -> Non
     assert stranger.post(address).status_code == 200, "leaving twice is the same as once"
 
 
-def test_opening_the_leave_link_leaves_nothing_by_itself(subscription: Subscription, client: Client) -> None:
+def test_a_get_on_the_unsubscribe_link_changes_nothing(subscription: Subscription, client: Client) -> None:
     address = f"/subscriptions/leave/{queries.sign_unsubscribe_token(subscription.pk)}/"
     assert client.get(address).status_code == 200
     assert Subscription.objects.count() == 1
@@ -146,7 +146,7 @@ def test_a_forged_link_does_nothing(subscription: Subscription, client: Client) 
     assert Subscription.objects.count() == 1
 
 
-def test_the_page_does_not_tell_who_subscribes(subscription: Subscription, bron: Territory, client: Client) -> None:
+def test_the_page_does_not_reveal_who_subscribes(subscription: Subscription, bron: Territory, client: Client) -> None:
     known = client.post(f"/t/{bron.slug}/subscribe/", ASKED)
     new = client.post(f"/t/{bron.slug}/subscribe/", {**ASKED, "email": "new@bron.example"})
     assert (known.status_code, known["Location"]) == (new.status_code, new["Location"])
@@ -169,7 +169,7 @@ def test_nobody_can_be_pestered_with_confirmations(bron: Territory) -> None:
     assert [bool(each) for each in asked] == [True, True, True, False, False]
 
 
-def test_a_network_that_asks_too_often_is_told_to_wait(bron: Territory, client: Client) -> None:
+def test_a_network_that_asks_too_often_is_throttled(bron: Territory, client: Client) -> None:
     answers = [
         client.post(f"/t/{bron.slug}/subscribe/", {**ASKED, "email": f"x{n}@bron.example"}).status_code
         for n in range(11)
@@ -188,7 +188,9 @@ def test_a_robot_gets_the_same_page_and_nothing_is_written(bron: Territory, clie
     [({"email": "awa"}, "email"), ({"email": ""}, "email"), ({"commune": "Brest"}, "commune"),
      ({"theme": "rien"}, "theme"), ({"rhythm": "jamais"}, "rhythm")],
 )  # fmt: skip
-def test_a_mistake_keeps_what_was_typed(bron: Territory, client: Client, change: dict[str, str], field: str) -> None:
+def test_an_invalid_form_preserves_the_input(
+    bron: Territory, client: Client, change: dict[str, str], field: str
+) -> None:
     typed = {**ASKED, "commune": "Bron", **change}
     answer = client.post(f"/t/{bron.slug}/subscribe/", typed)
     assert answer.status_code == 422
@@ -196,7 +198,7 @@ def test_a_mistake_keeps_what_was_typed(bron: Territory, client: Client, change:
     assert f'value="{typed["email"]}"' in answer.content.decode() or not typed["email"]
 
 
-def test_an_unconfirmed_address_is_forgotten_in_a_week(bron: Territory, client: Client) -> None:
+def test_an_unconfirmed_address_is_purged_after_a_week(bron: Territory, client: Client) -> None:
     client.post(f"/t/{bron.slug}/subscribe/", ASKED)
     assert lifecycle_actions.purge_contacts() == 0
     Contact.objects.update(keep_until=clock.today() - timedelta(days=1))
@@ -204,7 +206,7 @@ def test_an_unconfirmed_address_is_forgotten_in_a_week(bron: Territory, client: 
     assert Subscription.objects.count() == 0
 
 
-def test_the_pages_of_a_closed_territory_are_not_there(bron: Territory, client: Client) -> None:
+def test_the_pages_of_a_closed_territory_return_404(bron: Territory, client: Client) -> None:
     for slug in ("oullins", "nowhere"):
         assert client.get(f"/t/{slug}/subscribe/").status_code == 404
         assert client.get(f"/t/{slug}/subscribe/asked/").status_code == 404

@@ -1,4 +1,4 @@
-"""The command line refuses in one line."""
+"""Command-line errors are one line."""
 
 import os
 import subprocess

@@ -38,7 +38,7 @@ def test_the_command_exits_with_one_when_there_is_a_problem() -> None:
     assert {finding["level"] for finding in json.loads(said.getvalue())} >= {"ok", "problem"}
 
 
-def test_a_worker_that_lives_is_seen() -> None:
+def test_a_running_worker_is_detected() -> None:
     Heartbeat.objects.create(name="worker", at=clock.now())
     assert diagnostics.diagnose_worker().level == "ok"
 
@@ -53,7 +53,7 @@ def test_a_mail_server_that_does_not_answer_is_a_problem(settings: pytest.Fixtur
     assert email_diagnostics.diagnose_mail().level == "problem"
 
 
-def test_health_says_when_no_worker_is_there(client: Client) -> None:
+def test_the_health_check_reports_a_missing_worker(client: Client) -> None:
     Heartbeat.objects.create(name="worker", at=clock.now())
     assert client.get("/health").json()["status"] == "ok"
     Heartbeat.objects.update(at=clock.now() - timedelta(minutes=5))
@@ -61,7 +61,7 @@ def test_health_says_when_no_worker_is_there(client: Client) -> None:
     assert (answer.status_code, answer.json()["status"]) == (200, "no worker")
 
 
-def test_letters_that_cannot_leave_are_said_with_what_to_do() -> None:
+def test_undeliverable_emails_are_reported_with_advice() -> None:
     assert email_diagnostics.diagnose_email_queue().level == "ok"
     contact = Contact.objects.create(
         purpose="sender", email="a@b.example", keep_until=clock.today(), consent_at=clock.now()
@@ -82,7 +82,7 @@ def test_a_database_without_tables_is_told_to_make_them(tmp_path: Path) -> None:
     assert [finding.level for finding in findings if finding.mend.endswith("boucle start")] == ["problem"]
 
 
-def test_the_command_speaks_french_and_lines_its_signs_up(settings: Settings) -> None:
+def test_the_command_prints_french_and_aligns_its_status_symbols(settings: Settings) -> None:
     said = StringIO()
     with pytest.raises(SystemExit):
         call_command("doctor", stdout=said)
@@ -91,7 +91,7 @@ def test_the_command_speaks_french_and_lines_its_signs_up(settings: Settings) ->
     assert {line[:9] for line in lines} == {"ok       ", "conseil  ", "PROBLÈME "}
 
 
-def test_a_territory_without_addresses_is_told_to_whoever_runs_the_site() -> None:
+def test_a_territory_without_addresses_is_reported_to_the_administrator() -> None:
     territories.metropole()
     found = diagnostics.diagnose_addresses()
     assert found.level == "advice"

@@ -1,4 +1,4 @@
-"""`boucle letter`: a test letter, against real servers that encrypt, refuse, or are not there."""
+"""`boucle letter`: a test email, against real servers that encrypt, reject or are down."""
 
 import asyncio
 import io
@@ -98,42 +98,44 @@ def serve(settings: Settings, certificate: Path, monkeypatch: pytest.MonkeyPatch
         each.stop()
 
 
-def letter(to: str = "moi@limoges.example") -> str:
+def send_test_email(to: str = "moi@limoges.example") -> str:
     said = io.StringIO()
     call_command("letter", to, stdout=said)
     return said.getvalue()
 
 
 @pytest.mark.parametrize("encryption", ["465", "587"])
-def test_a_letter_leaves_encrypted_and_the_answer_is_said(serve: Serve, encryption: str) -> None:
+def test_an_email_is_sent_encrypted_and_the_server_response_is_printed(serve: Serve, encryption: str) -> None:
     provider = serve(encryption)
-    assert insert_no_break_spaces("moi@limoges.example : 250 2.0.0 Ok: queued as 4Wn2") in letter()
+    assert insert_no_break_spaces("moi@limoges.example : 250 2.0.0 Ok: queued as 4Wn2") in send_test_email()
     assert [envelope.rcpt_tos for envelope in provider.taken] == [["moi@limoges.example"]]
 
 
-def test_a_refusal_gives_the_servers_words_and_what_to_do(serve: Serve, settings: Settings, closed_port: int) -> None:
+def test_a_rejection_prints_the_server_message_and_what_to_do(
+    serve: Serve, settings: Settings, closed_port: int
+) -> None:
     serve("587")
     settings.DEFAULT_FROM_EMAIL = "Boucle <boucle@localhost>"
     with pytest.raises(CommandError, match=r"553 5\.7\.1 Sender address rejected.*BOUCLE_MAIL_FROM"):
-        letter()
+        send_test_email()
     settings.EMAIL_HOST_PASSWORD = "wrong"
     with pytest.raises(CommandError, match=r"refuse le compte\s: 535 .*BOUCLE_SMTP_PASSWORD"):
-        letter()
+        send_test_email()
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
     with pytest.raises(
         CommandError,
         match=rf"127.0.0.1:{closed_port} ne répond pas \(rien n’écoute à cet endroit\)\. .*BOUCLE_SMTP_PORT",
     ):
-        letter()
+        send_test_email()
     with pytest.raises(CommandError, match="adresse"):
-        letter("nobody")
+        send_test_email("nobody")
 
 
-def test_what_to_do_follows_from_what_the_server_says(serve: Serve) -> None:
+def test_the_advice_depends_on_the_server_response(serve: Serve) -> None:
     serve("587")
     with pytest.raises(CommandError, match=r"550 5\.1\.1\. .*une autre adresse"):
-        letter("550-5.1.1@limoges.example")
+        send_test_email("550-5.1.1@limoges.example")
     with pytest.raises(CommandError, match=r"550 quota\. .*BOUCLE_SMTP_USER.*par jour"):
-        letter("550-quota@limoges.example")
+        send_test_email("550-quota@limoges.example")
     with pytest.raises(mail_server.MailServerError, match="ne répond pas"):
         mail_check.send_test_email(to="silence@limoges.example", timeout=0.5)

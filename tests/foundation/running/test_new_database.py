@@ -13,7 +13,7 @@ from tests import tables
 pytestmark = pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL runs the migrations")
 
 
-def test_the_script_says_what_the_migrations_make() -> None:
+def test_the_script_matches_the_migrations() -> None:
     assert schema.SCHEMA_SCRIPT.read_text(encoding="utf-8") == tables.describe_tables(), "run: python -m tests.tables"
 
 

@@ -48,13 +48,13 @@ def test_it_opens_the_territory_and_prints_a_link_that_signs_its_coordinator_in(
         (["--territory", "Brom", "--email", "moi@bron.example"], r"(?s)s’appelle «\sBrom\s»\. .*donnez son code.*Bron"),
     ],
 )
-def test_a_refusal_is_one_sentence_and_opens_nothing(options: list[str], sentence: str) -> None:
+def test_an_error_is_one_message_and_opens_nothing(options: list[str], sentence: str) -> None:
     with pytest.raises(CommandError, match=sentence):
         start(*options)
     assert not User.objects.exists() and not Territory.objects.filter(is_open=True).exists()
 
 
-def test_it_asks_until_it_knows(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_it_prompts_until_the_answers_are_valid(monkeypatch: pytest.MonkeyPatch) -> None:
     answers = iter(["Atlantide-sur-Mer", "Bron", "moi", "moi@bron.example"])
     monkeypatch.setattr("sys.stdin.isatty", lambda: True, raising=False)
     monkeypatch.setattr("builtins.input", lambda question: next(answers))

@@ -1,4 +1,4 @@
-"""The page that says how the site is, to those who coordinate."""
+"""The site status page, for coordinators."""
 
 import pytest
 from django.test import Client
@@ -28,7 +28,9 @@ def test_others_do_not_see_it() -> None:
     assert client.get("/state/").status_code == 403
 
 
-def test_a_test_letter_comes_to_whoever_presses(settings: Settings, mailoutbox: list[object], closed_port: int) -> None:
+def test_a_test_email_is_sent_to_whoever_requests_it(
+    settings: Settings, mailoutbox: list[object], closed_port: int
+) -> None:
     client = Client()
     client.force_login(accounts.coordinator(territories.load()["69029"], email="awa@bron.example"))
     client.post("/state/")

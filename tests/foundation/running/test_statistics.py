@@ -1,4 +1,4 @@
-"""SQLite knows how its tables are filled, and finds few rows along the index that holds them."""
+"""SQLite has planner statistics, and uses the right index for selective queries."""
 
 import pytest
 from django.db import connection
@@ -12,7 +12,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL keeps its statistics by itself")
-def test_what_waits_is_found_along_its_index() -> None:
+def test_pending_rows_are_found_through_their_index() -> None:
     for _ in range(3):
         contributions.contribution(State.PUBLISHED)
     contributions.proposed()

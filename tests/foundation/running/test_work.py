@@ -1,4 +1,4 @@
-"""The worker's turn."""
+"""The worker loop."""
 
 import subprocess
 import sys
@@ -23,14 +23,14 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def rounds(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """Rounds that note that they ran."""
+    """Periodic tasks that record their runs."""
     done: list[str] = []
     monkeypatch.setattr(registry, "PERIODIC_TASKS", {})
     registry.register_periodic(registry.PeriodicTask("bells", 60, lambda: done.append("bells")))
     return done
 
 
-def test_a_round_runs_once_until_its_time_comes_again(rounds: list[str]) -> None:
+def test_a_periodic_task_runs_once_per_interval(rounds: list[str]) -> None:
     scheduler.run_cycle()
     scheduler.run_cycle()
     assert rounds == ["bells"]
@@ -39,7 +39,7 @@ def test_a_round_runs_once_until_its_time_comes_again(rounds: list[str]) -> None
     assert rounds == ["bells", "bells"]
 
 
-def test_a_worker_whose_clock_is_in_doubt_rests(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_worker_with_an_untrusted_clock_pauses(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(registry, "PERIODIC_TASKS", {})
     monkeypatch.setattr(scheduler, "pending_polls", {"votes"})
     monkeypatch.setattr(scheduler, "not_before", {"votes": 0.0})
@@ -49,7 +49,7 @@ def test_a_worker_whose_clock_is_in_doubt_rests(monkeypatch: pytest.MonkeyPatch)
     assert scheduler.compute_sleep() > 10
 
 
-def test_pages_are_loaded_before_a_transaction_needs_their_addresses() -> None:
+def test_urls_are_loaded_before_a_transaction_needs_them() -> None:
     code = """
 import sys, django
 django.setup()
@@ -67,7 +67,7 @@ call_command("work", once=True)
     assert int(done.stdout) < 10
 
 
-def test_a_round_that_fails_does_not_stop_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_failing_periodic_task_does_not_stop_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
     done: list[str] = []
 
     def fail() -> None:
@@ -80,16 +80,16 @@ def test_a_round_that_fails_does_not_stop_the_others(monkeypatch: pytest.MonkeyP
     assert done == ["sound"]
 
 
-def test_the_worker_gives_a_sign_of_life() -> None:
+def test_the_worker_records_a_heartbeat() -> None:
     scheduler.run_cycle()
     assert Heartbeat.objects.get(name=scheduler.WORKER_HEARTBEAT).at > clock.now() - timedelta(seconds=5)
 
 
-def test_personal_data_past_its_date_is_among_what_the_worker_does() -> None:
+def test_the_worker_purges_expired_personal_data() -> None:
     assert registry.PERIODIC_TASKS["contacts purge"].seconds == 24 * 60 * 60
 
 
-def test_a_round_noted_by_a_clock_that_was_wrong_goes_on(rounds: list[str]) -> None:
+def test_a_periodic_task_timestamped_by_a_wrong_clock_still_runs(rounds: list[str]) -> None:
     with clock.freeze(clock.now() + timedelta(days=1500)):
         scheduler.run_cycle()
     assert rounds == ["bells"]
@@ -97,7 +97,7 @@ def test_a_round_noted_by_a_clock_that_was_wrong_goes_on(rounds: list[str]) -> N
     assert rounds == ["bells", "bells"]
 
 
-def test_after_a_leap_of_the_clock_nothing_ends_for_good_before_somebody_says_that_it_is_right(
+def test_after_a_clock_jump_nothing_irreversible_runs_until_it_is_confirmed(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     done: list[str] = []
@@ -122,14 +122,14 @@ def test_after_a_leap_of_the_clock_nothing_ends_for_good_before_somebody_says_th
         assert done.count("purge") == 2
 
 
-def test_what_deletes_archives_or_closes_by_the_date_waits_for_a_clock_that_is_trusted() -> None:
+def test_date_based_deletion_archiving_and_closing_wait_for_a_trusted_clock() -> None:
     held = {"contacts purge", "initiatives purge", "reviews", "rounds", "names of draws", "library drafts"}
     assert {name for name, periodic in registry.PERIODIC_TASKS.items() if periodic.is_irreversible} >= held
 
 
 @pytest.fixture
 def worker(monkeypatch: pytest.MonkeyPatch, transactional_db: None) -> Iterator[Callable[..., Worker]]:
-    """Starts a worker on a thread of the test, with these rounds only."""
+    """Start a worker on a thread, with only these periodic tasks."""
     monkeypatch.setattr(registry, "PERIODIC_TASKS", {})
     monkeypatch.setattr(registry, "JOBS", {})
     running: list[tuple[Worker, threading.Thread]] = []
@@ -156,7 +156,7 @@ def wait_for(is_true: Callable[[], object], seconds: float = 20) -> None:
         time.sleep(0.02)
 
 
-def test_a_commit_wakes_the_worker_whose_letters_do_not_wait_for_its_rounds(worker: Callable[..., Worker]) -> None:
+def test_a_commit_wakes_the_worker_and_emails_do_not_wait_for_periodic_tasks(worker: Callable[..., Worker]) -> None:
     door, seen = threading.Event(), list[int]()
 
     def look() -> None:
@@ -193,7 +193,7 @@ def test_the_worker_is_not_woken_by_what_it_writes_itself(
     wait_for(lambda: len(turns) == 2)
 
 
-def test_the_worker_outlives_a_database_that_refuses(worker: Callable[..., Worker]) -> None:
+def test_the_worker_survives_database_errors(worker: Callable[..., Worker]) -> None:
     tries: list[str] = []
 
     def fails_twice() -> None:

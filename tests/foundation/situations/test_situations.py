@@ -56,8 +56,8 @@ def test_every_template_can_be_activated_as_it_is() -> None:
         assert made.end_review_on == clock.today() + timedelta(days=template.content["end_review_days"])
 
 
-def test_a_belgian_territory_is_told_the_numbers_that_answer_there() -> None:
-    """In every text of every template: those of France are replaced with the words around them, which may change."""
+def test_a_belgian_territory_gets_belgian_emergency_numbers() -> None:
+    """In every text of every template, French numbers are replaced along with the surrounding words."""
     situations.loaded()
     place = contributions.commune()
     place.country = "BE"
@@ -84,7 +84,7 @@ def test_what_somebody_chooses_wins_over_the_template() -> None:
     assert made.nature == Nature.REAL
 
 
-def test_the_same_name_twice_gets_an_address_of_its_own(place: Territory) -> None:
+def test_the_same_name_twice_gets_distinct_slugs(place: Territory) -> None:
     slugs = [situations.situation(place, name="Crue de l’Ain").slug for _ in range(3)]
     assert slugs == ["crue-de-l-ain", "crue-de-l-ain-2", "crue-de-l-ain-3"]
 
@@ -97,7 +97,7 @@ def test_a_form_sent_twice_activates_once() -> None:
     assert Situation.objects.count() == 1
 
 
-def test_a_situation_without_a_name_is_refused_with_a_sentence() -> None:
+def test_a_situation_without_a_name_is_rejected_with_a_message() -> None:
     with pytest.raises(ValidationError) as refusal:
         situations.situation(name="  ")
     assert list(refusal.value.message_dict) == ["name"]
@@ -123,7 +123,7 @@ def test_a_situation_is_shown_in_its_territory_and_in_those_inside() -> None:
     assert revision(inner) > before[1]
 
 
-def test_the_exercise_of_a_commune_is_read_from_what_is_around_it() -> None:
+def test_the_exercise_of_a_commune_is_visible_from_its_parent_territory() -> None:
     inner, outer = contributions.commune(), contributions.metropole()
     made = situations.exercise(inner)
     assert queries.find_by_slug(outer, made.slug) == made
@@ -137,7 +137,7 @@ def test_a_situation_is_not_shown_in_a_neighbour() -> None:
     assert queries.get_current_situation(neighbour) is None
 
 
-def test_what_the_public_lives_comes_before_an_exercise(
+def test_a_real_situation_takes_precedence_over_an_exercise(
     place: Territory, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
     older, newer = situations.situation(place), situations.situation(place, nature=Nature.PLANNED)
@@ -173,7 +173,7 @@ def test_a_form_offers_the_themes_of_the_situation() -> None:
     assert queries.list_offered_themes() == queries.get_theme_tree()
 
 
-def test_texts_change_and_the_pages_are_made_again(made: Situation) -> None:
+def test_editing_the_texts_invalidates_the_pages(made: Situation) -> None:
     before = revision(made.territory)
     changed = actions.update_texts(situation=made, banner="Retour du courant à 18 h.", nature=Nature.EXERCISE)
     assert changed.banner == "Retour du courant à 18 h."
@@ -184,7 +184,7 @@ def test_texts_change_and_the_pages_are_made_again(made: Situation) -> None:
     assert revision(made.territory) > before
 
 
-def test_a_stale_form_is_told_so(made: Situation) -> None:
+def test_a_stale_form_is_rejected(made: Situation) -> None:
     seen = rules.get_version(made)
     actions.update_texts(situation=made, banner="Premier.", seen=seen)
     with pytest.raises(rules.NotAllowedError):

@@ -1,4 +1,4 @@
-"""The standing tree of themes: loaded, loaded again, read in one query."""
+"""The default theme tree: loading, reloading, and reading in one query."""
 
 from io import StringIO
 
@@ -42,7 +42,7 @@ def test_the_tree_has_two_levels_in_order_and_takes_one_query(
     assert "repas-chauds" in [leaf.theme.slug for leaf in meals.children]
 
 
-def test_the_widest_themes_are_the_roots_of_the_tree_and_a_select_sets_the_others_in(
+def test_top_level_themes_are_the_roots_and_a_select_indents_the_others(
     django_assert_num_queries: DjangoAssertNumQueries,
 ) -> None:
     actions.load_themes()
@@ -70,7 +70,7 @@ def test_a_theme_comes_with_those_below_it(django_assert_num_queries: DjangoAsse
     assert queries.list_theme_subtree_ids(0) == []
 
 
-def test_a_theme_speaks_the_language_of_the_reader() -> None:
+def test_a_theme_name_is_in_the_language_of_the_reader() -> None:
     actions.load_themes()
     theme = Theme.objects.get(slug="aide-devoirs")
     with translation.override("fr"):
@@ -92,7 +92,7 @@ def test_two_themes_cannot_share_a_slug() -> None:
         Theme.objects.create(slug="manger", name_fr="Repas", name_en="Meals")
 
 
-def test_the_command_says_what_it_did() -> None:
+def test_the_command_reports_what_it_did() -> None:
     out = StringIO()
     with translation.override("en"):
         call_command("themes", "load", stdout=out)

@@ -1,4 +1,4 @@
-"""What is counted over tasks, on plain values; facts that rooms tell of a situation."""
+"""Task statistics on plain values, and the facts that packages register about a situation."""
 
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -45,7 +45,7 @@ def test_what_is_due_at_once_is_late_after_ten_minutes_not_in_its_first_second()
     assert engine.count_tasks([Row("done", NOON, at(8), NOON), Row("done", NOON, at(12), NOON)], at(20)).late_done == 1
 
 
-def test_what_is_due_at_once_is_recalled_after_ten_minutes(db: None) -> None:
+def test_a_task_due_at_once_triggers_a_reminder_after_ten_minutes(db: None) -> None:
     row = tasks_factories.task(due_at=clock.now())
     found = [
         queries.list_overdue_tasks(clock.now() + timedelta(minutes=minutes)).filter(pk=row.pk).count()
@@ -54,13 +54,13 @@ def test_what_is_due_at_once_is_recalled_after_ten_minutes(db: None) -> None:
     assert found == [0, 1]
 
 
-def test_each_task_is_counted_where_it_stands() -> None:
+def test_each_task_is_counted_in_its_state() -> None:
     assert engine.count_tasks(ROWS, at(60)) == engine.TaskCounts(
         total=8, done=4, on_time=3, late_done=1, late_open=1, under_way=1, to_do=2, dropped=1
     )
 
 
-def test_nothing_counts_for_nothing() -> None:
+def test_no_tasks_give_empty_counts() -> None:
     none = engine.count_tasks([], NOON)
     assert (none, none.share(none.done), none.open, none.late) == (engine.TaskCounts(), 0.0, 0, 0)
 
@@ -72,7 +72,7 @@ def test_the_first_tick_is_counted_in_whole_minutes() -> None:
 
 
 @pytest.mark.django_db
-def test_tasks_are_grouped_by_role_and_peoples_own_stand_last() -> None:
+def test_tasks_are_grouped_by_role_with_personal_ones_last() -> None:
     place = contributions.commune()
     for fields in ({"role": "Secours"}, {"owner": accounts.user()}, {"role": "École"}, {"role": "Logistique"}):
         tasks_factories.task(place, **fields)
@@ -96,7 +96,7 @@ def test_tasks_are_found_by_what_they_come_from_and_those_due_first_come_first()
 
 
 @pytest.mark.django_db
-def test_a_room_registers_the_facts_of_a_situation(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_package_registers_the_facts_of_a_situation(monkeypatch: pytest.MonkeyPatch) -> None:
     situation = contributions.situation(contributions.commune())
     monkeypatch.setattr(registry, "FACT_PROVIDERS", {})
 

@@ -1,4 +1,4 @@
-"""A task moves by its verbs, each leaves a step, and the database keeps both straight."""
+"""Task transitions, their history and their database constraints."""
 
 import uuid
 from collections.abc import Callable
@@ -17,7 +17,7 @@ from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Step, Task
 from tests.factories import accounts, contributions
 from tests.factories import tasks as tasks_factories
-from tests.foundation.lifecycle.test_races import together
+from tests.foundation.lifecycle.test_races import run_concurrently
 
 pytestmark = pytest.mark.django_db
 Act = Callable[[Task, User], Any]
@@ -31,7 +31,7 @@ ACTS: dict[str, Act] = {
 }
 
 
-def story(task: Task) -> list[tuple[str, str, str]]:
+def list_history(task: Task) -> list[tuple[str, str, str]]:
     return list(queries.list_steps(task).values_list("source", "target", "note"))
 
 
@@ -40,7 +40,7 @@ def test_a_task_is_begun_then_done_with_its_evidence() -> None:
     actions.start_task(task=task, by=user)
     row = actions.finish_task(task=task, by=user, evidence="Essayé à 15 h 40, il tient.")
     assert (row.standing, row.evidence, row.ended_by) == (TaskStatus.DONE, "Essayé à 15 h 40, il tient.", user)
-    assert story(task) == [
+    assert list_history(task) == [
         ("", "to_do", ""),
         ("to_do", "under_way", ""),
         ("under_way", "done", "Essayé à 15 h 40, il tient."),
@@ -52,7 +52,7 @@ def test_a_tick_twice_is_one_tick_and_the_first_stays() -> None:
     first, second = accounts.referent(place), accounts.referent(place)
     actions.finish_task(task=task, by=first)
     assert actions.finish_task(task=task, by=second).ended_by == first
-    assert len(story(task)) == 2
+    assert len(list_history(task)) == 2
 
 
 def test_evidence_is_added_after_the_tick() -> None:
@@ -60,10 +60,10 @@ def test_evidence_is_added_after_the_tick() -> None:
     ended = actions.finish_task(task=task, by=user).ended_at
     row = actions.finish_task(task=task, by=user, evidence="Une photo est au poste.")
     assert (row.evidence, row.ended_at) == ("Une photo est au poste.", ended)
-    assert story(task)[-1] == ("done", "done", "Une photo est au poste.")
+    assert list_history(task)[-1] == ("done", "done", "Une photo est au poste.")
 
 
-def test_a_dropped_task_says_why_and_is_not_ticked() -> None:
+def test_a_dropped_task_has_a_reason_and_cannot_be_ticked() -> None:
     task, user = tasks_factories.task(), accounts.coordinator(contributions.commune())
     with pytest.raises(NotAllowedError):
         actions.drop_task(task=task, by=user, reason="  ")
@@ -74,23 +74,23 @@ def test_a_dropped_task_says_why_and_is_not_ticked() -> None:
     assert actions.reopen_task(task=task, by=user).standing == TaskStatus.TO_DO
 
 
-def test_a_tick_is_taken_back_and_the_story_keeps_it() -> None:
+def test_a_tick_is_undone_and_stays_in_the_history() -> None:
     task, user = tasks_factories.task(), accounts.referent(contributions.commune())
     actions.finish_task(task=task, by=user, evidence="Vu.")
     row = actions.reopen_task(task=task, by=user)
     assert (row.standing, row.evidence, row.ended_at) == (TaskStatus.TO_DO, "", None)
-    assert [note for *_, note in story(task)] == ["", "Vu.", ""]
-    assert len(story(actions.reopen_task(task=task, by=user))) == 3
+    assert [note for *_, note in list_history(task)] == ["", "Vu.", ""]
+    assert len(list_history(actions.reopen_task(task=task, by=user))) == 3
 
 
-def test_a_task_is_given_and_its_story_says_to_whom() -> None:
+def test_a_task_is_reassigned_and_the_history_records_to_whom() -> None:
     task, user, to = tasks_factories.task(), accounts.coordinator(contributions.commune()), accounts.user()
     actions.assign_task(task=task, by=user, to=to, role="Secours")
     actions.assign_task(task=task, by=user, to=to, role="Secours")
     assert list(queries.list_steps(task).values_list("role", "owner")) == [("Logistique", None), ("Secours", to.pk)]
 
 
-def test_a_task_is_never_nobodys() -> None:
+def test_a_task_always_has_an_owner() -> None:
     place = contributions.commune()
     owned = tasks_factories.task(place, owner=accounts.user())
     with pytest.raises(NotAllowedError):
@@ -150,13 +150,13 @@ def test_who_may_do_what(who: str) -> None:
     assert done == ALLOWED[who]
 
 
-def test_what_is_given_to_a_person_alone_is_not_the_members_to_tick() -> None:
+def test_members_cannot_tick_a_task_assigned_to_one_person() -> None:
     task = tasks_factories.task(owner=accounts.user())
     with pytest.raises(ForbiddenError):
         actions.finish_task(task=task, by=accounts.referent(task.territory))
 
 
-def test_another_room_says_who_fills_a_role(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_another_package_provides_who_fills_a_role(monkeypatch: pytest.MonkeyPatch) -> None:
     task, neighbour = tasks_factories.task(), accounts.stranger()
     monkeypatch.setattr(registry, "ROLE_CHECKS", [lambda row, user: user == neighbour])
     assert actions.finish_task(task=task, by=neighbour).standing == TaskStatus.DONE
@@ -197,30 +197,30 @@ def test_the_database_refuses_a_step_twice_or_unknown(number: int, target: str) 
 def test_two_people_tick_at_once_and_one_step_is_written(transactional_db: None) -> None:
     task = tasks_factories.task()
     both = [accounts.referent(task.territory) for _ in range(2)]
-    results = together(*[lambda user=user: actions.finish_task(task=task, by=user) for user in both])
+    results = run_concurrently(*[lambda user=user: actions.finish_task(task=task, by=user) for user in both])
     assert [type(result) for result in results] == [Task, Task]
     assert [row.ended_by for row in results] == [Task.objects.get().ended_by] * 2
-    assert story(task) == [("", "to_do", ""), ("to_do", "done", "")]
+    assert list_history(task) == [("", "to_do", ""), ("to_do", "done", "")]
 
 
-def test_one_ticks_while_another_drops_and_the_second_is_told(transactional_db: None) -> None:
+def test_when_a_tick_and_a_drop_race_the_second_gets_an_error(transactional_db: None) -> None:
     task = tasks_factories.task()
     user = accounts.coordinator(task.territory)
-    results = together(
+    results = run_concurrently(
         lambda: actions.finish_task(task=task, by=user),
         lambda: actions.drop_task(task=task, by=user, reason="Trop tard."),
     )
     assert sorted(type(result).__name__ for result in results) == ["NotPossible", "Task"]
-    assert len(story(task)) == 2
+    assert len(list_history(task)) == 2
 
 
 def test_a_form_sent_twice_at_once_makes_one_task(transactional_db: None) -> None:
     key, place = uuid.uuid4(), contributions.commune()
-    results = together(*[lambda: tasks_factories.task(place, title="Ouvrir la salle", form_key=key)] * 3)
+    results = run_concurrently(*[lambda: tasks_factories.task(place, title="Ouvrir la salle", form_key=key)] * 3)
     assert {result.pk for result in results} == {Task.objects.get().pk}
 
 
-def test_lists_are_short_whatever_their_length(django_assert_num_queries: Any) -> None:
+def test_lists_take_few_queries_whatever_their_length(django_assert_num_queries: Any) -> None:
     place, user = contributions.commune(), accounts.user()
     for _ in range(3):
         tasks_factories.task(place, owner=user, due_at=clock.now() + timedelta(hours=1))

@@ -1,4 +1,4 @@
-"""A member's tasks, one task, the one-tap tick; letters about what is late."""
+"""A member's tasks, a task page, the one-tap tick; emails about overdue tasks."""
 
 from datetime import datetime, timedelta
 from typing import Any
@@ -36,14 +36,14 @@ def task() -> Task:
     return tasks_factories.task()
 
 
-def reading(user: User | None = None) -> Client:
+def client_for(user: User | None = None) -> Client:
     client = Client(headers={"accept-language": "en"})
     if user is not None:
         client.force_login(user)
     return client
 
 
-def page_of(task: Task) -> str:
+def task_url(task: Task) -> str:
     return reverse("tasks:task", args=[task.uid])
 
 
@@ -55,30 +55,30 @@ def test_my_page_shows_mine_and_those_that_wait_for_my_role(place: Territory) ->
     user = accounts.referent(place)
     mine, waiting = tasks_factories.late(place, owner=user), tasks_factories.task(place)
     tasks_factories.task(contributions.commune("Oullins"), title="Ailleurs")
-    html = reading(user).get(reverse("tasks:mine")).content.decode()
+    html = client_for(user).get(reverse("tasks:mine")).content.decode()
     assert [title in html for title in (mine.title, waiting.title, "Ailleurs", "late by")] == [True, True, False, True]
 
 
 def test_a_stranger_has_an_empty_page_and_a_visitor_signs_in() -> None:
     tasks_factories.task()
-    assert "Nothing is waiting for you." in reading(accounts.stranger()).get(reverse("tasks:mine")).content.decode()
-    assert reading().get(reverse("tasks:mine")).status_code == 302
+    assert "Nothing is waiting for you." in client_for(accounts.stranger()).get(reverse("tasks:mine")).content.decode()
+    assert client_for().get(reverse("tasks:mine")).status_code == 302
 
 
-def test_a_task_tells_its_story_to_its_people_only() -> None:
+def test_a_task_shows_its_history_to_those_involved_only() -> None:
     task = tasks_factories.task(detail="Par la **rampe** nord.", origin=contributions.contribution())
-    html = reading(accounts.referent(task.territory)).get(page_of(task)).content.decode()
+    html = client_for(accounts.referent(task.territory)).get(task_url(task)).content.decode()
     assert "<strong>rampe</strong>" in html
     assert "Given: Logistique" in html
     assert task.origin is not None
     assert task.origin.title in html
-    assert reading(accounts.stranger()).get(page_of(task)).status_code == 403
-    assert reading().get(page_of(task)).status_code == 302
-    assert reading(accounts.stranger()).get("/tasks/0190f5a0-0000-7000-8000-000000000000/").status_code == 404
+    assert client_for(accounts.stranger()).get(task_url(task)).status_code == 403
+    assert client_for().get(task_url(task)).status_code == 302
+    assert client_for(accounts.stranger()).get("/tasks/0190f5a0-0000-7000-8000-000000000000/").status_code == 404
 
 
 def test_one_tap_ticks_and_leads_back_to_where_the_button_was(task: Task) -> None:
-    client = reading(accounts.referent(task.territory))
+    client = client_for(accounts.referent(task.territory))
     assert tap(client, task, "finish", next="/activations/7/board/?role=Logistique").url == (
         "/activations/7/board/?role=Logistique"
     )
@@ -88,28 +88,28 @@ def test_one_tap_ticks_and_leads_back_to_where_the_button_was(task: Task) -> Non
 
 @pytest.mark.parametrize("away", ["https://elsewhere.example/", "//elsewhere.example/", "javascript:alert(1)", ""])
 def test_a_button_never_leads_to_another_site(task: Task, away: str) -> None:
-    page = tap(reading(accounts.referent(task.territory)), task, "begin", next=away)
-    assert page.url == page_of(task)
+    page = tap(client_for(accounts.referent(task.territory)), task, "begin", next=away)
+    assert page.url == task_url(task)
 
 
 def test_a_stranger_ticks_nothing(task: Task) -> None:
-    assert tap(reading(accounts.stranger()), task, "finish").status_code == 403
-    assert tap(reading(), task, "finish").status_code == 302
+    assert tap(client_for(accounts.stranger()), task, "finish").status_code == 403
+    assert tap(client_for(), task, "finish").status_code == 302
     task.refresh_from_db()
     assert task.standing == TaskStatus.TO_DO
 
 
 def test_a_member_who_may_not_drop_is_refused_by_page(task: Task) -> None:
-    assert tap(reading(accounts.referent(task.territory)), task, "drop", reason="Trop loin.").status_code == 403
+    assert tap(client_for(accounts.referent(task.territory)), task, "drop", reason="Trop loin.").status_code == 403
 
 
 def test_dropping_without_a_reason_names_the_field(task: Task) -> None:
-    page = tap(reading(accounts.coordinator(task.territory)), task, "drop", reason="")
+    page = tap(client_for(accounts.coordinator(task.territory)), task, "drop", reason="")
     assert (page.status_code, page.context["reason"].errors.keys()) == (422, {"reason"})
 
 
 def test_evidence_is_written_from_the_page_and_an_overlong_one_is_refused_whole(task: Task) -> None:
-    client = reading(accounts.referent(task.territory))
+    client = client_for(accounts.referent(task.territory))
     page = tap(client, task, "finish", evidence="v" * 1001)
     assert (page.status_code, "v" * 1001 in page.content.decode()) == (422, True)
     tap(client, task, "finish", evidence="Vu à 15 h 40.")
@@ -120,13 +120,13 @@ def test_evidence_is_written_from_the_page_and_an_overlong_one_is_refused_whole(
 def test_whoever_comes_second_is_told_what_became_of_it(task: Task) -> None:
     user = accounts.coordinator(task.territory)
     actions.drop_task(task=task, by=user, reason="La route est coupée.")
-    client = reading(user)
+    client = client_for(user)
     tap(client, task, "finish")
-    assert "This task was dropped meanwhile." in client.get(page_of(task)).content.decode()
+    assert "This task was dropped meanwhile." in client.get(task_url(task)).content.decode()
 
 
 def test_a_task_is_given_to_a_member_of_the_place_only(task: Task) -> None:
-    client, member = reading(accounts.coordinator(task.territory)), accounts.referent(task.territory)
+    client, member = client_for(accounts.coordinator(task.territory)), accounts.referent(task.territory)
     assert tap(client, task, "give", to=accounts.stranger().pk).status_code == 422
     assert tap(client, task, "give", to=member.pk).status_code == 302
     task.refresh_from_db()
@@ -134,28 +134,28 @@ def test_a_task_is_given_to_a_member_of_the_place_only(task: Task) -> None:
 
 
 def test_an_unknown_button_changes_nothing(task: Task) -> None:
-    assert tap(reading(accounts.coordinator(task.territory)), task, "explode").status_code == 302
+    assert tap(client_for(accounts.coordinator(task.territory)), task, "explode").status_code == 302
     assert task.steps.count() == 1
 
 
-def test_a_task_of_an_exercise_wears_its_watermark(place: Territory) -> None:
+def test_an_exercise_task_has_a_watermark(place: Territory) -> None:
     task = tasks_factories.task(place, situation=contributions.situation(place, nature=Nature.EXERCISE))
-    html = reading(accounts.referent(place)).get(page_of(task)).content.decode()
+    html = client_for(accounts.referent(place)).get(task_url(task)).content.decode()
     assert ('class="ribbon"' in html, 'class="watermark"' in html, "[Exercise]" in html) == (True, True, True)
 
 
-def test_pages_ask_the_database_a_fixed_number_of_times(place: Territory, django_assert_num_queries: Any) -> None:
+def test_pages_take_a_fixed_number_of_queries(place: Territory, django_assert_num_queries: Any) -> None:
     user = accounts.referent(place)
     for _ in range(30):
         tasks_factories.task(place, owner=user)
         tasks_factories.task(place)
-    client = reading(user)
+    client = client_for(user)
     client.get(reverse("tasks:mine"))
     with django_assert_num_queries(8):
         client.get(reverse("tasks:mine"))
 
 
-def test_an_owner_gets_one_letter_a_day_about_all_that_is_late(place: Territory) -> None:
+def test_an_owner_gets_one_email_a_day_about_all_overdue_tasks(place: Territory) -> None:
     user = accounts.user()
     exercise = contributions.situation(place, nature=Nature.EXERCISE)
     tasks_factories.late(place, owner=user, title="Remplir la citerne")
@@ -175,7 +175,7 @@ def test_an_owner_gets_one_letter_a_day_about_all_that_is_late(place: Territory)
         assert jobs.remind_overdue_tasks() == 1
 
 
-def test_nobody_is_written_to_in_the_night() -> None:
+def test_no_email_is_sent_at_night() -> None:
     tasks_factories.late(owner=accounts.user())
     night = datetime.combine(clock.today(), datetime.min.time(), PARIS) + timedelta(days=1, hours=3)
     with clock.freeze(night):
@@ -183,7 +183,7 @@ def test_nobody_is_written_to_in_the_night() -> None:
     assert not OutgoingEmail.objects.filter(template=Template.LATE_TASKS).exists()
 
 
-def test_whoever_is_given_a_task_is_told_at_once(mailoutbox: list[Any]) -> None:
+def test_an_assignee_is_notified_at_once(mailoutbox: list[Any]) -> None:
     place, user = contributions.commune(), accounts.user()
     task = tasks_factories.task(place, owner=user, title="Remplir la citerne")
     jobs.send_due()
@@ -195,7 +195,7 @@ def test_whoever_is_given_a_task_is_told_at_once(mailoutbox: list[Any]) -> None:
     assert jobs.send_due() == 1
 
 
-def test_the_letter_reads_well(mailoutbox: list[Any]) -> None:
+def test_the_email_renders_correctly(mailoutbox: list[Any]) -> None:
     tasks_factories.late(owner=accounts.user(), title="Remplir la citerne")
     jobs.send_due()
     mailoutbox.clear()

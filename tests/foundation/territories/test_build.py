@@ -119,7 +119,7 @@ def test_overseas_it_is_placed_by_geonames(built: Path) -> None:
     assert rows(built, "communes")["98818"]["lat"].startswith("-22.2")
 
 
-def test_an_intercommunality_leans_on_the_departement_of_most_of_its_people(built: Path) -> None:
+def test_an_intercommunality_belongs_to_the_departement_of_most_of_its_people(built: Path) -> None:
     group = rows(built, "epci")["200046977"]
     assert (group["outside"], group["population"]) == ("69", str(163684 + 42216 + 4888))
 

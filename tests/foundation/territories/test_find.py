@@ -56,7 +56,7 @@ def test_one_commune_is_meant(country: dict[str, Territory], typed: str) -> None
     assert found.point is None
 
 
-def test_a_candidate_says_where_it_is(country: dict[str, Territory]) -> None:
+def test_a_candidate_shows_where_it_is(country: dict[str, Territory]) -> None:
     (candidate,) = queries.search_places("Lyon").candidates
     assert candidate.territory == country["69123"]
     assert candidate.postal_codes == ("69001", "69002", "69003")
@@ -86,7 +86,7 @@ def test_the_own_territory_comes_first(country: dict[str, Territory]) -> None:
     assert found.only == country["01373"]
 
 
-def test_a_slip_inside_goes_before_a_beginning_elsewhere(country: dict[str, Territory]) -> None:
+def test_a_typo_match_inside_the_territory_beats_a_prefix_match_elsewhere(country: dict[str, Territory]) -> None:
     assert codes("Saint-Denos", inside=country["FR-93"]) == ["93066", "01373"]
 
 
@@ -160,7 +160,7 @@ def test_a_nul_does_not_hide_a_name(country: dict[str, Territory]) -> None:
     assert codes("Bron\x00") == ["69029"]
 
 
-def test_the_limit_is_kept(country: dict[str, Territory]) -> None:
+def test_the_limit_is_respected(country: dict[str, Territory]) -> None:
     assert codes("69", limit=3) == ["69123", "69266", "69259"]
 
 

@@ -1,4 +1,4 @@
-"""The shipped lists, beside other lists of the same facts."""
+"""The shipped territory lists, compared with other sources."""
 
 import csv
 import re
@@ -29,7 +29,7 @@ def rows(name: str) -> Iterator[dict[str, str]]:
         yield from csv.DictReader(lines)
 
 
-def test_the_lists_are_whole(listed: dict[str, Place]) -> None:
+def test_the_lists_are_complete(listed: dict[str, Place]) -> None:
     levels = Counter((place.country, place.level) for place in listed.values())
     assert levels["FR", "commune"] == 34_969
     assert levels["FR", "epci"] == 1_255

@@ -10,7 +10,7 @@ from boucle.foundation.territories.engine.names import PlaceQuery
     "typed",
     ["Saint-Étienne", "SAINT ETIENNE", "St-Etienne", "st. étienne", " saint  etienne ", "Saint-E\u0301tienne"],
 )
-def test_accents_capitals_hyphens_and_short_forms_are_forgiven(typed: str) -> None:
+def test_accents_capitals_hyphens_and_short_forms_are_tolerated(typed: str) -> None:
     assert names.fold(typed) == "saint etienne"
 
 
@@ -35,7 +35,7 @@ def test_a_folded_name_fits_its_column() -> None:
     assert len(names.fold("abc def " * 2_000)) <= 120
 
 
-def test_an_article_is_let_go_of() -> None:
+def test_a_leading_article_is_dropped() -> None:
     assert names.strip_article("le havre") == "havre"
     assert names.strip_article("l isle d abeau") == "isle d abeau"
     assert names.strip_article("havre") == ""
@@ -59,21 +59,21 @@ def test_an_article_is_let_go_of() -> None:
         ("Saint-Denis (La Réunion)", PlaceQuery(name="saint denis", department="la reunion")),
     ],
 )
-def test_the_likeliest_reading_comes_first(typed: str, first: PlaceQuery) -> None:
+def test_the_likeliest_interpretation_comes_first(typed: str, first: PlaceQuery) -> None:
     assert names.parse_place_queries(typed)[0] == first
 
 
 @pytest.mark.parametrize("typed", ["", "   ", "%", "_", "\x00", "😀😀", "()", ",,,,", "'\"", "\u202e"])
-def test_nothing_is_read_in_nothing(typed: str) -> None:
+def test_empty_input_has_no_interpretation(typed: str) -> None:
     assert names.parse_place_queries(typed) == []
 
 
 @pytest.mark.parametrize("typed", ["a" * 10_000, "69100 " * 2_000, "a," * 5_000, "(" * 10_000, "1 " * 5_000])
-def test_long_text_gives_few_readings(typed: str) -> None:
+def test_long_text_gives_few_interpretations(typed: str) -> None:
     assert len(names.parse_place_queries(typed)) <= names.MAX_INTERPRETATIONS
 
 
 @pytest.mark.parametrize("slip", ["lyn", "lyoon", "lyom", "lyno", "ylon", "yon", "lyo", "alyon"])
-def test_one_slip_leaves_a_beginning_or_an_end_whole(slip: str) -> None:
+def test_one_typo_leaves_a_prefix_or_a_suffix_intact(slip: str) -> None:
     start, end = names.split_for_fuzzy_search(slip)
     assert "lyon".startswith(start) or "lyon".endswith(end)

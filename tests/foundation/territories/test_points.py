@@ -83,5 +83,5 @@ def test_south_and_west_are_negative(typed: str, point: tuple[float, float]) -> 
         "°" * 10_000,
     ],
 )
-def test_what_is_no_point_is_not_read_as_one(typed: str) -> None:
+def test_invalid_coordinates_are_not_parsed_as_a_point(typed: str) -> None:
     assert points.parse_point(typed) is None

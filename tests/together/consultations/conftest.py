@@ -1,4 +1,4 @@
-"""Sentences are compared with message ids: in English."""
+"""Tests run in English, so that messages can be compared with their ids."""
 
 import csv
 from collections.abc import Iterator
@@ -15,7 +15,7 @@ def in_english() -> Iterator[None]:
 
 @pytest.fixture
 def usual_cells() -> Iterator[None]:
-    """The longest cell that Python reads by itself: the import of files raises it for the whole process."""
+    """Restore the default CSV field size limit, which file imports raise for the whole process."""
     before = csv.field_size_limit(131_072)
     yield
     csv.field_size_limit(before)

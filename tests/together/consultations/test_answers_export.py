@@ -26,11 +26,11 @@ def lines(row: Consultation) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(downloads.render_answers_csv(delphi_queries.load_answers(row)))))
 
 
-def address(row: Consultation, name: str) -> str:
+def consultation_url(row: Consultation, name: str) -> str:
     return reverse(f"consultations:{name}", args=[row.contribution.reference])
 
 
-def test_a_line_says_who_without_a_name_in_which_round_what_and_which_family() -> None:
+def test_a_row_has_an_anonymous_participant_the_round_the_answer_and_the_family() -> None:
     row, items = delphi.two_rounds(groups=["Soins"] * 7)
 
     found = lines(row)
@@ -41,7 +41,7 @@ def test_a_line_says_who_without_a_name_in_which_round_what_and_which_family() -
     assert {line["group"] for line in found} == {"Soins"}
 
 
-def test_a_participant_keeps_one_number_that_is_neither_their_voice_nor_their_rank() -> None:
+def test_a_participant_has_one_number_that_is_neither_their_id_nor_their_rank() -> None:
     row, _items = delphi.two_rounds()
 
     found = lines(row)
@@ -53,7 +53,7 @@ def test_a_participant_keeps_one_number_that_is_neither_their_voice_nor_their_ra
     assert [line["participant"] for line in found] == sorted(line["participant"] for line in found)
 
 
-def test_a_family_too_small_is_not_told_nor_the_one_that_a_subtraction_would_tell() -> None:
+def test_a_small_family_is_hidden_as_is_one_that_would_reveal_it_by_subtraction() -> None:
     row, _items = delphi.two_rounds(groups=["Soins"] * 5 + ["Habitants"] * 2)
 
     assert {line["group"] for line in lines(row)} == {""}
@@ -65,10 +65,10 @@ def test_no_opinion_is_an_empty_cell() -> None:
     assert sum(line["value"] == "" for line in lines(row)) == 2
 
 
-def test_what_the_command_prints_is_what_the_page_says(client: Client, tmp_path: Path) -> None:
+def test_the_command_prints_the_same_results_as_the_page(client: Client, tmp_path: Path) -> None:
     row, items = delphi.two_rounds(groups=["Soins"] * 7)
     for name in ("answers_csv", "rule_json"):
-        response = client.get(address(row, name))
+        response = client.get(consultation_url(row, name))
         content = b"".join(response) if response.streaming else response.content
         (tmp_path / name).write_bytes(content)
     told = recompute_delphi.run({"answers": tmp_path / "answers_csv", "rule": tmp_path / "rule_json"})
@@ -86,23 +86,23 @@ def test_what_the_command_prints_is_what_the_page_says(client: Client, tmp_path:
 def test_the_rule_is_published_to_the_byte(client: Client) -> None:
     row, _items = delphi.two_rounds()
 
-    content = client.get(address(row, "rule_json")).content
+    content = client.get(consultation_url(row, "rule_json")).content
 
     assert hashlib.sha256(content).hexdigest() == row.rule_hash
 
 
 @pytest.mark.parametrize("name", ["answers_csv", "answers_json", "rule_json", "report", "report_pdf", "report_json"])
-def test_nothing_leaves_before_the_close(client: Client, name: str) -> None:
+def test_nothing_is_exported_before_the_close(client: Client, name: str) -> None:
     row, _items = delphi.two_rounds(is_closed=False)
 
-    assert client.get(address(row, name)).status_code == 403
+    assert client.get(consultation_url(row, name)).status_code == 403
 
 
 @pytest.mark.parametrize("name", ["answers_csv", "answers_json"])
 def test_so_few_people_are_not_given_away(client: Client, name: str) -> None:
     row, _items = delphi.two_rounds([(8, 8, 8, 8)], [(8, 8, 8, 8)])
 
-    assert client.get(address(row, name)).status_code == 403
+    assert client.get(consultation_url(row, name)).status_code == 403
 
 
 def test_the_open_round_is_in_no_export() -> None:
@@ -113,7 +113,7 @@ def test_the_open_round_is_in_no_export() -> None:
     assert {line["round"] for line in lines(row)} == {"1", "2"}
 
 
-def test_other_types_are_in_the_json_and_words_are_not(client: Client) -> None:
+def test_other_types_are_in_the_json_and_free_text_is_not(client: Client) -> None:
     row = consultations.consultation()
     items = [
         consultations.item(row, ItemType.OPEN),
@@ -123,13 +123,13 @@ def test_other_types_are_in_the_json_and_words_are_not(client: Client) -> None:
     consultations.open_round(row, items)
     values: list[Any] = ["Mes mots à moi.", [1, 0], {"low": 1, "best": 2, "high": 40}]
     for _ in range(5):
-        voice, code = consultations.voice(row)
+        voice, code = consultations.participant(row)
         for item, value in zip(items, values, strict=True):
             answers.save_answer(participant=voice, item=item, value=value)
         answers.submit_ballot(participant=voice, code=code)
     consultations.close(row)
 
-    response = client.get(address(row, "answers_json"))
+    response = client.get(consultation_url(row, "answers_json"))
 
     found = response.json()
     assert b"Mes mots" not in response.content

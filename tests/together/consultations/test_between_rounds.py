@@ -17,7 +17,7 @@ from boucle.together.consultations.vote import charts
 from boucle.together.consultations.vote import results as vote_results
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import address, signed
+from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("in_english")]
 
@@ -34,29 +34,29 @@ def marked(row: Consultation, *values: int, **fields: object) -> Consultation:
 
 def test_the_facilitator_alone_reads_results_between_rounds() -> None:
     row = marked(consultations_factories.consultation(), 7, 8, 8, 9, 7)
-    client = signed(consultations_factories.facilitator(row))
-    page = client.get(address(row, "results"))
+    client = client_for(consultations_factories.facilitator(row))
+    page = client.get(consultation_url(row, "results"))
     assert "What the group decided" in page.content.decode()
     assert "public at the close" in page.content.decode()
     assert "no-store" in page["Cache-Control"]
-    assert client.get(address(row, "answers_csv")).status_code == 200
-    assert "Read the results so far" in client.get(address(row, "rounds")).content.decode()
-    for somebody in (signed(), signed(accounts.stranger())):
-        assert "not public yet" in somebody.get(address(row, "results")).content.decode()
-        assert somebody.get(address(row, "answers_csv")).status_code == 403
+    assert client.get(consultation_url(row, "answers_csv")).status_code == 200
+    assert "Read the results so far" in client.get(consultation_url(row, "rounds")).content.decode()
+    for somebody in (client_for(), client_for(accounts.stranger())):
+        assert "not public yet" in somebody.get(consultation_url(row, "results")).content.decode()
+        assert somebody.get(consultation_url(row, "answers_csv")).status_code == 403
 
 
 @pytest.mark.parametrize("method", [Method.VOTE, Method.BUDGET])
-def test_results_between_rounds_are_not_said_to_move(method: Method) -> None:
+def test_results_between_rounds_are_not_labelled_as_still_changing(method: Method) -> None:
     row = consultations_factories.consultation(method)
     consultations_factories.close_round(
         consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.OPTION)])
     )
-    page = signed(consultations_factories.facilitator(row)).get(address(row, "results")).content.decode()
+    page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "results")).content.decode()
     assert "public at the close" in page and "people still vote" not in page
     assert (
         "Whoever facilitates reads those of a round that has ended"
-        in signed().get(address(row, "results")).content.decode()
+        in client_for().get(consultation_url(row, "results")).content.decode()
     )
 
 
@@ -65,40 +65,44 @@ def test_a_vote_that_is_running_shows_its_facilitator_nothing() -> None:
     consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
     assert (
         "not public yet"
-        in signed(consultations_factories.facilitator(row)).get(address(row, "results")).content.decode()
+        in client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "results")).content.decode()
     )
 
 
 def test_reasons_are_read_by_those_whom_the_form_names_once_the_round_is_closed() -> None:
     row = consultations_factories.consultation(Method.VOTE)
     round_ = consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
-    voice, code = consultations_factories.voice(row)
+    voice, code = consultations_factories.participant(row)
     answers.save_answer(participant=voice, item=round_.asked.get().item, value=-1, reason="La rue est trop étroite.")
     answers.submit_ballot(participant=voice, code=code)
-    client = signed(consultations_factories.facilitator(row))
-    assert "trop étroite" not in client.get(address(row, "reasons")).content.decode()
+    client = client_for(consultations_factories.facilitator(row))
+    assert "trop étroite" not in client.get(consultation_url(row, "reasons")).content.decode()
     consultations_factories.close_round(round_)
-    page = client.get(address(row, "reasons")).content.decode()
+    page = client.get(consultation_url(row, "reasons")).content.decode()
     assert "La rue est trop étroite." in page and "Not to be quoted" in page
-    assert signed(accounts.stranger()).get(address(row, "reasons")).status_code == 403
+    assert client_for(accounts.stranger()).get(consultation_url(row, "reasons")).status_code == 403
 
 
 def test_a_second_coder_reads_the_answers_and_holds_nothing_else() -> None:
     row = consultations_factories.consultation()
-    client = signed(consultations_factories.facilitator(row))
-    client.post(address(row, "coding"), {"do": "coder", "email": "Relecture@exemple.fr"})
+    client = client_for(consultations_factories.facilitator(row))
+    client.post(consultation_url(row, "coding"), {"do": "coder", "email": "Relecture@exemple.fr"})
     coder = Coder.objects.get()
     assert (coder.user.email, coder.user.scopes.count()) == ("relecture@exemple.fr", 0)
-    assert OutgoingEmail.objects.get(user=coder.user).context["path"] == address(row, "coding")
-    theirs = signed(coder.user)
-    assert [theirs.get(address(row, route)).status_code for route in ("coding", "reasons", "panel")] == [200, 200, 403]
+    assert OutgoingEmail.objects.get(user=coder.user).context["path"] == consultation_url(row, "coding")
+    theirs = client_for(coder.user)
+    assert [theirs.get(consultation_url(row, route)).status_code for route in ("coding", "reasons", "panel")] == [
+        200,
+        200,
+        403,
+    ]
     code = coding_actions.add_code(consultation=row, user=coder.user, label="lampes")
     coding_actions.code_answers(consultation=row, user=coder.user, ticks={})
     coding_actions.update_code(code=code, user=coder.user, label="lampes de poche")
     with pytest.raises(ForbiddenError):
         coding_actions.add_coder(consultation=row, user=coder.user, email="autre@exemple.fr")
-    client.post(address(row, "coding"), {"do": "no-coder", "key": coder.pk})
-    assert theirs.get(address(row, "coding")).status_code == 403
+    client.post(consultation_url(row, "coding"), {"do": "no-coder", "key": coder.pk})
+    assert theirs.get(consultation_url(row, "coding")).status_code == 403
 
 
 def test_the_rule_stops_after_its_rounds() -> None:
@@ -108,13 +112,13 @@ def test_the_rule_stops_after_its_rounds() -> None:
         rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=row.items.all())
     assert next_step.get_next_step(row, list(row.rounds.all())).route == "close"
     consultations_factories.close(row)
-    assert "There is 1 round at most." in signed().get(address(row, "results")).content.decode()
+    assert "There is 1 round at most." in client_for().get(consultation_url(row, "results")).content.decode()
 
 
 def test_the_rule_stops_once_every_result_is_steady() -> None:
     rule = {**DEFAULT_RULES[Method.DELPHI], "stop": {"when_stable": True}}
     row = consultations_factories.consultation(rule=rule)
-    people = [consultations_factories.voice(row) for _ in range(6)]
+    people = [consultations_factories.participant(row) for _ in range(6)]
     item = consultations_factories.item(row)
     for _round in range(2):
         round_ = consultations_factories.open_round(row, [item])
@@ -140,12 +144,12 @@ def test_an_empty_last_round_hides_nothing_of_the_one_before(method: Method, kin
     consultations_factories.close(row)
     item.refresh_from_db()
     assert item.verdict == settled
-    page = signed().get(address(row, "results")).content.decode()
+    page = client_for().get(consultation_url(row, "results")).content.decode()
     assert "5 people voted" in page if method == Method.VOTE else item.text in page
     assert "Nobody voted" not in page
     if method == Method.DELPHI:
         assert "rejected" in settled
-        page = signed().get(address(row, "results") + f"{item.number}/").content.decode()
+        page = client_for().get(consultation_url(row, "results") + f"{item.number}/").content.decode()
         assert "What was answered in round 1" in page and "Fewer than 5 people" not in page
 
 
@@ -154,7 +158,7 @@ def test_options_that_are_tied_choose_nothing() -> None:
     options = [consultations_factories.item(row, ItemType.OPTION, text) for text in ("Lundi", "Mardi", "Jeudi")]
     consultations_factories.open_round(row, options)
     for chosen in (0, 0, 1, 1, 2):
-        voice, code = consultations_factories.voice(row)
+        voice, code = consultations_factories.participant(row)
         answers.save_option_answers(participant=voice, values={options[chosen]: 1})
         answers.submit_ballot(participant=voice, code=code)
     consultations_factories.close(row)
@@ -164,13 +168,13 @@ def test_options_that_are_tied_choose_nothing() -> None:
     assert "“Lundi” and “Mardi” are tied, with 2 each" in told.why
 
 
-def test_lines_that_are_tied_for_the_last_place_are_told_as_tied() -> None:
+def test_lines_tied_for_the_last_place_are_reported_as_tied() -> None:
     rule = {**DEFAULT_RULES[Method.BUDGET], "winners": 2}
     row = consultations_factories.consultation(Method.BUDGET, rule=rule)
     options = [consultations_factories.item(row, ItemType.OPTION, text) for text in ("Lampes", "Radios", "Bancs")]
     consultations_factories.open_round(row, options)
     for chosen in ((0, 1), (0, 2), (0, 1), (0, 2), (0,)):
-        voice, code = consultations_factories.voice(row)
+        voice, code = consultations_factories.participant(row)
         answers.save_option_answers(participant=voice, values={options[at]: 1 for at in chosen})
         answers.submit_ballot(participant=voice, code=code)
     consultations_factories.close(row)
@@ -178,7 +182,7 @@ def test_lines_that_are_tied_for_the_last_place_are_told_as_tied() -> None:
     assert [line.item.text for line in found.winners] == ["Lampes"]
     assert [line.item.text for line in found.tied] == ["Radios", "Bancs"]
     assert "“Radios” and “Bancs” are tied, and there is room for 1 of them" in presentation.format_summary(found)
-    assert signed().get(address(row, "results")).content.decode().count("the decision will say.") == 2
+    assert client_for().get(consultation_url(row, "results")).content.decode().count("the decision will say.") == 2
 
 
 def test_a_consent_of_a_few_among_many_is_none() -> None:
@@ -194,5 +198,5 @@ def test_a_consent_of_a_few_among_many_is_none() -> None:
             participant=answers.get_or_create_participant(code=one.code), code=one.code, value=1
         )
     consultations_factories.close(row)
-    page = signed().get(address(row, "consent")).content.decode()
+    page = client_for().get(consultation_url(row, "consent")).content.decode()
     assert "Too few people answered: the proposal does not pass" in page and "too few people answered" in page

@@ -1,4 +1,4 @@
-"""Dots and budgets: what is kept, why, by which rule, and the file that anybody counts again."""
+"""Dots and budgets: what is selected, why, by which rule, and the file for recounting."""
 
 import json
 from pathlib import Path
@@ -43,7 +43,7 @@ def ballot(
     if is_paper:
         round_ = row.rounds.get()
         return paper.record_paper_ballot(round=round_, user=consultations.facilitator(row), answers=dots, group=group)
-    voice, code = consultations.voice(row, group=group)
+    voice, code = consultations.participant(row, group=group)
     answers.save_option_answers(participant=voice, values=dots)
     answers.submit_ballot(participant=voice, code=code)
     return voice
@@ -57,14 +57,14 @@ def content(row: Consultation, name: str) -> str:
 
 
 def dotted() -> Consultation:
-    """Four ideas, two kept: 1 gets five dots, 2 and 3 three each, 4 none; 2 has them from more people."""
+    """Four ideas, two selected: 1 gets five dots, 2 and 3 three each, 4 none; 2 has them from more people."""
     row, (one, two, three, _four) = opened(DOTS, [None] * 4)
     for dots in ({one: 2}, {one: 2}, {one: 1, two: 1}, {two: 1, three: 1}, {two: 1}, {three: 2}):
         ballot(row, dots)
     return row
 
 
-def test_the_most_voted_are_kept_and_a_tie_is_decided_by_people_and_told() -> None:
+def test_the_most_voted_win_and_a_tie_is_broken_by_voter_count_and_reported() -> None:
     row = dotted()
     consultations.close(row)
     found = results.compute_budget(row)
@@ -104,7 +104,7 @@ def test_the_exported_ballots_and_the_declared_command_give_the_same_winners(
 
 
 @pytest.mark.parametrize("allocation", ["greedy", "greedy-no-skip", "equal-shares"])
-def test_each_rule_with_money_is_given_again_by_its_command(
+def test_each_budget_rule_is_reproduced_by_its_command(
     allocation: str, tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
     row, (one, two, three, four) = opened(
@@ -122,7 +122,7 @@ def test_each_rule_with_money_is_given_again_by_its_command(
     assert again["spent"] == found.allocations[allocation].spent
 
 
-def test_rules_stand_side_by_side_on_the_same_ballots() -> None:
+def test_rules_are_compared_side_by_side_on_the_same_ballots() -> None:
     row, (one, two, three) = opened(MONEY, [60, 50, 30])
     for taken in ([one], [one], [one], [two], [two], [three]):
         ballot(row, dict.fromkeys(taken, 1))
@@ -136,7 +136,7 @@ def test_rules_stand_side_by_side_on_the_same_ballots() -> None:
     assert "Parts égales" in page
 
 
-def test_a_budget_smaller_than_every_project_keeps_nothing_and_says_why() -> None:
+def test_a_budget_smaller_than_every_project_funds_nothing_and_shows_why() -> None:
     row, items = opened(MONEY | {"budget": 5}, [60, 50])
     for _ in range(3):
         ballot(row, dict.fromkeys(items, 1))
@@ -190,7 +190,7 @@ def test_hidden_results_give_nothing_before_the_close_and_no_order_either() -> N
     assert "Idée" not in page and "points" not in page
 
 
-def test_fewer_people_than_the_smallest_cell_show_nothing_of_what_they_said() -> None:
+def test_fewer_people_than_the_smallest_cell_reveal_no_answers() -> None:
     row, (one, _two) = opened(DOTS, [None, None], minimum_cell=5)
     ballot(row, {one: 2})
     consultations.close(row)
@@ -198,7 +198,7 @@ def test_fewer_people_than_the_smallest_cell_show_nothing_of_what_they_said() ->
     assert Client().get(reverse("consultations:ballots_csv", args=[row.contribution.reference])).status_code == 403
 
 
-def test_a_line_says_what_it_was_born_of() -> None:
+def test_a_line_shows_its_origin() -> None:
     row = consultations.consultation(Method.BUDGET, rule=DOTS | {"winners": 1}, minimum_cell=3)
     parent = consultations.item(row, ItemType.OPTION, "Question brûlante ?")
     child = consultations.item(row, ItemType.OPTION, "Question puissante ?", parents=[parent])
@@ -212,12 +212,14 @@ def test_a_line_says_what_it_was_born_of() -> None:
 
 def test_a_draft_of_a_ballot_is_not_counted() -> None:
     row, (one, _two) = opened(DOTS, [None, None])
-    voice, _code = consultations.voice(row)
+    voice, _code = consultations.participant(row)
     answers.save_option_answers(participant=voice, values={one: 2})
     assert results.compute_budget(row).voters == 0
 
 
-def test_a_ranking_counts_places_and_leaves_as_one(tmp_path: Path, capfd: pytest.CaptureFixture[str]) -> None:
+def test_a_ranking_counts_places_and_is_exported_as_a_ranking(
+    tmp_path: Path, capfd: pytest.CaptureFixture[str]
+) -> None:
     rule = {"ballot": "ranking", "allocation": "most-votes", "winners": 1}
     row, (one, two, three) = opened(rule, [None] * 3)
     for order in ([one, two, three], [two, one], [two, three, one]):
@@ -233,7 +235,7 @@ def test_a_ranking_counts_places_and_leaves_as_one(tmp_path: Path, capfd: pytest
     assert again["points"] == {"1": 6, "2": 8, "3": 3}
 
 
-def test_the_page_asks_the_database_as_often_for_many_ballots_as_for_few(
+def test_query_count_does_not_grow_with_ballots(
     django_assert_max_num_queries: DjangoAssertNumQueries,
 ) -> None:
     row = dotted()

@@ -1,4 +1,4 @@
-"""Codes: typed as people type, drawn without pattern, printed apart on each side."""
+"""Access codes: parsed leniently, random, hashed differently for identities and for answers."""
 
 from hypothesis import given, settings
 from hypothesis import strategies as some
@@ -9,7 +9,7 @@ from boucle.together.consultations.ballots import codes
 signs = some.text(alphabet=ids.ALPHABET, min_size=codes.CODE_LENGTH, max_size=codes.CODE_LENGTH)
 
 
-def test_a_code_is_twelve_signs_in_three_groups() -> None:
+def test_a_code_is_twelve_characters_in_three_groups() -> None:
     drawn = codes.generate_code()
     assert [len(part) for part in drawn.split("-")] == [4, 4, 4]
     assert codes.format_code(codes.normalize_code(drawn)) == drawn
@@ -23,11 +23,11 @@ def test_a_code_is_read_however_it_is_typed(typed: str) -> None:
     assert codes.hash_for_participant(sloppy) == codes.hash_for_participant(typed)
 
 
-def test_what_cannot_be_a_code_is_nothing() -> None:
+def test_an_invalid_code_parses_to_nothing() -> None:
     assert [codes.normalize_code(typed) for typed in ("", "7K4P", "7K4P-92QX-M3T!", "U" * 12, "é" * 12)] == [""] * 5
 
 
-def test_the_two_prints_of_a_code_have_nothing_in_common() -> None:
+def test_the_two_hashes_of_a_code_have_nothing_in_common() -> None:
     drawn = codes.generate_code()
     assert codes.hash_for_panellist(drawn) != codes.hash_for_participant(drawn)
 

@@ -1,4 +1,4 @@
-"""From open answers to items: codebook, two coders, agreement, words that may be shown."""
+"""From open answers to items: codebook, two coders, agreement, quotations."""
 
 from typing import Any
 
@@ -25,7 +25,7 @@ def question(*, is_closed: bool = True) -> Item:
     item = consultations.item(row, ItemType.OPEN, text="Que faire avant une coupure ?")
     round_ = consultations.open_round(row, [item])
     for words in WORDS:
-        voice, code = consultations.voice(row)
+        voice, code = consultations.participant(row)
         answers.save_answer(participant=voice, item=item, value=words, may_quote=words != WORDS[2])
         answers.submit_ballot(participant=voice, code=code)
     if is_closed:
@@ -57,14 +57,14 @@ def signed_in(client: Client, user: User) -> Client:
     return client
 
 
-def address(item: Item, name: str = "coding", *more: Any) -> str:
+def consultation_url(item: Item, name: str = "coding", *more: Any) -> str:
     return reverse(f"consultations:{name}", args=[item.consultation.contribution.reference, *more])
 
 
 @pytest.mark.parametrize("name", ["coding", "coding_read", "quotes"])
 def test_a_stranger_sees_nothing_of_the_answers(client: Client, name: str) -> None:
     item = question()
-    url = address(item, name, *([] if name == "coding" else [item.number]))
+    url = consultation_url(item, name, *([] if name == "coding" else [item.number]))
 
     assert client.get(url).status_code == 302
     assert signed_in(client, accounts.stranger()).get(url).status_code == 403
@@ -73,7 +73,7 @@ def test_a_stranger_sees_nothing_of_the_answers(client: Client, name: str) -> No
 @pytest.mark.parametrize("name", ["coding", "coding_read", "quotes"])
 def test_whoever_facilitates_reads_them(client: Client, name: str) -> None:
     item = question()
-    url = address(item, name, *([] if name == "coding" else [item.number]))
+    url = consultation_url(item, name, *([] if name == "coding" else [item.number]))
 
     response = signed_in(client, facilitator(item)).get(url)
 
@@ -84,7 +84,9 @@ def test_whoever_facilitates_reads_them(client: Client, name: str) -> None:
 def test_answers_of_an_open_round_are_not_read(client: Client) -> None:
     item = question(is_closed=False)
 
-    shown = signed_in(client, facilitator(item)).get(address(item, "coding_read", item.number)).content.decode()
+    shown = (
+        signed_in(client, facilitator(item)).get(consultation_url(item, "coding_read", item.number)).content.decode()
+    )
 
     assert WORDS[0] not in shown
 
@@ -93,12 +95,14 @@ def test_a_code_is_added_changed_and_removed_from_the_pages(client: Client) -> N
     item = question()
     signed_in(client, facilitator(item))
 
-    client.post(address(item), {"do": "code", "label": "Prévenir", "definition": "Dire avant."})
+    client.post(consultation_url(item), {"do": "code", "label": "Prévenir", "definition": "Dire avant."})
     made = Code.objects.get(consultation=item.consultation)
-    client.post(address(item, "code", made.pk), {"label": "Prévenir avant", "definition": "", "facet": "quand"})
+    client.post(
+        consultation_url(item, "code", made.pk), {"label": "Prévenir avant", "definition": "", "facet": "quand"}
+    )
     made.refresh_from_db()
     assert (made.label, made.facet) == ("Prévenir avant", "quand")
-    client.post(address(item, "code", made.pk), {"do": "remove"})
+    client.post(consultation_url(item, "code", made.pk), {"do": "remove"})
 
     assert not Code.objects.exists()
 
@@ -106,7 +110,9 @@ def test_a_code_is_added_changed_and_removed_from_the_pages(client: Client) -> N
 def test_a_code_without_a_name_is_refused_beside_its_field(client: Client) -> None:
     item = question()
 
-    response = signed_in(client, facilitator(item)).post(address(item), {"do": "code", "definition": "Dire avant."})
+    response = signed_in(client, facilitator(item)).post(
+        consultation_url(item), {"do": "code", "definition": "Dire avant."}
+    )
 
     assert response.status_code == 422
     assert "Dire avant." in response.content.decode()
@@ -136,7 +142,7 @@ def test_a_coder_ticks_codes_answer_by_answer(client: Client) -> None:
     first, second = answer(item, WORDS[0]), answer(item, WORDS[1])
     typed = {f"codes-{first.pk.hex}": [str(made.pk)], f"codes-{second.pk.hex}": ["none"]}
 
-    response = signed_in(client, facilitator(item)).post(address(item, "coding_read", item.number), typed)
+    response = signed_in(client, facilitator(item)).post(consultation_url(item, "coding_read", item.number), typed)
 
     assert response.status_code == 302
     found = {text.answer.value: text for text in coding_queries.list_coded_texts(item.answers.all(), facilitator(item))}
@@ -165,7 +171,7 @@ def test_two_coders_see_how_far_they_agree_and_not_what_the_other_ticked(client:
         tick(item, user, first=[made], second=[], third=[])
 
     found = coding_queries.measure_agreement(item.consultation)
-    shown = signed_in(client, second).get(address(item)).content.decode()
+    shown = signed_in(client, second).get(consultation_url(item)).content.decode()
 
     assert found is not None
     assert (found.answers, found.percent, found.alpha) == (3, 1, 1)
@@ -193,11 +199,11 @@ def test_an_item_remembers_the_codes_that_it_came_from(client: Client) -> None:
     text = "La commune prévient chaque foyer la veille."
 
     response = signed_in(client, facilitator(item)).post(
-        address(item), {"do": "item", "text": text, "codes": [made.pk]}
+        consultation_url(item), {"do": "item", "text": text, "codes": [made.pk]}
     )
 
     born = Item.objects.get(text=text)
-    assert response.headers["Location"] == address(born, "quotes", born.number)
+    assert response.headers["Location"] == consultation_url(born, "quotes", born.number)
     assert (born.type, list(born.origins.all())) == (ItemType.SCALE, [made])
     assert {one.text for one in coding_queries.list_quote_candidates(born)} == set(WORDS[:2])
 
@@ -206,13 +212,13 @@ def test_an_item_without_a_code_is_refused(client: Client) -> None:
     item = question()
     code(item)
 
-    response = signed_in(client, facilitator(item)).post(address(item), {"do": "item", "text": "Une idée."})
+    response = signed_in(client, facilitator(item)).post(consultation_url(item), {"do": "item", "text": "Une idée."})
 
     assert response.status_code == 422
     assert "Une idée." in response.content.decode()
 
 
-def born(item: Item) -> Item:
+def create_item_from_codes(item: Item) -> Item:
     made = code(item)
     tick(item, facilitator(item), first=[made], second=[made], third=[made])
     return coding_actions.create_item_from_codes(
@@ -220,12 +226,12 @@ def born(item: Item) -> Item:
     )
 
 
-def test_only_words_whose_author_allows_it_are_offered_and_kept(client: Client) -> None:
+def test_only_quotations_that_their_author_allows_are_offered_and_stored(client: Client) -> None:
     item = question()
-    made = born(item)
+    made = create_item_from_codes(item)
     refused = answer(item, WORDS[2])
 
-    shown = signed_in(client, facilitator(item)).get(address(made, "quotes", made.number)).content.decode()
+    shown = signed_in(client, facilitator(item)).get(consultation_url(made, "quotes", made.number)).content.decode()
 
     assert WORDS[0] in shown
     assert WORDS[2] not in shown
@@ -235,21 +241,21 @@ def test_only_words_whose_author_allows_it_are_offered_and_kept(client: Client) 
         )
 
 
-def test_words_are_shown_as_they_were_written_again(client: Client) -> None:
+def test_quotations_are_shown_as_rewritten(client: Client) -> None:
     item = question()
-    made = born(item)
+    made = create_item_from_codes(item)
     key = answer(item, WORDS[0]).pk.hex
     typed = {f"shown-{key}": "1", f"text-{key}": "Prévenir avant.", f"side-{key}": "against", f"said-{key}": "3"}
 
-    signed_in(client, facilitator(item)).post(address(made, "quotes", made.number), typed)
+    signed_in(client, facilitator(item)).post(consultation_url(made, "quotes", made.number), typed)
 
     quote = Quote.objects.get(item=made)
     assert (quote.text, quote.side, quote.said) == ("Prévenir avant.", Side.AGAINST, 3)
 
 
-def test_words_that_are_unticked_are_shown_no_more(client: Client) -> None:
+def test_unticked_quotations_are_no_longer_shown(client: Client) -> None:
     item = question()
-    made = born(item)
+    made = create_item_from_codes(item)
     words = [coding_actions.QuotedPassage(answer(item, text).pk, text) for text in WORDS[:2]]
     coding_actions.set_quotes(item=made, user=facilitator(item), words=words)
 
@@ -258,13 +264,13 @@ def test_words_that_are_unticked_are_shown_no_more(client: Client) -> None:
     assert [quote.text for quote in made.quotes.all()] == [WORDS[0]]
 
 
-def test_empty_words_are_refused_with_everything_still_typed(client: Client) -> None:
+def test_an_empty_quotation_is_rejected_and_the_input_preserved(client: Client) -> None:
     item = question()
-    made = born(item)
+    made = create_item_from_codes(item)
     first, second = (answer(item, text).pk.hex for text in WORDS[:2])
     typed = {f"shown-{first}": "1", f"text-{first}": " ", f"text-{second}": "Passer voir."}
 
-    response = signed_in(client, facilitator(item)).post(address(made, "quotes", made.number), typed)
+    response = signed_in(client, facilitator(item)).post(consultation_url(made, "quotes", made.number), typed)
 
     assert response.status_code == 422
     assert "Passer voir." in response.content.decode()
@@ -288,7 +294,7 @@ def test_another_method_has_no_coding(client: Client) -> None:
     row = consultations.consultation(Method.VOTE)
     item = consultations.item(row, ItemType.PROPOSAL)
 
-    assert signed_in(client, consultations.facilitator(row)).get(address(item)).status_code == 404
+    assert signed_in(client, consultations.facilitator(row)).get(consultation_url(item)).status_code == 404
 
 
 def test_many_answers_take_as_many_queries_as_few(client: Client, django_assert_max_num_queries: Any) -> None:
@@ -300,6 +306,6 @@ def test_many_answers_take_as_many_queries_as_few(client: Client, django_assert_
     signed_in(client, facilitator(item))
 
     with django_assert_max_num_queries(30):
-        client.get(address(item, "coding_read", item.number))
+        client.get(consultation_url(item, "coding_read", item.number))
     with django_assert_max_num_queries(30):
-        client.get(address(item))
+        client.get(consultation_url(item))

@@ -16,7 +16,7 @@ from boucle.together.consultations.enums import ConsentStep, Method, ObjectionOu
 from boucle.together.consultations.models import Objection, Remark
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations import consent_story
+from tests.together.consultations import consent_factory
 
 pytestmark = pytest.mark.django_db
 
@@ -29,7 +29,7 @@ def in_english() -> Iterator[None]:
 
 
 def test_the_group_goes_from_step_to_step_and_skips_integration_without_objection() -> None:
-    row = consent_story.begun()
+    row = consent_factory.begun()
     seen = [row.step]
     while row.step != ConsentStep.DECIDE:
         row = consent_actions.go_to_next_step(consultation=row, user=consultations_factories.facilitator(row))
@@ -49,23 +49,23 @@ def test_another_method_has_no_proposal() -> None:
     row = consultations_factories.consultation(Method.VOTE)
     with pytest.raises(NotAllowedError, match="does not proceed by consent"):
         consent_actions.save_proposal(
-            consultation=row, user=consultations_factories.facilitator(row), text=consent_story.TEXT
+            consultation=row, user=consultations_factories.facilitator(row), text=consent_factory.TEXT
         )
 
 
-def test_the_first_text_is_written_anew_until_people_read_it() -> None:
+def test_the_first_text_can_be_rewritten_until_people_read_it() -> None:
     row = consultations_factories.consultation(Method.CONSENT)
     user = consultations_factories.facilitator(row)
-    for text in ("Un premier jet.", consent_story.TEXT):
+    for text in ("Un premier jet.", consent_factory.TEXT):
         consent_actions.save_proposal(consultation=row, user=user, text=text)
-    assert [version.text for version in row.versions.all()] == [consent_story.TEXT]
+    assert [version.text for version in row.versions.all()] == [consent_factory.TEXT]
     consent_actions.start_consent(consultation=row, user=user)
     with pytest.raises(NotAllowedError, match="People already read this text"):
         consent_actions.save_proposal(consultation=row, user=user, text="Autre chose.")
 
 
-def test_what_belongs_to_another_step_is_refused_with_the_step_of_the_group() -> None:
-    voice, code = consultations_factories.voice(consent_story.begun())
+def test_an_action_of_another_step_is_rejected_naming_the_current_step() -> None:
+    voice, code = consultations_factories.participant(consent_factory.begun())
     acts = (
         lambda: consent_actions.react_to_proposal(participant=voice, text="Cela me rassure."),
         lambda: consent_actions.raise_objection(participant=voice, reason="Cela ferait du tort."),
@@ -76,16 +76,16 @@ def test_what_belongs_to_another_step_is_refused_with_the_step_of_the_group() ->
             act()
 
 
-def test_the_proposal_takes_no_answer_by_the_usual_sheet_before_the_last_step() -> None:
-    row = consent_story.begun()
-    voice, _code = consultations_factories.voice(row)
+def test_the_proposal_accepts_no_ordinary_ballot_before_the_last_step() -> None:
+    row = consent_factory.begun()
+    voice, _code = consultations_factories.participant(row)
     with pytest.raises(NotAllowedError, match="now at this step"):
         answers.save_answer(participant=voice, item=row.items.get(), value=1)
 
 
-def test_nothing_is_said_after_the_close() -> None:
-    row = consent_story.begun()
-    voice, _code = consultations_factories.voice(row)
+def test_nothing_is_accepted_after_the_close() -> None:
+    row = consent_factory.begun()
+    voice, _code = consultations_factories.participant(row)
     consultations_factories.close(row)
     with pytest.raises(NotAllowedError, match="closed"):
         consent_actions.ask_question(participant=voice, text="Qui ouvre ?")
@@ -93,35 +93,35 @@ def test_nothing_is_said_after_the_close() -> None:
 
 @pytest.mark.parametrize(("text", "why"), [("   ", "Write your question"), ("a" * 1001, "more than 1000 signs")])
 def test_an_empty_or_endless_question_is_refused(text: str, why: str) -> None:
-    voice, _code = consultations_factories.voice(consent_story.begun())
+    voice, _code = consultations_factories.participant(consent_factory.begun())
     with pytest.raises(NotAllowedError, match=why):
         consent_actions.ask_question(participant=voice, text=text)
 
 
 def test_an_objection_needs_a_reason() -> None:
-    voice, _code = consultations_factories.voice(consent_story.at(ConsentStep.OBJECT))
+    voice, _code = consultations_factories.participant(consent_factory.advance_to(ConsentStep.OBJECT))
     with pytest.raises(NotAllowedError, match="Say what harm"):
         consent_actions.raise_objection(participant=voice, reason=" ", amendment="Autrement.")
 
 
-def test_the_same_words_sent_twice_are_said_once() -> None:
-    row = consent_story.begun()
-    voice, _code = consultations_factories.voice(row)
+def test_the_same_text_sent_twice_is_stored_once() -> None:
+    row = consent_factory.begun()
+    voice, _code = consultations_factories.participant(row)
     for _time in range(2):
         consent_actions.ask_question(participant=voice, text="Qui ouvre la salle ?")
     assert Remark.objects.count() == 1
     consent_actions.answer_question(
         remark=Remark.objects.get(), user=consultations_factories.facilitator(row), text="La mairie."
     )
-    row = consent_story.at(ConsentStep.OBJECT, voice.consultation)
+    row = consent_factory.advance_to(ConsentStep.OBJECT, voice.consultation)
     for _time in range(2):
         consent_actions.raise_objection(participant=voice, reason="Personne ne surveille.")
     assert Objection.objects.count() == 1
 
 
 def test_a_question_without_answer_holds_the_group_back() -> None:
-    row = consent_story.begun()
-    voice, _code = consultations_factories.voice(row)
+    row = consent_factory.begun()
+    voice, _code = consultations_factories.participant(row)
     question = consent_actions.ask_question(participant=voice, text="Qui ouvre la salle ?")
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="Answer each question"):
@@ -131,8 +131,8 @@ def test_a_question_without_answer_holds_the_group_back() -> None:
 
 
 def test_a_reaction_is_not_answered() -> None:
-    row = consent_story.at(ConsentStep.REACT)
-    voice, _code = consultations_factories.voice(row)
+    row = consent_factory.advance_to(ConsentStep.REACT)
+    voice, _code = consultations_factories.participant(row)
     reaction = consent_actions.react_to_proposal(participant=voice, text="Cela me rassure.")
     with pytest.raises(NotAllowedError, match="heard, not answered"):
         consent_actions.answer_question(
@@ -141,7 +141,7 @@ def test_a_reaction_is_not_answered() -> None:
 
 
 def test_an_objection_that_the_new_text_takes_in_names_its_version() -> None:
-    row, objection, _voice = consent_story.standing_at_integration()
+    row, objection, _voice = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="what becomes of each objection"):
         consent_actions.go_to_next_step(consultation=row, user=user)
@@ -149,7 +149,7 @@ def test_an_objection_that_the_new_text_takes_in_names_its_version() -> None:
     version = consent_actions.amend_proposal(
         consultation=row,
         user=user,
-        text=consent_story.MENDED,
+        text=consent_factory.MENDED,
         note="Un agent de soin",
         integrates={objection.pk: sentence},
     )
@@ -163,10 +163,10 @@ def test_an_objection_that_the_new_text_takes_in_names_its_version() -> None:
 
 
 def test_a_new_text_may_harm_otherwise_and_is_heard_again() -> None:
-    row, objection, voice = consent_story.standing_at_integration()
+    row, objection, voice = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
     consent_actions.amend_proposal(
-        consultation=row, user=user, text=consent_story.MENDED, note="Un agent", integrates={objection.pk: "Oui."}
+        consultation=row, user=user, text=consent_factory.MENDED, note="Un agent", integrates={objection.pk: "Oui."}
     )
     row = consent_actions.reopen_objections(consultation=row, user=user)
     again = consent_actions.raise_objection(participant=voice, reason="L’agent manquera ailleurs.")
@@ -174,22 +174,24 @@ def test_a_new_text_may_harm_otherwise_and_is_heard_again() -> None:
 
 
 def test_the_same_text_is_no_new_version_and_a_new_one_says_what_changed() -> None:
-    row, objection, _voice = consent_story.standing_at_integration()
+    row, objection, _voice = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="same as before"):
-        consent_actions.amend_proposal(consultation=row, user=user, text=consent_story.TEXT, note="Rien", integrates={})
+        consent_actions.amend_proposal(
+            consultation=row, user=user, text=consent_factory.TEXT, note="Rien", integrates={}
+        )
     with pytest.raises(NotAllowedError, match="what changed"):
-        consent_actions.amend_proposal(consultation=row, user=user, text=consent_story.MENDED, note="", integrates={})
+        consent_actions.amend_proposal(consultation=row, user=user, text=consent_factory.MENDED, note="", integrates={})
     with pytest.raises(NotAllowedError, match="not one of this proposal"):
         consent_actions.amend_proposal(
-            consultation=row, user=user, text=consent_story.MENDED, note="x", integrates={objection.pk + 9: "Oui."}
+            consultation=row, user=user, text=consent_factory.MENDED, note="x", integrates={objection.pk + 9: "Oui."}
         )
     assert row.versions.count() == 1
 
 
 def test_only_whoever_raised_an_objection_lifts_it_and_once() -> None:
-    row, objection, voice = consent_story.standing_at_integration()
-    other, _code = consultations_factories.voice(row)
+    row, objection, voice = consent_factory.advance_to_integration()
+    other, _code = consultations_factories.participant(row)
     with pytest.raises(ForbiddenError):
         consent_actions.lift_objection(objection=objection, participant=other, resolution="Pour moi, c’est bon.")
     consent_actions.lift_objection(
@@ -198,11 +200,11 @@ def test_only_whoever_raised_an_objection_lifts_it_and_once() -> None:
     objection.refresh_from_db()
     assert objection.fate == ObjectionOutcome.LIFTED
     with pytest.raises(NotAllowedError, match="already settled"):
-        consent_story.upheld(row, objection)
+        consent_factory.upheld(row, objection)
 
 
-def test_an_objection_is_not_settled_without_a_sentence_nor_integrated_without_a_text() -> None:
-    row, objection, _voice = consent_story.standing_at_integration()
+def test_settling_an_objection_needs_a_reason_and_integrating_it_needs_a_text() -> None:
+    row, objection, _voice = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="in one sentence"):
         consent_actions.settle_objection(objection=objection, user=user, fate=ObjectionOutcome.UPHELD, resolution=" ")
@@ -213,12 +215,12 @@ def test_an_objection_is_not_settled_without_a_sentence_nor_integrated_without_a
 
 
 def test_a_stranger_moves_nothing() -> None:
-    row, objection, _voice = consent_story.standing_at_integration()
+    row, objection, _voice = consent_factory.advance_to_integration()
     stranger = accounts.stranger()
     acts = (
         lambda: consent_actions.go_to_next_step(consultation=row, user=stranger),
         lambda: consent_actions.reopen_objections(consultation=row, user=stranger),
-        lambda: consent_actions.amend_proposal(consultation=row, user=stranger, text=consent_story.MENDED, note="x"),
+        lambda: consent_actions.amend_proposal(consultation=row, user=stranger, text=consent_factory.MENDED, note="x"),
         lambda: consent_actions.settle_objection(
             objection=objection, user=stranger, fate=ObjectionOutcome.LIFTED, resolution="x"
         ),
@@ -230,47 +232,47 @@ def test_a_stranger_moves_nothing() -> None:
 
 
 def test_three_rules_read_the_same_answers() -> None:
-    row = consent_story.decided_by(consent_story.begun(), 1, 1, 1, 0, 0)
+    row = consent_factory.decided_by(consent_factory.begun(), 1, 1, 1, 0, 0)
     ending = process.compute_result(row)
     found = (ending.is_adopted, ending.compared.consensus.met, ending.compared.majority.met, ending.is_shown)
     assert found == (True, False, True, True)
-    row = consent_story.decided_by(consent_story.begun(), 1, 1, 1, 1, -1)
+    row = consent_factory.decided_by(consent_factory.begun(), 1, 1, 1, 1, -1)
     ending = process.compute_result(row)
     found = (ending.is_adopted, ending.compared.consensus.met, ending.compared.majority.met, ending.is_shown)
     assert found == (False, False, True, True)
 
 
 def test_an_upheld_objection_stops_what_nobody_refuses() -> None:
-    row, objection, _voice = consent_story.standing_at_integration()
-    consent_story.upheld(row, objection)
-    ending = process.compute_result(consent_story.decided_by(row, 1, 1, 1, 1, 1))
+    row, objection, _voice = consent_factory.advance_to_integration()
+    consent_factory.upheld(row, objection)
+    ending = process.compute_result(consent_factory.decided_by(row, 1, 1, 1, 1, 1))
     assert (ending.is_adopted, ending.compared.consensus.met, ending.upheld) == (False, True, 1)
 
 
 def test_silence_is_not_consent_and_few_answers_are_not_shown() -> None:
     assert (
-        process.compute_result(consent_story.decided_by(consent_story.begun())).compared.consent.reason
+        process.compute_result(consent_factory.decided_by(consent_factory.begun())).compared.consent.reason
         == "nobody_voted"
     )
-    assert not process.compute_result(consent_story.decided_by(consent_story.begun(), 1, 1, 1, 1)).is_shown
+    assert not process.compute_result(consent_factory.decided_by(consent_factory.begun(), 1, 1, 1, 1)).is_shown
 
 
 def test_an_answer_is_changed_until_the_close() -> None:
-    row = consent_story.at(ConsentStep.DECIDE)
-    voice, code = consultations_factories.voice(row)
+    row = consent_factory.advance_to(ConsentStep.DECIDE)
+    voice, code = consultations_factories.participant(row)
     for value in (-1, 1):
         sheet = consent_actions.cast_final_vote(participant=voice, code=code, value=value)
     assert [answer.value for answer in sheet.answers.all()] == [1]
     assert process.count_final_votes(row) == 1
 
 
-def test_a_voice_keeps_its_number_when_others_come_to_speak() -> None:
-    row = consent_story.begun()
-    first, _code = consultations_factories.voice(row)
+def test_a_participant_keeps_their_number_when_others_speak() -> None:
+    row = consent_factory.begun()
+    first, _code = consultations_factories.participant(row)
     consent_actions.ask_question(participant=first, text="Qui ouvre la salle ?")
     before = process.load_proposal_history(row).questions[0].number
     for number in range(20):
-        voice, _code = consultations_factories.voice(row)
+        voice, _code = consultations_factories.participant(row)
         consent_actions.ask_question(participant=voice, text=f"Question {number} ?")
     told = process.load_proposal_history(row, first)
     mine = [said for said in told.questions if said.is_mine]
@@ -283,14 +285,14 @@ names = st.lists(st.uuids().map(str), unique=True, max_size=40)
 
 @settings(max_examples=50)
 @given(names, names)
-def test_a_number_is_one_voice_s_own_and_never_moves(first: list[str], later: list[str]) -> None:
+def test_a_participant_number_is_unique_and_stable(first: list[str], later: list[str]) -> None:
     before = pseudonyms.assign_pseudonyms("sel", first)
     after = pseudonyms.assign_pseudonyms("sel", first + later)
     assert {voice: after[voice] for voice in first} == before
     assert len(set(after.values())) == len(after) == len(set(first + later))
 
 
-def test_more_voices_than_numbers_still_have_each_their_own() -> None:
+def test_participants_beyond_the_number_range_still_get_unique_numbers() -> None:
     found = pseudonyms.assign_pseudonyms("sel", (str(number) for number in range(1010)))
     assert len(set(found.values())) == 1010
     assert max(found.values()) == 1010
@@ -308,7 +310,7 @@ def test_a_comparison_holds_both_texts(before: str, after: str) -> None:
         assert "".join(kept.split()) == "".join(text.split())
 
 
-def test_a_sentence_written_anew_is_one_change() -> None:
+def test_a_rewritten_sentence_is_one_change() -> None:
     [line] = word_diff.diff_lines("On prévient la veille au soir.", "On prévient deux jours avant.")
     assert [(piece.kind, piece.text) for piece in line] == [
         ("same", "On prévient "),

@@ -18,41 +18,41 @@ from config import translations
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.site import axe
-from tests.together.consultations import consent_story
+from tests.together.consultations import consent_factory
 
 pytestmark = pytest.mark.django_db
 
 
-def reading(user: User | None = None) -> Client:
+def client_for(user: User | None = None) -> Client:
     client = Client(headers={"accept-language": "en"})
     if user is not None:
         client.force_login(user)
     return client
 
 
-def part(code: str) -> str:
+def participant_url(code: str) -> str:
     return reverse("consultations:consent_part", args=[code])
 
 
-def desk(row: Consultation) -> str:
+def dashboard_url(row: Consultation) -> str:
     return reverse("consultations:consent_desk", args=[row.contribution.reference])
 
 
-def way(row: Consultation) -> str:
+def history_url(row: Consultation) -> str:
     return reverse("consultations:consent", args=[row.contribution.reference])
 
 
-def say(client: Client, code: str, step: str, **typed: object) -> int:
-    return client.post(part(code), {"step": step, **typed}).status_code
+def post_step(client: Client, code: str, step: str, **typed: object) -> int:
+    return client.post(participant_url(code), {"step": step, **typed}).status_code
 
 
 def test_the_holder_of_a_code_is_asked_one_thing_at_each_step() -> None:
-    row = consent_story.begun()
-    _voice, code = consultations_factories.voice(row)
-    client = reading()
+    row = consent_factory.begun()
+    _voice, code = consultations_factories.participant(row)
+    client = client_for()
     asked = {}
     while True:
-        html = client.get(part(code)).content.decode()
+        html = client.get(participant_url(code)).content.decode()
         asked[row.step] = re.findall(r'<h2 id="faire">([^<]+)</h2>', html)
         if row.step == ConsentStep.DECIDE:
             break
@@ -65,33 +65,33 @@ def test_the_holder_of_a_code_is_asked_one_thing_at_each_step() -> None:
     }
 
 
-def test_what_is_said_by_page_is_kept_and_confirmed() -> None:
-    row = consent_story.begun()
-    _voice, code = consultations_factories.voice(row)
-    client = reading()
-    page = client.post(part(code), {"step": "clarify", "text": "Qui ouvre la salle ?"}, follow=True)
+def test_a_submission_is_stored_and_confirmed() -> None:
+    row = consent_factory.begun()
+    _voice, code = consultations_factories.participant(row)
+    client = client_for()
+    page = client.post(participant_url(code), {"step": "clarify", "text": "Qui ouvre la salle ?"}, follow=True)
     assert "It is kept." in page.content.decode()
     consent_actions.answer_question(
         remark=Remark.objects.get(), user=consultations_factories.facilitator(row), text="La mairie."
     )
-    row = consent_story.at(ConsentStep.REACT, row)
-    assert say(client, code, "react", text="Cela me rassure.") == 302
-    row = consent_story.at(ConsentStep.OBJECT, row)
-    assert say(client, code, "object", reason="Personne ne surveille.", amendment="Un agent.") == 302
+    row = consent_factory.advance_to(ConsentStep.REACT, row)
+    assert post_step(client, code, "react", text="Cela me rassure.") == 302
+    row = consent_factory.advance_to(ConsentStep.OBJECT, row)
+    assert post_step(client, code, "object", reason="Personne ne surveille.", amendment="Un agent.") == 302
     row = consent_actions.go_to_next_step(consultation=row, user=consultations_factories.facilitator(row))
     objection = Objection.objects.get()
-    assert say(client, code, "integrate", objection=objection.pk, resolution="On m’a répondu.") == 302
-    row = consent_story.at(ConsentStep.DECIDE, row)
-    assert say(client, code, "decide", value="1") == 302
-    html = client.get(part(code)).content.decode()
+    assert post_step(client, code, "integrate", objection=objection.pk, resolution="On m’a répondu.") == 302
+    row = consent_factory.advance_to(ConsentStep.DECIDE, row)
+    assert post_step(client, code, "decide", value="1") == 302
+    html = client.get(participant_url(code)).content.decode()
     assert row.rounds.get().sheets.get().receipt in html
     assert 'value="1" id="id_value_0" checked' in html or re.search(r'value="1"[^>]*checked', html)
 
 
-def test_a_page_that_is_late_keeps_what_was_written_and_says_why() -> None:
-    row = consent_story.at(ConsentStep.REACT)
-    _voice, code = consultations_factories.voice(row)
-    page = reading().post(part(code), {"step": "clarify", "text": "Qui ouvre la salle ?"})
+def test_a_stale_page_preserves_the_input_and_shows_why() -> None:
+    row = consent_factory.advance_to(ConsentStep.REACT)
+    _voice, code = consultations_factories.participant(row)
+    page = client_for().post(participant_url(code), {"step": "clarify", "text": "Qui ouvre la salle ?"})
     assert page.status_code == 409
     assert "The group has gone on to another step" in page.content.decode()
     assert "Qui ouvre la salle ?" in page.content.decode()
@@ -99,60 +99,65 @@ def test_a_page_that_is_late_keeps_what_was_written_and_says_why() -> None:
 
 
 def test_an_empty_form_is_refused_with_its_field_named() -> None:
-    row = consent_story.at(ConsentStep.OBJECT)
-    _voice, code = consultations_factories.voice(row)
-    page = reading().post(part(code), {"step": "object", "reason": "", "amendment": "Un agent."})
+    row = consent_factory.advance_to(ConsentStep.OBJECT)
+    _voice, code = consultations_factories.participant(row)
+    page = client_for().post(participant_url(code), {"step": "object", "reason": "", "amendment": "Un agent."})
     assert page.status_code == 422
     assert "without a reason, nobody can lift it" in page.content.decode()
     assert "Un agent." in page.content.decode()
 
 
 def test_nobody_lifts_the_objection_of_somebody_else_by_page() -> None:
-    row, objection, _owner = consent_story.standing_at_integration()
-    _voice, code = consultations_factories.voice(row)
-    assert say(reading(), code, "integrate", objection=objection.pk, resolution="C’est bon.") == 422
+    row, objection, _owner = consent_factory.advance_to_integration()
+    _voice, code = consultations_factories.participant(row)
+    assert post_step(client_for(), code, "integrate", objection=objection.pk, resolution="C’est bon.") == 422
     objection.refresh_from_db()
     assert objection.fate == ObjectionOutcome.RAISED
 
 
 def test_a_code_that_opens_nothing_and_another_method_lead_elsewhere() -> None:
-    assert reading().get(part("0000-0000-0000")).status_code == 404
-    _voice, code = consultations_factories.voice(consultations_factories.consultation(Method.OPINIONS))
-    assert reading().get(part(code)).url == reverse("consultations:take_part", args=[code])  # type: ignore[attr-defined]  # a redirection
+    assert client_for().get(participant_url("0000-0000-0000")).status_code == 404
+    _voice, code = consultations_factories.participant(consultations_factories.consultation(Method.OPINIONS))
+    assert client_for().get(participant_url(code)).url == reverse("consultations:take_part", args=[code])  # type: ignore[attr-defined]  # a redirection
 
 
-def test_the_page_of_a_code_is_kept_by_no_cache_and_tells_no_site_its_address() -> None:
-    _voice, code = consultations_factories.voice(consent_story.begun())
-    page = reading().get(part(code))
+def test_the_page_of_a_code_is_never_cached_and_leaks_no_referrer() -> None:
+    _voice, code = consultations_factories.participant(consent_factory.begun())
+    page = client_for().get(participant_url(code))
     assert (page["Referrer-Policy"], page["X-Robots-Tag"]) == ("same-origin", "noindex")
     assert "no-store" in page["Cache-Control"]
 
 
-def test_the_facilitator_walks_the_whole_way_by_page() -> None:
+def test_the_facilitator_completes_every_step_by_page() -> None:
     row = consultations_factories.consultation(Method.CONSENT)
-    client = reading(consultations_factories.facilitator(row))
-    acts = client.post(desk(row), {"do": "write", "text": consent_story.TEXT}), client.post(desk(row), {"do": "begin"})
+    client = client_for(consultations_factories.facilitator(row))
+    acts = (
+        client.post(dashboard_url(row), {"do": "write", "text": consent_factory.TEXT}),
+        client.post(dashboard_url(row), {"do": "begin"}),
+    )
     assert [page.status_code for page in acts] == [302, 302]
     row.refresh_from_db()
-    voice, _code = consultations_factories.voice(row)
+    voice, _code = consultations_factories.participant(row)
     question = consent_actions.ask_question(participant=voice, text="Qui ouvre ?")
-    assert client.post(desk(row), {"do": "next"}).status_code == 422
-    client.post(desk(row), {"do": "answer", "key": question.pk, "text": "La mairie."})
+    assert client.post(dashboard_url(row), {"do": "next"}).status_code == 422
+    client.post(dashboard_url(row), {"do": "answer", "key": question.pk, "text": "La mairie."})
     for _time in range(2):
-        client.post(desk(row), {"do": "next"})
+        client.post(dashboard_url(row), {"do": "next"})
     row.refresh_from_db()
-    first, second = consent_story.objected(row)[0], consent_story.objected(row, "Le chauffage est en panne.")[0]
-    client.post(desk(row), {"do": "next"})
+    first, second = consent_factory.objected(row)[0], consent_factory.objected(row, "Le chauffage est en panne.")[0]
+    client.post(dashboard_url(row), {"do": "next"})
     typed = {
         "do": "amend",
-        "text": consent_story.MENDED,
+        "text": consent_factory.MENDED,
         "note": "Un agent",
         f"objection-{first.pk}": "Un agent est là.",
     }
-    client.post(desk(row), typed)
-    client.post(desk(row), {"do": "settle", "key": second.pk, "fate": "lifted", "resolution": "Il est réparé."})
-    client.post(desk(row), {"do": "next"})
-    page = client.post(desk(row), {"do": "close"}, follow=True)
+    client.post(dashboard_url(row), typed)
+    client.post(
+        dashboard_url(row), {"do": "settle", "key": second.pk, "fate": "lifted", "resolution": "Il est réparé."}
+    )
+    client.post(dashboard_url(row), {"do": "next"})
+    page = client.post(dashboard_url(row), {"do": "close"}, follow=True)
     row.refresh_from_db()
     fates = list(Objection.objects.order_by("pk").values_list("fate", flat=True))
     assert (row.stage, fates, page.status_code) == (
@@ -174,33 +179,33 @@ def test_the_facilitator_walks_the_whole_way_by_page() -> None:
         ({"do": "again"}, "now at this step"),
     ],
 )
-def test_a_wrong_act_of_the_facilitator_gets_a_sentence(typed: dict[str, str], said: str) -> None:
-    row = consent_story.begun()
-    page = reading(consultations_factories.facilitator(row)).post(desk(row), typed)
+def test_an_invalid_facilitator_action_gets_a_message(typed: dict[str, str], said: str) -> None:
+    row = consent_factory.begun()
+    page = client_for(consultations_factories.facilitator(row)).post(dashboard_url(row), typed)
     assert page.status_code == 422
     assert said in page.content.decode()
 
 
 def test_a_stranger_does_not_see_the_facilitator_s_page() -> None:
-    row = consent_story.begun()
-    assert reading(accounts.stranger()).get(desk(row)).status_code == 403
-    assert "/account/login/" in reading().get(desk(row)).headers["Location"]
+    row = consent_factory.begun()
+    assert client_for(accounts.stranger()).get(dashboard_url(row)).status_code == 403
+    assert "/account/login/" in client_for().get(dashboard_url(row)).headers["Location"]
     vote = consultations_factories.consultation(Method.VOTE)
-    assert reading(consultations_factories.facilitator(vote)).get(desk(vote)).status_code == 302
+    assert client_for(consultations_factories.facilitator(vote)).get(dashboard_url(vote)).status_code == 302
 
 
-def test_before_the_close_everybody_reads_the_text_and_not_what_was_said() -> None:
-    row, objection, _voice = consent_story.standing_at_integration()
-    html = reading().get(way(row)).content.decode()
+def test_before_the_close_everybody_reads_the_text_but_not_the_contributions() -> None:
+    row, objection, _voice = consent_factory.advance_to_integration()
+    html = client_for().get(history_url(row)).content.decode()
     assert "ouvre la salle des fêtes" in html
     assert objection.reason not in html
 
 
-def test_after_the_close_everybody_reads_the_whole_way_and_three_verdicts() -> None:
-    row, objection, voice = consent_story.standing_at_integration()
+def test_after_the_close_everybody_reads_the_full_history_and_three_verdicts() -> None:
+    row, objection, voice = consent_factory.advance_to_integration()
     consent_actions.lift_objection(objection=objection, participant=voice, resolution="On m’a montré la liste.")
-    row = consent_story.decided_by(row, 1, 1, 1, 1, 0)
-    html = reading().get(way(row)).content.decode()
+    row = consent_factory.decided_by(row, 1, 1, 1, 1, 0)
+    html = client_for().get(history_url(row)).content.decode()
     for said in (
         objection.reason,
         "On m’a montré la liste.",
@@ -212,32 +217,32 @@ def test_after_the_close_everybody_reads_the_whole_way_and_three_verdicts() -> N
     assert str(voice.pk) not in html
 
 
-def test_few_answers_are_not_counted_out_loud() -> None:
-    row = consent_story.decided_by(consent_story.begun(), 1, 1, 0)
-    html = reading().get(way(row)).content.decode()
+def test_counts_are_hidden_when_answers_are_few() -> None:
+    row = consent_factory.decided_by(consent_factory.begun(), 1, 1, 0)
+    html = client_for().get(history_url(row)).content.decode()
     assert "Fewer than 5 people answered" in html
     assert '<svg class="chart' not in html
 
 
-def test_a_draft_and_another_method_have_no_way_to_show() -> None:
-    assert reading().get(way(consultations_factories.consultation(Method.CONSENT))).status_code == 404
+def test_a_draft_and_another_method_have_no_history_page() -> None:
+    assert client_for().get(history_url(consultations_factories.consultation(Method.CONSENT))).status_code == 404
     vote = consultations_factories.consultation(Method.VOTE)
     consultations_factories.open_round(vote)
-    assert reading().get(way(vote)).status_code == 404
+    assert client_for().get(history_url(vote)).status_code == 404
 
 
-def test_the_way_asks_as_many_questions_of_the_database_for_two_voices_as_for_twelve() -> None:
-    row = consent_story.begun(is_hidden=False)
-    reading().get(way(row))  # what a process reads once
+def test_history_query_count_does_not_grow_with_participants() -> None:
+    row = consent_factory.begun(is_hidden=False)
+    client_for().get(history_url(row))  # what a process reads once
     counts = []
     for count in (2, 10):
         for number in range(count):
-            voice, _code = consultations_factories.voice(row)
+            voice, _code = consultations_factories.participant(row)
             consent_actions.ask_question(participant=voice, text=f"Et la question {count}-{number} ?")
         with CaptureQueriesContext(
             connection,
         ) as queries:
-            assert reading().get(way(row)).status_code == 200
+            assert client_for().get(history_url(row)).status_code == 200
         counts.append(len(queries))
     assert counts[0] == counts[1]
 
@@ -248,13 +253,13 @@ def in_french(transactional_db: None) -> None:
 
 
 def walk(page: Page, row: Consultation, code: str, look: Callable[[Page], None]) -> None:
-    page.goto(part(code))
+    page.goto(participant_url(code))
     page.get_by_label("Votre question").fill("Qui ouvre la salle ?")
     page.get_by_role("button", name="Poser la question").click()
     expect(page.get_by_role("status")).to_contain_text("C’est gardé")
     user = consultations_factories.facilitator(row)
     consent_actions.answer_question(remark=Remark.objects.get(), user=user, text="Un agent, dès 17 h.")
-    consent_story.at(ConsentStep.OBJECT, row)
+    consent_factory.advance_to(ConsentStep.OBJECT, row)
     page.reload()
     page.get_by_label("Quel tort ferait la proposition").fill("Personne ne surveille les appareils.")
     look(page)
@@ -264,11 +269,11 @@ def walk(page: Page, row: Consultation, code: str, look: Callable[[Page], None])
     consent_actions.go_to_next_step(consultation=row, user=user)
     sentence = {Objection.objects.get().pk: "Un agent de soin est là."}
     consent_actions.amend_proposal(
-        consultation=row, user=user, text=consent_story.MENDED, note="Un agent de soin", integrates=sentence
+        consultation=row, user=user, text=consent_factory.MENDED, note="Un agent de soin", integrates=sentence
     )
     row.refresh_from_db()
     consent_actions.go_to_next_step(consultation=row, user=user)
-    page.goto(part(code))
+    page.goto(participant_url(code))
     expect(page.locator("ins")).to_have_text(", avec un agent de soin")
     page.get_by_label("Je dis oui").check()
     page.get_by_role("button", name="Envoyer ma réponse").click()
@@ -276,23 +281,23 @@ def walk(page: Page, row: Consultation, code: str, look: Callable[[Page], None])
     look(page)
 
 
-def test_somebody_walks_to_consent_with_scripts(page: Page, in_french: None) -> None:
-    row = consent_story.begun()
-    walk(page, row, consultations_factories.voice(row)[1], axe.assert_accessible)
+def test_somebody_completes_a_consent_process_with_scripts(page: Page, in_french: None) -> None:
+    row = consent_factory.begun()
+    walk(page, row, consultations_factories.participant(row)[1], axe.assert_accessible)
 
 
-def test_somebody_walks_to_consent_without_scripts_and_reads_the_end(
+def test_somebody_completes_a_consent_process_without_scripts_and_reads_the_end(
     page_without_scripts: Page, in_french: None
 ) -> None:
-    row = consent_story.begun()
-    walk(page_without_scripts, row, consultations_factories.voice(row)[1], lambda page: None)  # axe is a script
+    row = consent_factory.begun()
+    walk(page_without_scripts, row, consultations_factories.participant(row)[1], lambda page: None)  # axe is a script
 
 
 def test_everybody_reads_the_end_in_a_browser(page: Page, in_french: None) -> None:
-    row, objection, voice = consent_story.standing_at_integration()
+    row, objection, voice = consent_factory.advance_to_integration()
     consent_actions.lift_objection(objection=objection, participant=voice, resolution="On m’a montré la liste.")
-    row = consent_story.decided_by(row, 1, 1, 1, 1, 0)
-    page.goto(way(row))
+    row = consent_factory.decided_by(row, 1, 1, 1, 1, 0)
+    page.goto(history_url(row))
     expect(page.get_by_role("heading", name="Personne ne dit non")).to_be_visible()
     axe.assert_accessible(page)
     page.goto(reverse("consultations:consultation", args=[row.contribution.reference]))

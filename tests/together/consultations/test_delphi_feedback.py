@@ -82,11 +82,11 @@ def test_no_opinion_is_counted_apart() -> None:
     assert (found.own, found.n, found.no_opinion) == (None, 5, 1)
 
 
-def test_a_sheet_that_was_not_sent_is_not_in_the_figures() -> None:
+def test_an_unsent_ballot_is_not_in_the_figures() -> None:
     item = scale()
     first = consultations.open_round(item.consultation, [item])
     voices = [consultations.answered(first, 7) for _ in range(5)]
-    kept, _code = consultations.voice(item.consultation)
+    kept, _code = consultations.participant(item.consultation)
     ballots_answers.save_answer(participant=kept, item=item, value=1)
     consultations.close_round(first)
     second = consultations.open_round(item.consultation, [item])
@@ -97,7 +97,7 @@ def test_a_sheet_that_was_not_sent_is_not_in_the_figures() -> None:
     assert found.n == 5
 
 
-def test_a_family_too_small_is_hidden_and_so_is_the_one_that_would_tell_it() -> None:
+def test_a_small_family_is_hidden_as_is_the_one_that_would_reveal_it() -> None:
     item = scale()
     carers, networks = families(item.consultation)
     second, voices = second_round(item, [*CARERS, *NETWORKS], [carers] * 5 + [networks] * 4)
@@ -133,7 +133,7 @@ def test_fewer_people_than_the_smallest_group_give_no_figure_at_all() -> None:
     assert "<svg" not in shown
 
 
-def test_only_words_whose_owner_consents_are_quoted() -> None:
+def test_answers_are_quoted_only_with_consent() -> None:
     item = scale()
     second, voices = second_round(item, [7, 7, 8, 8, 9])
     answers = [sheet.answers.get() for voice in voices for sheet in voice.sheets.all()]
@@ -158,7 +158,7 @@ def test_only_words_whose_owner_consents_are_quoted() -> None:
         (ItemType.PLACEMENT, {"axes": [["seul", "ensemble"], ["lent", "rapide"]]}, [20, -40], "ensemble"),
     ],
 )
-def test_every_type_that_can_be_counted_has_its_picture_and_its_table(
+def test_every_countable_type_has_its_chart_and_its_table(
     type_: ItemType, settings: dict[str, Any], value: Any, expected: str
 ) -> None:
     item = consultations.item(consultations.consultation(), type_, settings=settings)
@@ -174,7 +174,7 @@ def test_every_type_that_can_be_counted_has_its_picture_and_its_table(
     assert "style=" not in shown
 
 
-def test_what_was_shown_is_kept_as_it_was() -> None:
+def test_the_feedback_shown_is_stored_unchanged() -> None:
     second, voices = second_round(scale(), [5, 6, 7, 7, 8, 9])
     item = second.asked.get().item
     found = feedback.find_feedback(second, item, voices[0])
@@ -186,7 +186,7 @@ def test_what_was_shown_is_kept_as_it_was() -> None:
     assert (kept["own"], kept["median"], kept["n"], kept["round"]) == (5, 7, 6, 1)
 
 
-def test_the_marks_of_a_wide_scale_are_drawn_inside_the_picture() -> None:
+def test_the_marks_of_a_wide_scale_are_drawn_inside_the_chart() -> None:
     item = consultations.item(consultations.consultation(), settings={"scale": [0, 100]})
     second, voices = second_round(item, [0, 10, 50, 90, 100, 100])
 

@@ -25,7 +25,7 @@ def asked() -> Consultation:
     question = consultations.item(row, ItemType.OPEN, text="Que faire avant une coupure ?")
     first = consultations.open_round(row, [question])
     for words in ("Prévenir la veille.", "Dire l’heure exacte.", "Passer chez les voisins.", "Rien.", "Appeler."):
-        voice, code = consultations.voice(row)
+        voice, code = consultations.participant(row)
         answers.save_answer(participant=voice, item=question, value=words, may_quote=True)
         answers.submit_ballot(participant=voice, code=code)
     consultations.close_round(first)
@@ -79,7 +79,7 @@ def read_results(page: Page, row: Consultation, check: Check) -> None:
     check(page)
 
 
-def whole(page: Page, live_server: LiveServer, check: Check) -> None:
+def run_journey(page: Page, live_server: LiveServer, check: Check) -> None:
     row = asked()
     sign_in(page, live_server, row)
     item = code_and_make(page, row, check)
@@ -92,9 +92,9 @@ def whole(page: Page, live_server: LiveServer, check: Check) -> None:
 
 @pytest.mark.django_db(transaction=True)
 def test_open_answers_become_results_with_javascript(page: Page, live_server: LiveServer) -> None:
-    whole(page, live_server, axe.assert_accessible)
+    run_journey(page, live_server, axe.assert_accessible)
 
 
 @pytest.mark.django_db(transaction=True)
 def test_open_answers_become_results_without_javascript(page_without_scripts: Page, live_server: LiveServer) -> None:
-    whole(page_without_scripts, live_server, unchecked)
+    run_journey(page_without_scripts, live_server, unchecked)

@@ -43,7 +43,7 @@ def judged(row: Consultation) -> list[JudgedItem]:
     return verdicts.judge_items(delphi_queries.load_answers(row))
 
 
-def test_the_page_says_every_verdict_with_its_figures(client: Client) -> None:
+def test_the_page_shows_every_verdict_with_its_figures(client: Client) -> None:
     row, items = delphi.two_rounds()
 
     shown = page(client, row)
@@ -112,7 +112,7 @@ def test_an_agreement_that_departures_could_undo_is_fragile() -> None:
     assert found.is_fragile
 
 
-def test_departures_of_a_group_large_enough_are_said_by_what_they_had_answered() -> None:
+def test_dropouts_of_a_large_enough_group_are_reported_by_their_earlier_answers() -> None:
     first = (*(8,) * 8, *(2,) * 5)
     second = (*(8,) * 8, *(delphi.AWAY,) * 5)
     row, _items = delphi.two_rounds([first], [second])
@@ -125,8 +125,8 @@ def test_departures_of_a_group_large_enough_are_said_by_what_they_had_answered()
     assert (found.last.dropout.leavers.median, found.last.dropout.stayers.median) == (2, 8)
 
 
-def test_what_few_leavers_said_is_told_by_no_difference() -> None:
-    """The round before is given whole, never without those few: one minus the other would be their answers."""
+def test_the_answers_of_few_dropouts_cannot_be_found_by_subtraction() -> None:
+    """The previous round is given whole, never without those few: the difference would be their answers."""
     first = (8, 8, 8, 8, 8, 8, 1, 5)
     second = (8, 8, 8, 8, 8, 8, delphi.AWAY, delphi.AWAY)
     row, _items = delphi.two_rounds([first], [second])
@@ -151,7 +151,7 @@ def test_a_family_too_small_has_no_figure_in_who_took_part() -> None:
     assert found.total.sent == (7, 6)
 
 
-def test_the_lineage_of_an_item_leads_to_words_without_names(row: Consultation, client: Client) -> None:
+def test_the_lineage_of_an_item_leads_to_anonymous_quotations(row: Consultation, client: Client) -> None:
     question = consultations.item(row, ItemType.OPEN)
     first = consultations.open_round(row, [question])
     for number in range(5):

@@ -1,4 +1,4 @@
-"""The demo's consultations: told once, whole, through the actions; each has a page that opens for a visitor."""
+"""The demo's consultations: seeded fully and once, through the actions; each has a public page."""
 
 from collections import Counter
 
@@ -129,7 +129,7 @@ def check_visitors() -> None:
 
 
 @pytest.mark.usefixtures("demo", "db")
-def test_the_consultations_are_told_once_and_each_opens_for_a_visitor() -> None:
+def test_the_consultations_are_seeded_once_and_each_opens_for_a_visitor() -> None:
     there = Consultation.objects.filter(contribution__territory__name=seed.BASIN_NAME)
     count = there.count()
     seed.seed_together()
@@ -141,7 +141,7 @@ def test_the_consultations_are_told_once_and_each_opens_for_a_visitor() -> None:
     check_visitors()
 
 
-def test_the_texts_of_the_story_are_whole() -> None:
+def test_the_demo_texts_are_complete() -> None:
     dots, opinions = context.load_data("dots"), context.load_data("opinions")
     assert (len(dots["questions"]), len({each["text"] for each in dots["questions"]}), len(dots["lineages"])) == (
         33,

@@ -28,14 +28,14 @@ PARTS = (
 )
 
 
-def signed(user: User | None = None) -> Client:
+def client_for(user: User | None = None) -> Client:
     client = Client(headers={"accept-language": "en"})
     if user is not None:
         client.force_login(user)
     return client
 
 
-def address(row: Consultation, route: str, *rest: object) -> str:
+def consultation_url(row: Consultation, route: str, *rest: object) -> str:
     return reverse(f"consultations:{route}", args=[row.contribution.reference, *rest])
 
 
@@ -43,11 +43,11 @@ def address(row: Consultation, route: str, *rest: object) -> str:
 @pytest.mark.parametrize("route", PARTS)
 def test_each_page_opens_for_its_facilitator_and_for_no_stranger(method: Method, route: str) -> None:
     row = consultations_factories.consultation(method)
-    assert signed(consultations_factories.facilitator(row)).get(address(row, route)).status_code == 200
-    assert signed(accounts.stranger()).get(address(row, route)).status_code == 403
-    assert signed().get(address(row, route)).status_code == 302
+    assert client_for(consultations_factories.facilitator(row)).get(consultation_url(row, route)).status_code == 200
+    assert client_for(accounts.stranger()).get(consultation_url(row, route)).status_code == 403
+    assert client_for().get(consultation_url(row, route)).status_code == 302
     assert (
-        signed(consultations_factories.facilitator(row))
+        client_for(consultations_factories.facilitator(row))
         .get(reverse(f"consultations:{route}", args=["NOTH-01"]))
         .status_code
         == 404

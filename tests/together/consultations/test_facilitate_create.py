@@ -1,4 +1,4 @@
-"""A consultation is made in two minutes; what was typed wrongly is named, and everything typed is still there."""
+"""Creating a consultation: errors name their field and the input is preserved."""
 
 from typing import Any
 from uuid import uuid4
@@ -15,7 +15,7 @@ from boucle.together.consultations.setup.actions import consultation
 from tests import scenes
 from tests.factories import accounts, contributions
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import address, signed
+from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 
@@ -36,25 +36,25 @@ def place() -> Territory:
 
 
 def test_a_coordinator_creates_a_consultation_that_nobody_else_sees(place: Territory) -> None:
-    client = signed(accounts.coordinator(place))
+    client = client_for(accounts.coordinator(place))
     page = client.get(reverse("consultations:new", args=[place.slug]), {"method": "delphi"})
     assert "There is no way back" in page.content.decode()
     answer = client.post(page.request["PATH_INFO"], TYPED | {"form_key": str(uuid4())})
     row = Consultation.objects.get()
-    assert answer["Location"] == address(row, "facilitate")
+    assert answer["Location"] == consultation_url(row, "facilitate")
     assert (row.stage, row.access, row.is_anonymous, row.is_hidden) == (Stage.DRAFT, Access.PANEL, True, True)
-    assert signed().get(reverse("consultations:consultation", args=[row.contribution.reference])).status_code == 404
+    assert client_for().get(reverse("consultations:consultation", args=[row.contribution.reference])).status_code == 404
 
 
 def test_the_same_form_sent_twice_makes_one(place: Territory) -> None:
-    client = signed(accounts.coordinator(place))
+    client = client_for(accounts.coordinator(place))
     sent = TYPED | {"form_key": str(uuid4())}
     first, again = (client.post(reverse("consultations:new", args=[place.slug]), sent) for _ in range(2))
     assert first["Location"] == again["Location"]
     assert Consultation.objects.count() == 1
 
 
-def test_everything_of_the_form_is_kept(place: Territory) -> None:
+def test_every_form_field_is_stored(place: Territory) -> None:
     situation = contributions.situation(place)
     lesson = contributions.contribution(territory=place)
     extra = {
@@ -67,7 +67,7 @@ def test_everything_of_the_form_is_kept(place: Territory) -> None:
         "minimum_cell": "4",
     }
     sent = {name: value for name, value in TYPED.items() if name != "is_hidden"} | extra
-    signed(accounts.coordinator(place)).post(reverse("consultations:new", args=[place.slug]), sent)
+    client_for(accounts.coordinator(place)).post(reverse("consultations:new", args=[place.slug]), sent)
     row = Consultation.objects.get()
     assert (row.is_anonymous, row.is_hidden, row.is_fast) == (False, False, True)
     assert (row.quorum, row.population, row.minimum_cell) == (12, 400, 4)
@@ -96,11 +96,11 @@ def test_everything_of_the_form_is_kept(place: Territory) -> None:
         ),
     ],
 )
-def test_a_wrong_answer_is_named_and_everything_typed_stays(
+def test_an_invalid_field_is_reported_and_all_input_preserved(
     place: Territory, changes: dict[str, Any], field: str, sentence: str
 ) -> None:
     url = reverse("consultations:new", args=[place.slug])
-    answer = signed(accounts.coordinator(place)).post(url, TYPED | {"population": "777"} | changes)
+    answer = client_for(accounts.coordinator(place)).post(url, TYPED | {"population": "777"} | changes)
     assert answer.status_code == 422
     assert answer.context["form"].errors[field] == [sentence]
     assert 'value="777"' in answer.content.decode()
@@ -110,19 +110,19 @@ def test_a_wrong_answer_is_named_and_everything_typed_stays(
 @pytest.mark.parametrize("route", ["new", "prepared"])
 def test_only_coordinators_of_the_territory_come_here(place: Territory, route: str) -> None:
     url = reverse(f"consultations:{route}", args=[place.slug])
-    assert signed(accounts.coordinator(place)).get(url).status_code == 200
-    assert signed(accounts.stranger()).get(url).status_code == 403
-    assert signed(accounts.referent(place)).get(url).status_code == 403
-    assert signed().get(url).status_code == 302
+    assert client_for(accounts.coordinator(place)).get(url).status_code == 200
+    assert client_for(accounts.stranger()).get(url).status_code == 403
+    assert client_for(accounts.referent(place)).get(url).status_code == 403
+    assert client_for().get(url).status_code == 302
     missing = reverse(f"consultations:{route}", args=["nulle-part"])
-    assert signed(accounts.stranger()).get(missing).status_code == 404
+    assert client_for(accounts.stranger()).get(missing).status_code == 404
 
 
 def test_the_list_has_what_is_prepared_and_what_runs(
     place: Territory, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     user = accounts.coordinator(place)
-    client, url = signed(user), reverse("consultations:prepared", args=[place.slug])
+    client, url = client_for(user), reverse("consultations:prepared", args=[place.slug])
     draft = consultations_factories.consultation(territory=place, user=user)
     running = consultations_factories.consultation(Method.VOTE, territory=place, user=user)
     consultations_factories.open_round(running)
@@ -136,19 +136,19 @@ def test_the_list_has_what_is_prepared_and_what_runs(
 
 def test_the_work_navigation_leads_coordinators_there(place: Territory) -> None:
     url = reverse("consultations:prepared", args=[place.slug])
-    page = signed(accounts.coordinator(place)).get(url)
+    page = client_for(accounts.coordinator(place)).get(url)
     assert f'<a href="{url}" aria-current="page">Consultations</a>' in page.content.decode()
 
 
-def test_its_words_change_until_the_first_round() -> None:
+def test_its_texts_can_be_edited_until_the_first_round() -> None:
     row = consultations_factories.consultation()
-    client = signed(consultations_factories.facilitator(row))
+    client = client_for(consultations_factories.facilitator(row))
     words = {"title": "Que faire ?", "text": "Pour décider.", "minimum_cell": "3", "quorum": "8"}
-    assert client.post(address(row, "settings"), words)["Location"] == address(row, "facilitate")
+    assert client.post(consultation_url(row, "settings"), words)["Location"] == consultation_url(row, "facilitate")
     row = Consultation.objects.get()
     assert (row.contribution.title, row.minimum_cell, row.quorum, row.is_hidden) == ("Que faire ?", 3, 8, False)
     consultations_factories.open_round(row)
-    answer = client.post(address(row, "settings"), words | {"title": "Autre chose ?"})
+    answer = client.post(consultation_url(row, "settings"), words | {"title": "Autre chose ?"})
     assert answer.status_code == 422
     assert "they no longer change" in answer.content.decode()
     assert Consultation.objects.get().contribution.title == "Que faire ?"
@@ -164,7 +164,7 @@ def test_a_setting_that_never_changes_is_refused() -> None:
 
 def test_a_link_from_a_section_fills_in_what_the_answers_may_change(place: Territory) -> None:
     section = contributions.contribution(territory=place, kind="section")
-    client = signed(accounts.coordinator(place))
+    client = client_for(accounts.coordinator(place))
     address_ = reverse("consultations:new", args=[place.slug])
     page = client.get(address_, {"about": section.reference})
     assert page.context["form"]["about"].value() == section.reference

@@ -11,7 +11,7 @@ from boucle.together.consultations.models import Consultation, Item
 from tests import scenes
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import address, signed
+from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 
@@ -25,7 +25,7 @@ def row() -> Consultation:
 
 
 def add(row: Consultation, **typed: Any) -> Any:
-    return signed(consultations_factories.facilitator(row)).post(address(row, "items"), typed)
+    return client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "items"), typed)
 
 
 @pytest.mark.parametrize(
@@ -70,7 +70,7 @@ def test_each_type_has_its_own_settings(method: Method, typed: dict[str, Any], s
     assert (item.text, item.settings) == (typed["text"], settings)
     assert item.type == typed.get("type", item.type)
     assert item.cost == (int(typed["cost"]) if "cost" in typed else None)
-    page = signed(consultations_factories.facilitator(row)).get(address(row, "item", item.number))
+    page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "item", item.number))
     assert page.context["form"]["text"].value() == typed["text"]
 
 
@@ -85,7 +85,9 @@ def test_each_type_has_its_own_settings(method: Method, typed: dict[str, Any], s
         (CHOICE | {"most": "3"}, "most", "There are fewer answers than that."),
     ],
 )
-def test_a_wrong_item_is_refused_and_stays(row: Consultation, typed: dict[str, Any], field: str, sentence: str) -> None:
+def test_an_invalid_item_is_rejected_and_the_input_preserved(
+    row: Consultation, typed: dict[str, Any], field: str, sentence: str
+) -> None:
     answer = add(row, **typed, detail="Ce qu’il faut savoir")
     assert answer.status_code == 422
     assert answer.context["form"].errors[field] == [sentence]
@@ -102,10 +104,10 @@ def test_a_cost_is_needed_where_a_budget_is_spent() -> None:
 
 def test_many_lines_become_items_and_the_same_list_again_adds_none() -> None:
     row = consultations_factories.consultation(Method.BUDGET)
-    client = signed(consultations_factories.facilitator(row))
+    client = client_for(consultations_factories.facilitator(row))
     lines = {"lines": "Qui prévient ?\n\nOù recharger ?\n qui prévient ? \n"}
     for sentence in ("2 lines are added. 1 was there already.", "0 lines are added. 3 were there already."):
-        page = client.post(address(row, "items_many"), lines, follow=True)
+        page = client.post(consultation_url(row, "items_many"), lines, follow=True)
         assert sentence in page.content.decode()
     assert [item.text for item in row.items.all()] == ["Qui prévient ?", "Où recharger ?"]
 
@@ -118,35 +120,37 @@ def test_many_lines_become_items_and_the_same_list_again_adds_none() -> None:
         ("x\n" * 501, "At most 500 lines: shorten the list."),
     ],
 )
-def test_a_wrong_list_is_refused_and_stays(lines: str, sentence: str) -> None:
+def test_an_invalid_list_is_rejected_and_the_input_preserved(lines: str, sentence: str) -> None:
     row = consultations_factories.consultation(Method.OPINIONS)
-    answer = signed(consultations_factories.facilitator(row)).post(address(row, "items_many"), {"lines": lines})
+    answer = client_for(consultations_factories.facilitator(row)).post(
+        consultation_url(row, "items_many"), {"lines": lines}
+    )
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert lines.strip()[:40] in answer.content.decode()
 
 
-def test_items_change_move_and_go_until_they_are_asked(row: Consultation) -> None:
-    client = signed(consultations_factories.facilitator(row))
+def test_items_can_be_edited_moved_and_removed_until_they_are_asked(row: Consultation) -> None:
+    client = client_for(consultations_factories.facilitator(row))
     first, second = consultations_factories.item(row, text="un"), consultations_factories.item(row, text="deux")
-    client.post(address(row, "item_move", second.number), {"way": "up"})
+    client.post(consultation_url(row, "item_move", second.number), {"way": "up"})
     assert [item.text for item in row.items.all()] == ["deux", "un"]
-    client.post(address(row, "item", 1), SCALE | {"text": "deux, mieux dit"})
+    client.post(consultation_url(row, "item", 1), SCALE | {"text": "deux, mieux dit"})
     assert row.items.get(number=1).text == "deux, mieux dit"
-    client.post(address(row, "item_remove", 2))
+    client.post(consultation_url(row, "item_remove", 2))
     assert [item.pk for item in row.items.all()] == [second.pk]
     assert not Item.objects.filter(pk=first.pk).exists()
 
 
-def test_what_was_asked_is_locked_and_says_so(row: Consultation) -> None:
+def test_an_asked_item_is_locked_and_marked_as_such(row: Consultation) -> None:
     item = consultations_factories.item(row, text="un")
     consultations_factories.open_round(row, [item])
-    client = signed(consultations_factories.facilitator(row))
-    assert "asked: locked" in client.get(address(row, "items")).content.decode()
-    assert "what was asked once is never changed" in client.get(address(row, "item", 1)).content.decode()
-    assert client.post(address(row, "item", 1), SCALE | {"text": "deux"}).status_code == 422
+    client = client_for(consultations_factories.facilitator(row))
+    assert "asked: locked" in client.get(consultation_url(row, "items")).content.decode()
+    assert "what was asked once is never changed" in client.get(consultation_url(row, "item", 1)).content.decode()
+    assert client.post(consultation_url(row, "item", 1), SCALE | {"text": "deux"}).status_code == 422
     for route in ("item_remove", "item_move"):
-        page = client.post(address(row, route, 1), follow=True)
+        page = client.post(consultation_url(row, route, 1), follow=True)
         assert "what was asked once is never changed" in page.content.decode()
     item.refresh_from_db()
     assert item.text == "un"
@@ -154,19 +158,21 @@ def test_what_was_asked_is_locked_and_says_so(row: Consultation) -> None:
 
 def test_a_stranger_writes_nothing(row: Consultation) -> None:
     consultations_factories.item(row)
-    client = signed(accounts.stranger())
+    client = client_for(accounts.stranger())
     for route, rest in (("items", ()), ("items_many", ()), ("item", (1,)), ("item_remove", (1,)), ("item_move", (1,))):
-        assert client.post(address(row, route, *rest), SCALE).status_code == 403
-    assert signed(consultations_factories.facilitator(row)).get(address(row, "item", 99)).status_code == 404
+        assert client.post(consultation_url(row, route, *rest), SCALE).status_code == 403
+    assert (
+        client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "item", 99)).status_code == 404
+    )
 
 
-def test_the_list_asks_as_many_queries_for_forty_items(row: Consultation) -> None:
-    client = signed(consultations_factories.facilitator(row))
+def test_query_count_does_not_grow_with_items(row: Consultation) -> None:
+    client = client_for(consultations_factories.facilitator(row))
     counts = []
     for _ in range(2):
         consultations_factories.item(row)
         with CaptureQueriesContext(connection) as queries:
-            client.get(address(row, "items"))
+            client.get(consultation_url(row, "items"))
         counts.append(len(queries))
         for _ in range(20):
             consultations_factories.item(row)

@@ -108,7 +108,7 @@ def answer_on_paper(page: Page, row: Consultation) -> None:
     for typed in (code, "8", "7"):
         page.keyboard.type(typed)
         page.keyboard.press("Tab")
-    page.keyboard.press("Enter")  # in a field or on a box: it counts the sheet
+    page.keyboard.press("Enter")  # in a field or on a box: it submits the ballot
     expect(page.get_by_role("status")).to_contain_text("1 feuille papier")
 
 
@@ -129,7 +129,7 @@ def decide(page: Page, row: Consultation) -> None:
     expect(page.get_by_role("main")).to_contain_text("Trop cher cette année.")
 
 
-def whole(page: Page, live_server: LiveServer, place: Territory) -> None:
+def run_journey(page: Page, live_server: LiveServer, place: Territory) -> None:
     sign_in(page, live_server, accounts.coordinator(place, name="Coordination de Bron"))
     row = create(page, place)
     write(page)
@@ -139,11 +139,11 @@ def whole(page: Page, live_server: LiveServer, place: Territory) -> None:
 
 
 def test_with_javascript(page: Page, live_server: LiveServer, bron: Territory) -> None:
-    whole(page, live_server, bron)
+    run_journey(page, live_server, bron)
 
 
 def test_without_javascript(page_without_scripts: Page, live_server: LiveServer, bron: Territory) -> None:
-    whole(page_without_scripts, live_server, bron)
+    run_journey(page_without_scripts, live_server, bron)
 
 
 def drafted(place: Territory, user: User) -> Consultation:

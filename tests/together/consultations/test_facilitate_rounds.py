@@ -1,4 +1,4 @@
-"""The desk says the next step; rounds are planned, opened, given time and closed from one page."""
+"""The dashboard shows the next step; rounds are planned, opened, extended and closed from one page."""
 
 from datetime import timedelta
 from typing import Any
@@ -15,7 +15,7 @@ from boucle.together.consultations.rounds import next_step
 from tests import scenes
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import address, signed
+from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 
@@ -30,33 +30,38 @@ def public_consultation() -> Consultation:
     return consultations_factories.consultation()
 
 
-def moment(**ahead: float) -> str:
+def format_future_datetime(**ahead: float) -> str:
     return timezone.localtime(clock.now() + timedelta(**ahead)).strftime("%Y-%m-%dT%H:%M")
 
 
 def title(row: Consultation) -> str:
-    return str(signed(consultations_factories.facilitator(row)).get(address(row, "facilitate")).context["step"].title)
+    return str(
+        client_for(consultations_factories.facilitator(row))
+        .get(consultation_url(row, "facilitate"))
+        .context["step"]
+        .title
+    )
 
 
-def test_the_desk_leads_from_the_first_word_to_the_decision(row: Consultation) -> None:
-    client = signed(consultations_factories.facilitator(row))
+def test_the_dashboard_leads_from_the_first_draft_to_the_decision(row: Consultation) -> None:
+    client = client_for(consultations_factories.facilitator(row))
     assert title(row) == "Write what is asked"
     item = consultations_factories.item(row)
     assert title(row) == "Invite people"
     consultations_factories.invited(row, 2)
     assert title(row) == "Plan the first round"
-    client.post(address(row, "rounds"), {"items": [item.pk]})
+    client.post(consultation_url(row, "rounds"), {"items": [item.pk]})
     assert title(row) == "Open the first round"
-    client.post(address(row, "round_open", 1))
+    client.post(consultation_url(row, "round_open", 1))
     assert title(row) == "Round 1 is open"
-    client.post(address(row, "round_close", 1))
+    client.post(consultation_url(row, "round_close", 1))
     assert title(row) == "Prepare round 2, or close"
-    client.post(address(row, "rounds"), {"items": [item.pk]})
+    client.post(consultation_url(row, "rounds"), {"items": [item.pk]})
     assert title(row) == "Open round 2"
-    client.post(address(row, "close"))
+    client.post(consultation_url(row, "close"))
     assert title(row) == "Decide"
     client.post(
-        address(row, "decision"),
+        consultation_url(row, "decision"),
         {
             "text": "Oui.",
             "review_on": str(clock.today() + timedelta(days=9)),
@@ -67,7 +72,7 @@ def test_the_desk_leads_from_the_first_word_to_the_decision(row: Consultation) -
     assert title(row) == "It is decided"
 
 
-def test_one_round_methods_are_led_to_their_close_and_consent_to_its_own_desk() -> None:
+def test_one_round_methods_lead_to_their_close_and_consent_to_its_own_dashboard() -> None:
     row = consultations_factories.consultation(Method.VOTE)
     consultations_factories.close_round(
         consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
@@ -76,23 +81,27 @@ def test_one_round_methods_are_led_to_their_close_and_consent_to_its_own_desk() 
     assert title(consultations_factories.consultation(Method.CONSENT)) == "Lead the proposal"
 
 
-def test_a_round_is_planned_changed_opened_and_given_time(public_consultation: Consultation) -> None:
+def test_a_round_is_planned_changed_opened_and_extended(public_consultation: Consultation) -> None:
     row = public_consultation
-    client = signed(consultations_factories.facilitator(row))
+    client = client_for(consultations_factories.facilitator(row))
     first, second = consultations_factories.item(row), consultations_factories.item(row)
-    form = client.get(address(row, "rounds")).context["form"]
+    form = client.get(consultation_url(row, "rounds")).context["form"]
     assert form["items"].value() == [str(first.pk), str(second.pk)]
     assert form["closes_at"].value() is not None
-    typed: dict[str, Any] = {"items": [first.pk], "introduction": "Bonjour", "closes_at": moment(days=2)}
-    client.post(address(row, "rounds"), typed)
-    client.post(address(row, "rounds"), typed | {"items": [first.pk, second.pk]})
+    typed: dict[str, Any] = {
+        "items": [first.pk],
+        "introduction": "Bonjour",
+        "closes_at": format_future_datetime(days=2),
+    }
+    client.post(consultation_url(row, "rounds"), typed)
+    client.post(consultation_url(row, "rounds"), typed | {"items": [first.pk, second.pk]})
     round_ = row.rounds.get()
     assert ([asked.item for asked in round_.asked.all()], round_.introduction) == ([first, second], "Bonjour")
-    assert "Round 1 is open." in client.post(address(row, "round_open", 1), follow=True).content.decode()
-    client.post(address(row, "round_extend", 1), {"closes_at": moment(days=5)})
+    assert "Round 1 is open." in client.post(consultation_url(row, "round_open", 1), follow=True).content.decode()
+    client.post(consultation_url(row, "round_extend", 1), {"closes_at": format_future_datetime(days=5)})
     round_.refresh_from_db()
-    assert timezone.localtime(round_.closes_at).strftime("%Y-%m-%dT%H:%M") == moment(days=5)
-    client.post(address(row, "round_extend", 1), {"closes_at": ""})
+    assert timezone.localtime(round_.closes_at).strftime("%Y-%m-%dT%H:%M") == format_future_datetime(days=5)
+    client.post(consultation_url(row, "round_extend", 1), {"closes_at": ""})
     round_.refresh_from_db()
     assert round_.closes_at is None
 
@@ -110,28 +119,30 @@ def test_a_round_is_planned_changed_opened_and_given_time(public_consultation: C
         ({"closes_at": "demain"}, "closes_at", "Enter a valid date/time."),
     ],
 )
-def test_a_wrong_plan_is_named_and_stays(
+def test_an_invalid_schedule_is_reported_and_the_input_preserved(
     public_consultation: Consultation, typed: dict[str, Any], field: str, sentence: str
 ) -> None:
     row = public_consultation
     sent = {"items": [consultations_factories.item(row).pk], "introduction": "Mes mots à moi"} | typed
-    answer = signed(consultations_factories.facilitator(row)).post(address(row, "rounds"), sent)
+    answer = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "rounds"), sent)
     assert answer.status_code == 422
     assert answer.context["form"].errors[field] == [sentence]
     assert "Mes mots à moi" in answer.content.decode()
     assert not row.rounds.exists()
 
 
-def test_what_cannot_be_opened_or_closed_is_said(row: Consultation) -> None:
-    client = signed(consultations_factories.facilitator(row))
-    client.post(address(row, "rounds"), {"items": [consultations_factories.item(row).pk]})
-    page = client.post(address(row, "round_open", 1), follow=True)
+def test_a_round_that_cannot_be_opened_or_closed_is_reported(row: Consultation) -> None:
+    client = client_for(consultations_factories.facilitator(row))
+    client.post(consultation_url(row, "rounds"), {"items": [consultations_factories.item(row).pk]})
+    page = client.post(consultation_url(row, "round_open", 1), follow=True)
     assert "Invite at least two people" in page.content.decode()
-    assert "This round is not open." in client.post(address(row, "round_close", 1), follow=True).content.decode()
-    assert "there is nothing to close" in client.post(address(row, "close"), follow=True).content.decode()
-    refused = client.post(address(row, "round_extend", 1), {"closes_at": "2020-01-01T10:00"})
+    assert (
+        "This round is not open." in client.post(consultation_url(row, "round_close", 1), follow=True).content.decode()
+    )
+    assert "there is nothing to close" in client.post(consultation_url(row, "close"), follow=True).content.decode()
+    refused = client.post(consultation_url(row, "round_extend", 1), {"closes_at": "2020-01-01T10:00"})
     assert refused.status_code == 422
-    assert client.post(address(row, "round_open", 9)).status_code == 404
+    assert client.post(consultation_url(row, "round_open", 9)).status_code == 404
     assert Consultation.objects.get().stage == Stage.DRAFT
 
 
@@ -148,10 +159,10 @@ def test_the_second_round_proposes_what_is_not_settled_and_what_the_coding_made(
     assert next_step.list_default_items(row, list(row.rounds.all())) == [moving, coded]
 
 
-def test_a_stranger_turns_no_round(public_consultation: Consultation) -> None:
+def test_a_stranger_cannot_open_or_close_a_round(public_consultation: Consultation) -> None:
     row = public_consultation
     consultations_factories.open_round(row)
-    client = signed(accounts.stranger())
+    client = client_for(accounts.stranger())
     for route, rest in (
         ("rounds", ()),
         ("round_open", (1,)),
@@ -161,7 +172,7 @@ def test_a_stranger_turns_no_round(public_consultation: Consultation) -> None:
         ("paper", ()),
         ("decision", ()),
     ):
-        assert client.post(address(row, route, *rest)).status_code == 403
+        assert client.post(consultation_url(row, route, *rest)).status_code == 403
     assert Consultation.objects.get().stage == Stage.OPEN
 
 
@@ -170,20 +181,20 @@ def test_a_crisis_proposes_a_day_and_calm_two_weeks() -> None:
     for is_fast in (True, False):
         row = consultations_factories.consultation(is_fast=is_fast)
         consultations_factories.item(row)
-        form = signed(consultations_factories.facilitator(row)).get(address(row, "rounds")).context["form"]
+        form = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "rounds")).context["form"]
         ends.append((form.initial["closes_at"].date() - clock.today()).days)
     assert ends == [1, 14]
 
 
 @pytest.mark.parametrize("route", ["facilitate", "rounds"])
-def test_a_crowd_asks_no_more_queries(row: Consultation, route: str) -> None:
-    client = signed(consultations_factories.facilitator(row))
+def test_query_count_does_not_grow_with_participants(row: Consultation, route: str) -> None:
+    client = client_for(consultations_factories.facilitator(row))
     consultations_factories.invited(row, 2)
     consultations_factories.open_round(row)
     counts = []
     for _ in range(2):
         with CaptureQueriesContext(connection) as queries:
-            client.get(address(row, route))
+            client.get(consultation_url(row, route))
         counts.append(len(queries))
         consultations_factories.invited(row, 10)
     assert counts[1] <= counts[0]

@@ -10,7 +10,7 @@ from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.setup.decision_rule import DEFAULT_RULES
 from tests import scenes
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import address, signed
+from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 
@@ -34,12 +34,12 @@ def row() -> Consultation:
 
 
 def write(row: Consultation, **typed: Any) -> Any:
-    return signed(consultations_factories.facilitator(row)).post(address(row, "rule"), typed)
+    return client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "rule"), typed)
 
 
 def filled(row: Consultation) -> dict[str, Any]:
     """What a browser would send back without a change."""
-    form = signed(consultations_factories.facilitator(row)).get(address(row, "rule")).context["form"]
+    form = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "rule")).context["form"]
     values = {name: form[name].value() for name in form.fields}
     return {name: value for name, value in values.items() if value not in (None, False, "")}
 
@@ -59,7 +59,7 @@ def test_plain_fields_make_the_rule_of_a_delphi(row: Consultation) -> None:
 
 
 @pytest.mark.parametrize("method", list(Method))
-def test_a_rule_saved_as_it_was_says_the_same(method: Method) -> None:
+def test_a_rule_saved_without_edits_is_unchanged(method: Method) -> None:
     row = consultations_factories.consultation(method)
     assert write(row, **filled(row)).status_code == 302
     saved = Consultation.objects.get().rule
@@ -103,7 +103,9 @@ def test_what_has_no_field_is_not_lost(row: Consultation) -> None:
         (Method.CONSENT, {"review_months": "0"}, "review_months", "Ensure this value is greater than or equal to 1."),
     ],
 )
-def test_a_wrong_rule_is_named_and_stays(method: Method, typed: dict[str, Any], field: str, sentence: str) -> None:
+def test_an_invalid_rule_is_reported_and_the_input_preserved(
+    method: Method, typed: dict[str, Any], field: str, sentence: str
+) -> None:
     row = consultations_factories.consultation(method)
     answer = write(row, **typed)
     assert answer.status_code == 422
@@ -120,7 +122,9 @@ def test_a_wrong_rule_is_named_and_stays(method: Method, typed: dict[str, Any], 
         ('{"scale": [1, 9], "consensus": {"iqr_at_most": 3}, "couleur": 1}', "couleur"),
     ],
 )
-def test_a_letter_that_does_not_read_is_refused_and_stays(row: Consultation, letter: str, sentence: str) -> None:
+def test_an_unparsable_raw_rule_is_rejected_and_the_input_preserved(
+    row: Consultation, letter: str, sentence: str
+) -> None:
     answer = write(row, letter=letter)
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
@@ -128,9 +132,9 @@ def test_a_letter_that_does_not_read_is_refused_and_stays(row: Consultation, let
     assert Consultation.objects.get().rule == DEFAULT_RULES[Method.DELPHI]
 
 
-def test_a_locked_rule_shows_its_print_and_takes_nothing(row: Consultation) -> None:
+def test_a_locked_rule_shows_its_hash_and_accepts_no_change(row: Consultation) -> None:
     consultations_factories.open_round(row)
-    page = signed(consultations_factories.facilitator(row)).get(address(row, "rule")).content.decode()
+    page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "rule")).content.decode()
     row = Consultation.objects.get()
     assert row.rule_hash in page and "Nobody can change it, not even you." in page
     assert "Save the rule" not in page

@@ -1,4 +1,4 @@
-"""Letters that can be lost: each has its code, one person answers once, and nothing joins a name to an answer."""
+"""Replacement codes: each invitation has its own, one person answers once, and nothing links a name to an answer."""
 
 from datetime import timedelta
 
@@ -16,7 +16,7 @@ from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import emails
 from boucle.together.consultations.queries import lookups
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import signed
+from tests.together.consultations.test_facilitate import client_for
 from tests.together.consultations.test_panel import code_in
 
 pytestmark = pytest.mark.django_db
@@ -34,11 +34,11 @@ def latest(somebody: Panellist) -> str:
     return code_in(OutgoingEmail.objects.filter(contact=somebody.contact).order_by("-pk")[0])
 
 
-def test_a_lost_link_is_replaced_by_the_address_alone_and_the_page_tells_nobody_who_is_invited() -> None:
+def test_a_lost_link_is_replaced_by_email_without_revealing_who_is_invited() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     somebody = consultations_factories.invited(row, 3)[0].panellist
     consultations_factories.open_round(row)
-    before, client = OutgoingEmail.objects.count(), signed()
+    before, client = OutgoingEmail.objects.count(), client_for()
     assert somebody.contact is not None
     known = client.post(LOST, {"email": somebody.contact.email.upper()})
     again = client.post(LOST, {"email": somebody.contact.email})
@@ -49,7 +49,7 @@ def test_a_lost_link_is_replaced_by_the_address_alone_and_the_page_tells_nobody_
     assert client.post(LOST, {"email": "pas une adresse"}).status_code == 422
 
 
-def test_no_print_of_the_panel_is_a_print_of_a_voice_and_passes_tell_nobody_apart() -> None:
+def test_panel_and_participant_hashes_differ_and_passes_identify_nobody() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     people = consultations_factories.invited(row, 6)
     first = consultations_factories.open_round(row)
@@ -68,12 +68,12 @@ def test_no_print_of_the_panel_is_a_print_of_a_voice_and_passes_tell_nobody_apar
         row.voices.values_list("code_hash", flat=True)
     )
     assert not panel & voices
-    assert len({one.passes.count() for one in row.panel.all()}) == 1  # who lost a letter is like the others
+    assert len({one.passes.count() for one in row.panel.all()}) == 1  # whoever lost their link is like the others
     consultations_factories.close_round(second)
     assert not OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER).exists()
 
 
-def test_one_person_sends_one_sheet_in_a_round_by_whichever_code() -> None:
+def test_one_person_sends_one_ballot_in_a_round_by_whichever_code() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     somebody = consultations_factories.invited(row, 2)[0]
     round_ = consultations_factories.open_round(row)
@@ -84,16 +84,16 @@ def test_one_person_sends_one_sheet_in_a_round_by_whichever_code() -> None:
     with pytest.raises(NotAllowedError):
         answers.submit_ballot(participant=second, code=other)
     third = panel_actions.renew_code(panellist=somebody.panellist, user=consultations_factories.facilitator(row)).code
-    page = signed().get(f"/take-part/{third}/")
+    page = client_for().get(f"/take-part/{third}/")
     assert page.status_code == 200 and "Your answer is counted" in page.content.decode()
     answer(round_, somebody.code, 3)  # by their own link it may still change
 
 
-def test_a_new_letter_finds_the_answers_of_its_device_or_of_a_code_that_is_typed() -> None:
+def test_a_new_link_finds_the_answers_of_its_device_or_of_an_entered_code() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     one, other = consultations_factories.invited(row, 2)
     first = consultations_factories.open_round(row)
-    client, elsewhere = signed(), signed()
+    client, elsewhere = client_for(), client_for()
     client.get(f"/take-part/{one.code}/")
     answer(first, one.code)
     consultations_factories.close_round(first)
@@ -112,7 +112,7 @@ def test_a_new_letter_finds_the_answers_of_its_device_or_of_a_code_that_is_typed
     assert Participant.objects.count() == 1
 
 
-def test_whoever_began_to_vote_on_a_map_gets_no_second_voice() -> None:
+def test_whoever_began_to_vote_on_a_map_gets_no_second_participant() -> None:
     row = consultations_factories.consultation(Method.OPINIONS, access=Access.PANEL)
     somebody = consultations_factories.invited(row, 2)[0]
     round_ = consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.STATEMENT)])
@@ -126,15 +126,15 @@ def test_whoever_began_to_vote_on_a_map_gets_no_second_voice() -> None:
     assert sum(1 for once in reminders.values() if once) == 1
 
 
-def test_an_open_vote_takes_one_answer_from_a_device_and_says_what_was_checked() -> None:
+def test_an_open_vote_takes_one_answer_per_device_and_shows_what_was_checked() -> None:
     row = consultations_factories.consultation(Method.VOTE)
     consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
-    client, join = signed(), f"/c/{row.contribution.reference}/join/"
+    client, join = client_for(), f"/c/{row.contribution.reference}/join/"
     client.post(join)
     for _again in range(2):
         assert "This device already takes part" in client.post(join).content.decode()
     assert Participant.objects.count() == 1
-    signed().post(join)
+    client_for().post(join)
     assert Participant.objects.count() == 2
     consultations_factories.close(row)
     for page, said in (("", "one answer for each device"), ("report/", "One answer for each device")):
@@ -145,13 +145,13 @@ def test_where_a_code_comes_by_mail_an_address_answers_once() -> None:
     row = consultations_factories.consultation(Method.VOTE, access=Access.MAIL)
     round_ = consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
     join = f"/c/{row.contribution.reference}/join/"
-    door = signed().get(f"/c/{row.contribution.reference}/").content.decode()
+    door = client_for().get(f"/c/{row.contribution.reference}/").content.decode()
     assert f'action="{join}"' in door and "Your code comes by mail." in door
-    page = signed().post(join)  # the button of the consultation's page
+    page = client_for().post(join)  # the button of the consultation's page
     assert 'type="email"' in page.content.decode()
     for email in ("une@exemple.fr", "Une@exemple.fr", "deux@exemple.fr"):
-        assert signed().post(join, {"drawn": "", "email": email}).status_code == 200
-    assert signed().post(join, {"drawn": "", "email": ""}).status_code == 422
+        assert client_for().post(join, {"drawn": "", "email": email}).status_code == 200
+    assert client_for().post(join, {"drawn": "", "email": ""}).status_code == 422
     assert (row.panel.count(), Participant.objects.count()) == (2, 0)
     somebody = row.panel.order_by("pk")[0]
     answer(round_, code_in(OutgoingEmail.objects.filter(contact=somebody.contact).order_by("pk")[0]), 1)

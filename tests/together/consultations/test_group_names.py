@@ -20,7 +20,7 @@ from boucle.together.consultations.opinions import group_names, maps
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.together.consultations import conversations
-from tests.together.consultations.test_facilitate import address, signed
+from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 NAME, SENTENCE = "Les abris d’abord", "Des lieux frais dans chaque quartier, avant tout le reste."
@@ -61,15 +61,15 @@ def names(row: Consultation) -> dict[int, str]:
 
 
 def shown(row: Consultation, route: str = "results") -> str:
-    return Client().get(address(row, route)).content.decode()
+    return Client().get(consultation_url(row, route)).content.decode()
 
 
 def test_a_name_given_on_the_page_is_on_the_map_its_table_and_its_file() -> None:
     row, _items = two_groups()
-    client = signed(consultations_factories.facilitator(row))
-    form = client.get(address(row, "groups")).context["groups"][1].form
+    client = client_for(consultations_factories.facilitator(row))
+    form = client.get(consultation_url(row, "groups")).context["groups"][1].form
     sent = {"letter": "B", "seen": form["seen"].value(), "name": NAME, "sentence": SENTENCE}
-    page = client.post(address(row, "groups"), sent, follow=True)
+    page = client.post(consultation_url(row, "groups"), sent, follow=True)
     assert "The group has its name." in page.content.decode()
     public = shown(row).replace("\u00a0", " ")
     assert public.count(f"Groupe B : {NAME}") == 4  # legend, description, table, heading
@@ -82,7 +82,7 @@ def test_a_name_given_on_the_page_is_on_the_map_its_table_and_its_file() -> None
 def test_the_holder_of_a_code_reads_the_name_of_their_group() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    voice, code = consultations_factories.voice(row)
+    voice, code = consultations_factories.participant(row)
     for item, value in zip(items, conversations.camp(1, 1)[0], strict=True):
         opinions_actions.cast_vote(participant=voice, item=item, value=value)
     maps.refresh_map(row)
@@ -92,7 +92,7 @@ def test_the_holder_of_a_code_reads_the_name_of_their_group() -> None:
     assert page.replace("\u00a0", " ").count(f"Groupe A : {NAME}.") == 1
 
 
-def test_what_is_kept_with_a_name_is_what_the_group_says_and_nobody_in_it() -> None:
+def test_a_name_is_stored_with_the_opinions_of_its_group_but_no_members() -> None:
     row, items = two_groups()
     kept = give(row).leans
     assert set(kept) == {str(item.number) for item in items}
@@ -112,7 +112,7 @@ def test_a_name_follows_its_group_when_its_letter_changes() -> None:
     assert names(row) == {0: NAME}
 
 
-def test_a_name_falls_away_with_its_group_is_told_and_comes_back_with_it() -> None:
+def test_a_name_lapses_with_its_group_is_reported_and_returns_with_it() -> None:
     row, items = two_groups()
     strange: Leans = {str(item.number): (-1.0) ** (number // 3) for number, item in enumerate(items)}
     opinions_actions.name_group(
@@ -120,7 +120,7 @@ def test_a_name_falls_away_with_its_group_is_told_and_comes_back_with_it() -> No
     )
     assert names(row) == {}
     assert NAME not in shown(row)
-    page = signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
+    page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "groups")).content.decode()
     assert "Names that have lost their group" in page and NAME in page
     GroupName.objects.update(leans=leans(row)[0])
     assert names(row) == {0: NAME}
@@ -135,10 +135,12 @@ def test_a_group_has_one_name_and_two_groups_never_the_same() -> None:
         give(row, 1, name="un AUTRE nom")
 
 
-def test_a_name_is_taken_back() -> None:
+def test_a_name_is_removed() -> None:
     row, _items = two_groups()
     given = give(row)
-    page = signed(consultations_factories.facilitator(row)).post(address(row, "group_take_back", given.pk), follow=True)
+    page = client_for(consultations_factories.facilitator(row)).post(
+        consultation_url(row, "group_take_back", given.pk), follow=True
+    )
     assert "The name is taken back." in page.content.decode()
     assert GroupName.objects.count() == 0
 
@@ -155,7 +157,7 @@ def test_names_are_given_after_the_close_until_it_is_decided() -> None:
         opinions_actions.delete_group_name(
             consultation=row, user=consultations_factories.facilitator(row), number=GroupName.objects.get().pk
         )
-    page = signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
+    page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "groups")).content.decode()
     assert NAME in page and "<form" not in page[page.index("Names of the groups") :]
 
 
@@ -167,12 +169,12 @@ def test_names_are_given_after_the_close_until_it_is_decided() -> None:
         ({"seen": "faux"}, "Open this page again: it no longer says which group you saw."),
     ],
 )
-def test_what_names_no_group_is_refused_and_stays(typed: dict[str, str], sentence: str) -> None:
+def test_an_invalid_group_name_is_rejected_and_the_input_preserved(typed: dict[str, str], sentence: str) -> None:
     row, _items = two_groups()
-    client = signed(consultations_factories.facilitator(row))
-    form = client.get(address(row, "groups")).context["groups"][0].form
+    client = client_for(consultations_factories.facilitator(row))
+    form = client.get(consultation_url(row, "groups")).context["groups"][0].form
     sent = {"letter": "A", "seen": form["seen"].value(), "name": NAME, "sentence": SENTENCE, **typed}
-    answer = client.post(address(row, "groups"), sent)
+    answer = client.post(consultation_url(row, "groups"), sent)
     assert answer.status_code == 422
     assert sentence in answer.content.decode() and SENTENCE in answer.content.decode()
     assert GroupName.objects.count() == 0
@@ -180,15 +182,15 @@ def test_what_names_no_group_is_refused_and_stays(typed: dict[str, str], sentenc
 
 def test_whoever_facilitates_sees_no_group_before_the_close_where_results_are_hidden() -> None:
     row, _items = two_groups(is_hidden=True)
-    page = signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
+    page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "groups")).content.decode()
     assert "Results stay hidden until the close" in page and "Group A" not in page
 
 
-def test_a_map_that_is_not_open_or_has_no_groups_says_so() -> None:
+def test_a_map_that_is_not_open_or_has_no_groups_shows_a_notice() -> None:
     bare = consultations_factories.consultation(conversations.Method.OPINIONS)
     assert (
         "before people vote"
-        in signed(consultations_factories.facilitator(bare)).get(address(bare, "groups")).content.decode()
+        in client_for(consultations_factories.facilitator(bare)).get(consultation_url(bare, "groups")).content.decode()
     )
     with pytest.raises(NotAllowedError):
         opinions_actions.name_group(
@@ -197,14 +199,14 @@ def test_a_map_that_is_not_open_or_has_no_groups_says_so() -> None:
     row, items = conversations.opened()
     assert (
         "There is no map yet"
-        in signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
+        in client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "groups")).content.decode()
     )
     for _ in range(12):
         conversations.person(row, items, [1] * len(items))
     maps.refresh_map(row)
     assert (
         "Everybody votes the same"
-        in signed(consultations_factories.facilitator(row)).get(address(row, "groups")).content.decode()
+        in client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "groups")).content.decode()
     )
 
 
@@ -218,10 +220,12 @@ def test_a_stranger_names_nothing() -> None:
     ):
         with pytest.raises(ForbiddenError):
             forbidden()
-    assert signed(somebody).get(address(row, "groups")).status_code == 403
-    assert signed(somebody).post(address(row, "group_take_back", given.pk)).status_code == 403
+    assert client_for(somebody).get(consultation_url(row, "groups")).status_code == 403
+    assert client_for(somebody).post(consultation_url(row, "group_take_back", given.pk)).status_code == 403
     other = consultations_factories.consultation()
-    assert signed(consultations_factories.facilitator(other)).get(address(other, "groups")).status_code == 404
+    assert (
+        client_for(consultations_factories.facilitator(other)).get(consultation_url(other, "groups")).status_code == 404
+    )
 
 
 def test_two_names_of_a_consultation_are_never_the_same() -> None:
@@ -231,14 +235,14 @@ def test_two_names_of_a_consultation_are_never_the_same() -> None:
         GroupName.objects.create(consultation=row, name=given.name, leans={}, named_at=clock.now())
 
 
-def test_the_page_asks_as_many_queries_for_many_names_as_for_one() -> None:
+def test_query_count_does_not_grow_with_names() -> None:
     row, _items = two_groups()
-    client = signed(consultations_factories.facilitator(row))
-    client.get(address(row, "groups"))  # what is looked up once stays known
+    client = client_for(consultations_factories.facilitator(row))
+    client.get(consultation_url(row, "groups"))  # what is looked up once stays known
     found = []
     for group in (0, 1):
         give(row, group, name=f"Nom {group}")
         with CaptureQueriesContext(connection) as queries:
-            client.get(address(row, "groups"))
+            client.get(consultation_url(row, "groups"))
         found.append(len(queries))
     assert found[0] == found[1]

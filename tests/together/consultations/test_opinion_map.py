@@ -70,7 +70,7 @@ def opinion_map_command(page: str) -> list[str]:
     return page[start : page.index("</code>", start)].split()
 
 
-def test_the_page_shows_points_groups_and_how_sure_it_is_but_no_pseudonym() -> None:
+def test_the_page_shows_points_groups_and_stability_but_no_pseudonym() -> None:
     row, items = conversations.opened()
     voices = conversations.two_camps(row, items)
     page = content(row, "results")
@@ -79,7 +79,7 @@ def test_the_page_shows_points_groups_and_how_sure_it_is_but_no_pseudonym() -> N
     assert all(str(opinions_queries.get_pseudonym(voice)) not in page and str(voice.pk) not in page for voice in voices)
 
 
-def test_too_few_people_give_a_page_without_any_figure_of_what_they_said(client: Client) -> None:
+def test_too_few_people_give_a_page_without_any_answer_figures(client: Client) -> None:
     row, items = conversations.opened()
     conversations.person(row, items, conversations.camp(1, 1)[0])
     page = content(row, "results")
@@ -99,7 +99,7 @@ def test_a_group_under_the_minimum_is_not_shown() -> None:
     assert "Pas de groupes nets" in content(row, "results")
 
 
-def test_everybody_voting_the_same_has_no_groups_and_says_what_is_shared() -> None:
+def test_unanimous_votes_give_no_groups_and_show_what_is_shared() -> None:
     row, items = conversations.opened()
     for _ in range(12):
         conversations.person(row, items, [1] * len(items))
@@ -125,7 +125,7 @@ def test_a_person_who_voted_on_one_statement_is_counted_and_in_no_group() -> Non
     assert mine is not None and mine.group == -1 and mine.seen == 1
 
 
-def test_a_statement_set_aside_stays_in_the_counts_and_loses_its_words() -> None:
+def test_a_statement_set_aside_stays_in_the_counts_and_loses_its_text() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
     items[0].is_withdrawn = True
@@ -138,7 +138,7 @@ def test_a_statement_set_aside_stays_in_the_counts_and_loses_its_words() -> None
 def test_the_holder_of_a_code_sees_their_own_place_and_nobody_else_does(client: Client) -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    voice, code = consultations.voice(row)
+    voice, code = consultations.participant(row)
     for item, value in zip(items, conversations.camp(1, 1)[0], strict=True):
         opinions_actions.cast_vote(participant=voice, item=item, value=value)
     maps.refresh_map(row)
@@ -149,7 +149,7 @@ def test_the_holder_of_a_code_sees_their_own_place_and_nobody_else_does(client: 
     assert client.get(reverse("consultations:own_map", args=["0000-0000-0000"])).status_code == 404
 
 
-def test_hidden_results_leave_by_no_door_before_the_close() -> None:
+def test_no_route_exposes_hidden_results_before_the_close() -> None:
     row, items = conversations.opened(is_hidden=True)
     conversations.two_camps(row, items)
     client = Client()
@@ -195,7 +195,7 @@ def test_two_computations_of_one_map_do_not_run_at_once() -> None:
     assert maps.find_map(row) is None
 
 
-def test_the_page_asks_the_database_as_often_for_many_votes_as_for_few(
+def test_query_count_does_not_grow_with_votes(
     django_assert_max_num_queries: DjangoAssertNumQueries,
 ) -> None:
     row, items = conversations.opened()
@@ -205,7 +205,7 @@ def test_the_page_asks_the_database_as_often_for_many_votes_as_for_few(
         content(row, "results")
 
 
-def test_families_of_participants_are_told_against_the_population() -> None:
+def test_families_of_participants_are_compared_with_the_population() -> None:
     row, items = conversations.opened()
     user = consultations.facilitator(row)
     groups = [
@@ -219,13 +219,13 @@ def test_families_of_participants_are_told_against_the_population() -> None:
     assert Group.objects.count() == 2
 
 
-def test_the_sheet_of_a_participant_leads_to_their_place_once_results_are_shown(client: Client) -> None:
+def test_the_ballot_page_links_to_ones_position_once_results_are_shown(client: Client) -> None:
     row, items = conversations.opened()
-    voice, code = consultations.voice(row)
+    voice, code = consultations.participant(row)
     opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
     assert reverse("consultations:own_map", args=[code]) in client.get(f"/take-part/{code}/").content.decode()
     hidden, _items = conversations.opened(is_hidden=True)
-    _voice, other = consultations.voice(hidden)
+    _voice, other = consultations.participant(hidden)
     assert reverse("consultations:own_map", args=[other]) not in client.get(f"/take-part/{other}/").content.decode()
     assert client.get(reverse("consultations:own_map", args=[other])).status_code == 302
 

@@ -1,4 +1,4 @@
-"""Maps are computed beside the worker: nothing waits for them."""
+"""Maps are computed in the background: nothing waits for them."""
 
 import pytest
 from django.core.cache import cache
@@ -16,7 +16,7 @@ def no_map_kept() -> None:
     cache.clear()
 
 
-def test_the_worker_begins_what_is_late_on_a_thread_and_leaves_what_is_ready() -> None:
+def test_the_worker_recomputes_stale_maps_on_a_thread_and_skips_fresh_ones() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
     turn = registry.PERIODIC_TASKS["opinion maps"]

@@ -1,4 +1,4 @@
-"""The panel: invited once, reminded when late, renewed without a second voice."""
+"""The panel: invited once, reminded when late, codes renewed without a second participant."""
 
 from datetime import timedelta
 
@@ -23,7 +23,7 @@ from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.rounds.actions import rounds
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import address, signed
+from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 
@@ -32,22 +32,22 @@ def panel_of(row: Consultation, number: int = 3) -> list[panel_actions.Invitatio
     return consultations_factories.invited(row, number)
 
 
-def test_one_person_is_invited_once_and_the_mail_leaves_with_the_round() -> None:
+def test_one_person_is_invited_once_and_the_email_is_sent_with_the_round() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    client = signed(consultations_factories.facilitator(row))
+    client = client_for(consultations_factories.facilitator(row))
     sent = {"name": "Personne inventée", "email": "un@exemple.fr"}
     for sentence in ("the mail leaves when the next round opens", "is invited already"):
-        page = client.post(address(row, "panel"), sent, follow=True)
+        page = client.post(consultation_url(row, "panel"), sent, follow=True)
         assert sentence in page.content.decode()
     consultations_factories.invited(row, 1)
     assert not OutgoingEmail.objects.exists()  # its link would lead to nothing to do
     consultations_factories.open_round(row)
-    page = client.post(address(row, "panel"), {"email": "deux@exemple.fr"}, follow=True)
+    page = client.post(consultation_url(row, "panel"), {"email": "deux@exemple.fr"}, follow=True)
     assert "the email is queued" in page.content.decode()
     letters = OutgoingEmail.objects.filter(template=Template.PANEL_INVITATION)
     assert [codes.normalize_code(code_in(letter)) != "" for letter in letters] == [True, True, True]
     letters.update(trouble="post")
-    assert client.get(address(row, "panel")).text.count("message not sent") == 3
+    assert client.get(consultation_url(row, "panel")).text.count("message not sent") == 3
 
 
 def code_in(letter: OutgoingEmail) -> str:
@@ -58,9 +58,9 @@ def code_in(letter: OutgoingEmail) -> str:
     ("typed", "sentence"),
     [({}, "Give a name, or an e-mail address."), ({"name": "X", "email": "pas une adresse"}, "Enter a valid email")],
 )
-def test_an_invitation_to_nobody_is_refused_and_stays(typed: dict[str, str], sentence: str) -> None:
+def test_an_empty_invitation_is_rejected_and_the_input_preserved(typed: dict[str, str], sentence: str) -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    answer = signed(consultations_factories.facilitator(row)).post(address(row, "panel"), typed)
+    answer = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "panel"), typed)
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert all(value in answer.content.decode() for value in typed.values())
@@ -68,10 +68,10 @@ def test_an_invitation_to_nobody_is_refused_and_stays(typed: dict[str, str], sen
 
 def test_somebody_without_an_address_is_led_to_their_letter_and_the_code_opens() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    client = signed(consultations_factories.facilitator(row))
-    to_letters = client.post(address(row, "panel"), {"name": "Voisine du 4e"})["Location"]
+    client = client_for(consultations_factories.facilitator(row))
+    to_letters = client.post(consultation_url(row, "panel"), {"name": "Voisine du 4e"})["Location"]
     somebody = Panellist.objects.get()
-    assert to_letters == address(row, "letters") + f"?who={somebody.pk}"
+    assert to_letters == consultation_url(row, "letters") + f"?who={somebody.pk}"
     printed = client.post(to_letters, {"who": [somebody.pk]})
     code = printed.context["made"][0]["code"]
     assert code in printed.content.decode() and "<svg" in printed.content.decode()
@@ -83,20 +83,20 @@ def test_somebody_without_an_address_is_led_to_their_letter_and_the_code_opens()
 
 def test_letters_for_nobody_are_refused() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    page = signed(consultations_factories.facilitator(row)).post(address(row, "letters"), follow=True)
+    page = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "letters"), follow=True)
     assert "Tick at least one person." in page.content.decode()
 
 
-def test_a_list_says_row_by_row_what_it_took_and_runs_again_with_no_double() -> None:
+def test_a_list_import_reports_row_by_row_and_reruns_without_duplicates() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    client = signed(consultations_factories.facilitator(row))
+    client = client_for(consultations_factories.facilitator(row))
     text = "Nom;Courriel;Groupe\nAnne;anne@exemple.fr;Soins\nBob;;Soins\nRien;pas-une-adresse;Secours\n;;Secours\n"
-    page = client.post(address(row, "panel_list"), {"text": text})
+    page = client.post(consultation_url(row, "panel_list"), {"text": text})
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (2, 0, 2)
     said = page.content.decode()
     assert "“pas-une-adresse” is not an e-mail address." in said and "Neither a name nor an e-mail" in said
     assert [group.name for group in row.groups.all()] == ["Soins"]
-    page = client.post(address(row, "panel_list"), {"text": text})
+    page = client.post(consultation_url(row, "panel_list"), {"text": text})
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (0, 2, 2)
     assert row.panel.count() == 2
 
@@ -104,7 +104,7 @@ def test_a_list_says_row_by_row_what_it_took_and_runs_again_with_no_double() -> 
 def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     file = SimpleUploadedFile("gens.csv", "nom,mail\nÉlodie,e@exemple.fr\n".encode("cp1252"))
-    signed(consultations_factories.facilitator(row)).post(address(row, "panel_list"), {"file": file})
+    client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "panel_list"), {"file": file})
     contact = row.panel.get().contact
     assert contact is not None and (contact.name, contact.email) == ("Élodie", "e@exemple.fr")
 
@@ -119,9 +119,11 @@ def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:
         ("nom;mail\n" + "a;b\n" * 2001, "This list has more than 2000 rows: cut it in two."),
     ],
 )
-def test_what_is_no_list_is_refused_and_stays(text: str, sentence: str) -> None:
+def test_an_invalid_list_is_rejected_and_the_input_preserved(text: str, sentence: str) -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    answer = signed(consultations_factories.facilitator(row)).post(address(row, "panel_list"), {"text": text})
+    answer = client_for(consultations_factories.facilitator(row)).post(
+        consultation_url(row, "panel_list"), {"text": text}
+    )
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert text.strip()[:20] in answer.content.decode()
@@ -147,9 +149,9 @@ def test_only_the_late_are_reminded_and_once_a_day() -> None:
     answers.save_answer(participant=voice, item=round_.asked.get().item, value=7)
     answers.submit_ballot(participant=voice, code=first.code)
     panel_actions.opt_out(panellist=gone.panellist)
-    client = signed(consultations_factories.facilitator(row))
-    assert "1 reminder is queued." in client.post(address(row, "panel_remind"), follow=True).content.decode()
-    assert "reminded today already" in client.post(address(row, "panel_remind"), follow=True).content.decode()
+    client = client_for(consultations_factories.facilitator(row))
+    assert "1 reminder is queued." in client.post(consultation_url(row, "panel_remind"), follow=True).content.decode()
+    assert "reminded today already" in client.post(consultation_url(row, "panel_remind"), follow=True).content.decode()
     letters = OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER)
     assert [letter.contact_id for letter in letters] == [second.panellist.contact_id]
     with clock.freeze(clock.now() + timedelta(days=1)):
@@ -159,7 +161,7 @@ def test_only_the_late_are_reminded_and_once_a_day() -> None:
 def test_nobody_is_late_before_a_round_opens() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     panel_of(row)
-    page = signed(consultations_factories.facilitator(row)).post(address(row, "panel_remind"), follow=True)
+    page = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "panel_remind"), follow=True)
     assert "No round is open: nobody is late." in page.content.decode()
 
 
@@ -167,14 +169,14 @@ def test_a_renewed_code_opens_beside_the_lost_one() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     lost = panel_of(row)[0]
     consultations_factories.open_round(row)
-    client = signed(consultations_factories.facilitator(row))
-    page = client.post(address(row, "panel_renew", lost.panellist.pk), follow=True)
+    client = client_for(consultations_factories.facilitator(row))
+    page = client.post(consultation_url(row, "panel_renew", lost.panellist.pk), follow=True)
     assert "Earlier links still work." in page.content.decode()
     fresh = code_in(OutgoingEmail.objects.order_by("-pk")[0])
     assert lookups.find_panellist_by_code(fresh) == lookups.find_panellist_by_code(lost.code) == lost.panellist
 
 
-def test_where_a_key_is_kept_the_voice_follows_the_new_code() -> None:
+def test_with_a_linking_key_the_participant_follows_the_new_code() -> None:
     row = consultations_factories.consultation(access=Access.PANEL, is_anonymous=False)
     somebody = panel_of(row)[0]
     round_ = consultations_factories.open_round(row)
@@ -190,8 +192,8 @@ def test_where_a_key_is_kept_the_voice_follows_the_new_code() -> None:
 def test_whoever_stops_is_shown_and_can_be_replaced() -> None:
     row = consultations_factories.consultation(access=Access.PANEL, is_anonymous=False)
     gone = panel_of(row)[0]
-    client = signed(consultations_factories.facilitator(row))
-    page = client.post(address(row, "panel_leave", gone.panellist.pk), follow=True)
+    client = client_for(consultations_factories.facilitator(row))
+    page = client.post(consultation_url(row, "panel_leave", gone.panellist.pk), follow=True)
     assert "stopped on" in page.content.decode() and "Replace" in page.content.decode()
     assert page.context["people"].total.left == 1
     with pytest.raises(NotAllowedError, match=r"ended|terminée"):
@@ -204,9 +206,9 @@ def test_people_of_another_consultation_are_not_found() -> None:
         consultations_factories.consultation(access=Access.PANEL),
     )
     elsewhere = panel_of(other)[0].panellist
-    client = signed(consultations_factories.facilitator(row))
+    client = client_for(consultations_factories.facilitator(row))
     for route in ("panel_leave", "panel_renew"):
-        assert client.post(address(row, route, elsewhere.pk)).status_code == 404
+        assert client.post(consultation_url(row, route, elsewhere.pk)).status_code == 404
 
 
 def test_a_closed_consultation_invites_nobody(in_english: None) -> None:
@@ -233,21 +235,21 @@ def test_a_stranger_does_none_of_it() -> None:
     ):
         with pytest.raises(ForbiddenError):
             forbidden()
-    client = signed(somebody)
+    client = client_for(somebody)
     for route, rest in (
         ("panel_list", ()),
         ("panel_group", ()),
         ("panel_remind", ()),
         ("panel_leave", (panellist.pk,)),
     ):
-        assert client.post(address(row, route, *rest)).status_code == 403
+        assert client.post(consultation_url(row, route, *rest)).status_code == 403
 
 
 def test_groups_are_counted_against_the_territory() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    client = signed(consultations_factories.facilitator(row))
-    client.post(address(row, "panel_group"), {"name": "Soins", "population": "120"})
-    assert client.post(address(row, "panel_group"), {"name": ""}).status_code == 422
+    client = client_for(consultations_factories.facilitator(row))
+    client.post(consultation_url(row, "panel_group"), {"name": "Soins", "population": "120"})
+    assert client.post(consultation_url(row, "panel_group"), {"name": ""}).status_code == 422
     group = row.groups.get()
     came = consultations_factories.invited(row, 2, group=group)[0]
     consultations_factories.invited(row, 1)
@@ -263,41 +265,41 @@ def test_groups_are_counted_against_the_territory() -> None:
     assert (found.total.invited, found.total.sent, found.others) == (3, 1, 0)
 
 
-def test_reading_names_and_addresses_leaves_a_trace_and_counting_people_leaves_none() -> None:
+def test_reading_names_and_addresses_is_logged_and_counting_people_is_not() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     user = consultations_factories.facilitator(row)
-    client = signed(user)
+    client = client_for(user)
     named = panel_actions.invite_person(
         consultation=row, user=user, details=ContactDetails(name="Voisine du 4e")
     ).panellist
     panel_of(row, 2)
-    client.get(address(row, "facilitate"))
+    client.get(consultation_url(row, "facilitate"))
     assert ContactReading.objects.count() == 0
-    client.get(address(row, "panel"))
+    client.get(consultation_url(row, "panel"))
     assert ContactReading.objects.filter(reader=user).count() == 3
-    client.get(address(row, "letters"))
-    client.post(address(row, "letters"), {"who": [named.pk]})
+    client.get(consultation_url(row, "letters"))
+    client.post(consultation_url(row, "letters"), {"who": [named.pk]})
     assert ContactReading.objects.filter(reader=user, contact=named.contact).count() == 3
-    signed(accounts.stranger()).get(address(row, "panel"))
+    client_for(accounts.stranger()).get(consultation_url(row, "panel"))
     assert ContactReading.objects.count() == 5
 
 
-def test_the_page_of_the_panel_asks_as_many_queries_for_a_crowd() -> None:
+def test_query_count_does_not_grow_with_the_panel() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    client = signed(consultations_factories.facilitator(row))
+    client = client_for(consultations_factories.facilitator(row))
     panel_of(row, 2)
     counts = []
     for _ in range(2):
         with CaptureQueriesContext(
             connection,
         ) as queries:
-            client.get(address(row, "panel"))
+            client.get(consultation_url(row, "panel"))
         counts.append(len(queries))
         panel_of(row, 8)
     assert counts[0] == counts[1]
 
 
-def test_the_questions_follow_each_letter_and_an_empty_sheet_can_be_copied() -> None:
+def test_the_questions_follow_each_letter_and_a_blank_ballot_can_be_copied() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     items = [
         consultations_factories.item(
@@ -315,14 +317,14 @@ def test_the_questions_follow_each_letter_and_an_empty_sheet_can_be_copied() -> 
         consultations_factories.item(row, ItemType.STATEMENT),
         consultations_factories.item(row, ItemType.OPTION, cost=4000),
     ]
-    client = signed(consultations_factories.facilitator(row))
-    assert "Plan the round first" in client.get(address(row, "blank_sheet")).content.decode()
-    client.post(address(row, "panel"), {"name": "Voisine du 4e"})
+    client = client_for(consultations_factories.facilitator(row))
+    assert "Plan the round first" in client.get(consultation_url(row, "blank_sheet")).content.decode()
+    client.post(consultation_url(row, "panel"), {"name": "Voisine du 4e"})
     rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=items)
-    blank = client.get(address(row, "blank_sheet")).content.decode()
-    letters = client.post(address(row, "letters"), {"who": [Panellist.objects.get().pk]}).content.decode()
+    blank = client.get(consultation_url(row, "blank_sheet")).content.decode()
+    letters = client.post(consultation_url(row, "letters"), {"who": [Panellist.objects.get().pk]}).content.decode()
     for page in (blank, letters):
         assert all(item.text in page for item in items)
         assert "<span>0</span><span>1</span><span>2</span><span>3</span><span>4</span>" in page
         assert "la préfecture" in page and "Tick 2 boxes at most." in page and "4000 euros" in page
-    assert signed(accounts.stranger()).get(address(row, "blank_sheet")).status_code == 403
+    assert client_for(accounts.stranger()).get(consultation_url(row, "blank_sheet")).status_code == 403

@@ -1,4 +1,4 @@
-"""Sheets on paper: typed with a keyboard alone, counted with the others, never twice."""
+"""Paper ballots: entered by keyboard alone, counted with the others, never twice."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ from boucle.together.consultations.models import Answer, Attendance, Ballot, Con
 from boucle.together.consultations.panel import turnout
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import address, signed
+from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 
@@ -26,14 +26,14 @@ def asked(access: Access = Access.PUBLIC, method: Method = Method.DELPHI) -> tup
     return row, consultations_factories.open_round(row, [item]), item
 
 
-def type_sheet(row: Consultation, **typed: Any) -> Any:
-    return signed(consultations_factories.facilitator(row)).post(address(row, "paper"), typed, follow=True)
+def enter_ballot(row: Consultation, **typed: Any) -> Any:
+    return client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "paper"), typed, follow=True)
 
 
-def test_a_sheet_without_a_name_counts_with_the_others_and_says_who_typed_it() -> None:
+def test_a_nameless_ballot_counts_with_the_others_and_records_who_entered_it() -> None:
     row, round_, item = asked()
     consultations_factories.answered(round_, 3)
-    page = type_sheet(row, **{f"item_{item.number}": "8"})
+    page = enter_ballot(row, **{f"item_{item.number}": "8"})
     assert "1 sheet on paper so far" in page.content.decode()
     assert {answer.value for answer in Answer.objects.all()} == {3, 8}
     voice = Participant.objects.get(is_paper=True)
@@ -45,17 +45,17 @@ def test_a_sheet_without_a_name_counts_with_the_others_and_says_who_typed_it() -
     assert (found.others, found.on_paper) == (2, 1)
 
 
-def test_a_sheet_under_its_code_is_the_sheet_of_the_panel() -> None:
+def test_a_ballot_entered_with_its_code_is_that_of_the_panellist() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     item = consultations_factories.item(row)
     invited = consultations_factories.invited(row, 2)[0]
     round_ = consultations_factories.open_round(row, [item])
-    type_sheet(row, code=invited.code.lower().replace("-", " "), **{f"item_{item.number}": "7"})
+    enter_ballot(row, code=invited.code.lower().replace("-", " "), **{f"item_{item.number}": "7"})
     assert Attendance.objects.get(round=round_).panellist == invited.panellist
     assert answers.get_or_create_participant(code=invited.code).is_paper
 
 
-def test_a_second_sheet_for_a_code_is_refused_unless_it_replaces() -> None:
+def test_a_second_ballot_for_a_code_is_rejected_unless_it_replaces() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     item, other = consultations_factories.item(row), consultations_factories.item(row)
     invited = consultations_factories.invited(row, 2)[0]
@@ -65,30 +65,30 @@ def test_a_second_sheet_for_a_code_is_refused_unless_it_replaces() -> None:
         answers.save_answer(participant=voice, item=one, value=2)
     answers.submit_ballot(participant=voice, code=invited.code)
     typed = {"code": invited.code, f"item_{item.number}": "9"}
-    refused = signed(consultations_factories.facilitator(row)).post(address(row, "paper"), typed)
+    refused = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "paper"), typed)
     assert refused.status_code == 422
     assert "This code already answered." in refused.content.decode()
     assert 'value="9"' in refused.content.decode()
     assert list(Answer.objects.values_list("value", flat=True)) == [2, 2]
-    type_sheet(row, replaces="on", **typed)
+    enter_ballot(row, replaces="on", **typed)
     assert [(a.item, a.value) for a in Answer.objects.all()] == [(item, 9)]
     assert (Ballot.objects.count(), Attendance.objects.filter(round=round_).count()) == (1, 1)
 
 
 def test_votes_of_a_map_on_paper_are_votes() -> None:
     row, round_, item = asked(method=Method.OPINIONS)
-    type_sheet(row, **{f"item_{item.number}": "-"})
+    enter_ballot(row, **{f"item_{item.number}": "-"})
     assert [(vote.item, vote.value) for vote in row.votes.all()] == [(item, -1)]
     assert turnout.count_turnout(row, round_).on_paper == 1
 
 
 def test_dots_on_paper_are_checked_like_the_others() -> None:
     row, _round, item = asked(method=Method.BUDGET)
-    page = type_sheet(row, **{f"item_{item.number}": "3"})
+    page = enter_ballot(row, **{f"item_{item.number}": "3"})
     assert page.status_code == 422
     assert "You placed 3 and have 2" in page.content.decode()
     assert not Participant.objects.exists()
-    assert type_sheet(row, **{f"item_{item.number}": "2"}).status_code == 200
+    assert enter_ballot(row, **{f"item_{item.number}": "2"}).status_code == 200
 
 
 @pytest.mark.parametrize(
@@ -102,10 +102,12 @@ def test_dots_on_paper_are_checked_like_the_others() -> None:
         (Access.PANEL, {"item": "5"}, "Type the code that is on the letter."),
     ],
 )
-def test_a_wrong_sheet_is_refused_and_stays(access: Access, typed: dict[str, str], sentence: str) -> None:
+def test_an_invalid_ballot_is_rejected_and_the_input_preserved(
+    access: Access, typed: dict[str, str], sentence: str
+) -> None:
     row, _round, item = asked(access)
     sent = {name.replace("item", f"item_{item.number}"): value for name, value in typed.items()}
-    answer = signed(consultations_factories.facilitator(row)).post(address(row, "paper"), sent)
+    answer = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "paper"), sent)
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert all(f'value="{value}"' in answer.content.decode() for value in typed.values())
@@ -121,18 +123,20 @@ def test_a_code_of_another_consultation_is_refused(in_english: None) -> None:
         )
 
 
-def test_a_panel_takes_no_nameless_sheet(in_english: None) -> None:
+def test_a_panel_accepts_no_nameless_ballot(in_english: None) -> None:
     row, round_, item = asked(Access.PANEL)
     with pytest.raises(NotAllowedError, match="type the code that is on the letter"):
         paper.record_paper_ballot(round=round_, user=consultations_factories.facilitator(row), answers={item: 5})
 
 
-def test_nothing_is_typed_after_the_close_nor_by_a_stranger() -> None:
+def test_nothing_is_entered_after_the_close_nor_by_a_stranger() -> None:
     row, round_, item = asked()
     with pytest.raises(ForbiddenError):
         paper.record_paper_ballot(round=round_, user=accounts.stranger(), answers={item: 5})
     consultations_factories.close(row)
-    page = signed(consultations_factories.facilitator(row)).post(address(row, "paper"), {f"item_{item.number}": "5"})
+    page = client_for(consultations_factories.facilitator(row)).post(
+        consultation_url(row, "paper"), {f"item_{item.number}": "5"}
+    )
     assert page.status_code == 409
     assert "sheets of paper are taken while a round is open" in page.content.decode()
 
@@ -153,7 +157,7 @@ def test_nothing_is_typed_after_the_close_nor_by_a_stranger() -> None:
         (ItemType.SCALE, {}, "  ", None),
     ],
 )
-def test_each_type_is_typed_in_one_short_field(type_: ItemType, settings: Any, typed: str, value: Any) -> None:
+def test_each_type_is_entered_in_one_short_field(type_: ItemType, settings: Any, typed: str, value: Any) -> None:
     assert ballots_paper.parse_paper_answer(Item(type=type_, settings=settings), typed) == value
 
 
@@ -170,6 +174,6 @@ def test_each_type_is_typed_in_one_short_field(type_: ItemType, settings: Any, t
         (ItemType.OPTION, {}, "-2"),
     ],
 )
-def test_what_no_sheet_can_say_is_refused(type_: ItemType, settings: Any, typed: str) -> None:
+def test_invalid_paper_values_are_rejected(type_: ItemType, settings: Any, typed: str) -> None:
     with pytest.raises(NotAllowedError):
         ballots_paper.parse_paper_answer(Item(type=type_, settings=settings), typed)

@@ -53,14 +53,14 @@ def delphi(*types: ItemType, **fields: Any) -> tuple[Consultation, list[Item], s
     row = consultations_factories.consultation()
     items = [consultations_factories.item(row, kind, **fields) for kind in types or (ItemType.SCALE,)]
     consultations_factories.open_round(row, items)
-    _voice, code = consultations_factories.voice(row)
+    _voice, code = consultations_factories.participant(row)
     return row, items, f"/take-part/{code}/"
 
 
-# Coming in
+# Joining
 
 
-def test_whoever_joins_gets_a_code_once_then_their_sheet(client: Client) -> None:
+def test_whoever_joins_gets_a_code_once_then_their_ballot(client: Client) -> None:
     row = consultations_factories.consultation()
     consultations_factories.open_round(row, [consultations_factories.item(row), consultations_factories.item(row)])
     address = f"/c/{row.contribution.reference}/join/"
@@ -108,7 +108,7 @@ def test_a_consultation_in_preparation_is_not_there_for_a_stranger(client: Clien
     get(client, f"/c/{row.contribution.reference}/join/", 404)
 
 
-def test_a_network_that_joins_without_end_waits(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_network_that_joins_too_often_is_throttled(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     row = consultations_factories.consultation()
     consultations_factories.open_round(row)
     monkeypatch.setattr(rules.rate_limits, "MAX_JOINS", 2)
@@ -127,19 +127,19 @@ def test_a_strangers_code_opens_no_page(client: Client, step: str) -> None:
     assert "opens nothing" in get(client, f"/take-part/7K4P-92QX-M3TD/{step}", 404)
 
 
-def test_pages_of_a_code_are_kept_by_nobody(client: Client) -> None:
+def test_pages_of_a_code_are_never_cached(client: Client) -> None:
     _row, _items, page = delphi()
     answer = client.get(page)
     assert "no-store" in answer["Cache-Control"]
     assert (answer["X-Robots-Tag"], answer["Referrer-Policy"]) == ("noindex", "same-origin")
 
 
-def test_a_page_says_what_forwarding_does(client: Client) -> None:
+def test_a_page_explains_what_forwarding_does(client: Client) -> None:
     _row, _items, page = delphi()
     assert "If you forward it, you give your voice away." in get(client, page)
 
 
-def test_the_code_of_whoever_stopped_says_so_and_leads_to_what_is_public(client: Client) -> None:
+def test_the_code_of_a_dropout_shows_a_notice_and_links_to_public_pages(client: Client) -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     invitation, _other = consultations_factories.invited(row)
     consultations_factories.open_round(row)
@@ -170,7 +170,7 @@ def test_somebody_invited_who_comes_after_the_close_is_led_to_the_results(client
 # Answering
 
 
-def test_saving_goes_to_the_next_question_then_back_to_the_sheet(client: Client) -> None:
+def test_saving_goes_to_the_next_question_then_back_to_the_ballot(client: Client) -> None:
     _row, items, page = delphi(ItemType.SCALE, ItemType.SCALE)
     assert post(client, f"{page}{items[0].number}/", {"value": "7"}) == f"{page}{items[1].number}/"
     assert post(client, f"{page}{items[1].number}/", {"value": "na"}) == page
@@ -184,7 +184,7 @@ def test_saving_twice_changes_nothing(client: Client) -> None:
     assert Answer.objects.count() == 1
 
 
-def test_a_bad_value_is_said_at_its_field_and_everything_typed_stays(client: Client) -> None:
+def test_an_invalid_value_is_reported_at_its_field_and_the_input_preserved(client: Client) -> None:
     _row, items, page = delphi(ItemType.ESTIMATE)
     typed = {"low": "5", "best": "trois", "high": "9", "reason": "Je compte sur mes doigts.", "may_quote": "on"}
     html = post(client, f"{page}{items[0].number}/", typed, 422)
@@ -240,7 +240,7 @@ WRONG: list[tuple[ItemType, dict[str, Any], dict[str, Any], str]] = [
 
 
 @pytest.mark.parametrize(("kind", "settings", "typed", "sentence"), WRONG)
-def test_each_type_says_what_is_wrong(
+def test_each_type_reports_its_errors(
     client: Client, kind: ItemType, settings: dict[str, Any], typed: dict[str, Any], sentence: str
 ) -> None:
     _row, items, page = delphi(kind, settings=settings)
@@ -248,7 +248,7 @@ def test_each_type_says_what_is_wrong(
     assert Answer.objects.count() == 0
 
 
-def test_a_question_of_another_round_says_so_and_shows_what_is_asked(client: Client) -> None:
+def test_a_question_of_another_round_shows_a_notice_and_the_current_questions(client: Client) -> None:
     row, items, page = delphi()
     consultations_factories.close_round(row.rounds.get())
     other = consultations_factories.item(row)
@@ -258,7 +258,7 @@ def test_a_question_of_another_round_says_so_and_shows_what_is_asked(client: Cli
     assert other.text in html
 
 
-def test_an_answer_after_the_close_is_refused_with_a_sentence(client: Client) -> None:
+def test_an_answer_after_the_close_is_rejected_with_a_message(client: Client) -> None:
     row, items, page = delphi()
     consultations_factories.close(row)
     html = post(client, f"{page}{items[0].number}/", {"value": "7"}, 409)
@@ -266,12 +266,12 @@ def test_an_answer_after_the_close_is_refused_with_a_sentence(client: Client) ->
     assert Answer.objects.count() == 0
 
 
-def test_at_its_hour_the_page_takes_nothing_more(client: Client) -> None:
+def test_the_page_accepts_nothing_after_the_deadline(client: Client) -> None:
     row = consultations_factories.consultation()
     item = consultations_factories.item(row)
     end = clock.now() + timedelta(hours=1)
     consultations_factories.open_round(row, [item], closes_at=end)
-    _voice, code = consultations_factories.voice(row)
+    _voice, code = consultations_factories.participant(row)
     with clock.freeze(end):
         assert "This round has ended" in post(client, f"/take-part/{code}/{item.number}/", {"value": "7"}, 409)
 
@@ -285,7 +285,7 @@ def second_round(**fields: Any) -> tuple[Item, str]:
     first = consultations_factories.open_round(row, [item])
     for value in (6, 7, 7, 8):
         consultations_factories.answered(first, value)
-    voice, code = consultations_factories.voice(row)
+    voice, code = consultations_factories.participant(row)
     answers.save_answer(participant=voice, item=item, value=5, reason="Qui paie ?")
     answers.submit_ballot(participant=voice, code=code)
     consultations_factories.close_round(first)
@@ -306,7 +306,7 @@ def test_from_round_two_one_sees_the_group_and_ones_own_former_answer(client: Cl
     assert shown.feedback["own"] == 5
 
 
-def test_in_round_one_nobody_sees_what_others_say(client: Client) -> None:
+def test_in_round_one_nobody_sees_the_answers_of_others(client: Client) -> None:
     row, items, page = delphi()
     consultations_factories.answered(row.rounds.get(), 3, reason="Secret de la première heure.")
     html = get(client, f"{page}{items[0].number}/")
@@ -317,7 +317,7 @@ def test_in_round_one_nobody_sees_what_others_say(client: Client) -> None:
 # Sending
 
 
-def test_sending_counts_gives_a_receipt_and_says_how_to_check_it(client: Client) -> None:
+def test_sending_counts_gives_a_receipt_and_explains_how_to_check_it(client: Client) -> None:
     _row, items, page = delphi(ItemType.SCALE, ItemType.OPEN)
     post(client, f"{page}{items[0].number}/", {"value": "7"})
     assert "One question is still without an answer" in get(client, page)
@@ -334,12 +334,12 @@ def test_sending_counts_gives_a_receipt_and_says_how_to_check_it(client: Client)
     assert hashlib.sha256(command[1].encode()).hexdigest() == sheet.receipt
 
 
-def test_an_empty_sheet_is_refused_with_a_sentence(client: Client) -> None:
+def test_an_empty_ballot_is_rejected_with_a_message(client: Client) -> None:
     _row, _items, page = delphi()
     assert "Your sheet is empty" in post(client, f"{page}send/", {}, 422)
 
 
-def test_a_sheet_is_sent_twice_and_counts_once(client: Client) -> None:
+def test_a_ballot_sent_twice_counts_once(client: Client) -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     invitation, _other = consultations_factories.invited(row)
     item = consultations_factories.item(row)
@@ -362,7 +362,7 @@ def test_nothing_is_sent_by_opening_a_link(client: Client) -> None:
     get(client, f"{page}finish/", 405)
 
 
-def test_between_two_rounds_the_page_says_what_comes(client: Client) -> None:
+def test_between_two_rounds_the_page_shows_what_comes_next(client: Client) -> None:
     row, items, page = delphi()
     consultations_factories.close_round(row.rounds.get())
     opens = clock.now() + timedelta(days=3)
@@ -382,7 +382,7 @@ def test_a_vote_on_one_thing_is_one_page_and_one_press(client: Client) -> None:
     row = consultations_factories.consultation(Method.VOTE)
     item = consultations_factories.item(row, ItemType.PROPOSAL)
     consultations_factories.open_round(row, [item])
-    _voice, code = consultations_factories.voice(row)
+    _voice, code = consultations_factories.participant(row)
     page = f"/take-part/{code}/"
     answer = client.get(page)
     assert answer["Location"] == f"{page}{item.number}/"
@@ -392,7 +392,7 @@ def test_a_vote_on_one_thing_is_one_page_and_one_press(client: Client) -> None:
     assert "Your sheet counts" in get(client, page)
 
 
-def test_the_page_of_a_long_sheet_asks_the_database_as_often_as_a_short_one(client: Client) -> None:
+def test_query_count_does_not_grow_with_the_ballot_length(client: Client) -> None:
     counted = []
     for number in (1, 12):
         row, items, page = delphi(*[ItemType.SCALE] * number)

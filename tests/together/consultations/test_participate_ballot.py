@@ -1,4 +1,4 @@
-"""Ballots: all options on one page, what is too many said with everything still there, a draft, then sent."""
+"""Ballots: all options on one page, excess reported with the input preserved, saved as a draft, then sent."""
 
 import re
 from typing import Any
@@ -25,7 +25,7 @@ def ballot(rule: dict[str, Any], number: int = 3) -> tuple[list[Item], str]:
     consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
     items = [consultations_factories.item(row, ItemType.OPTION, cost=3000 + 1000 * place) for place in range(number)]
     consultations_factories.open_round(row, items)
-    _voice, code = consultations_factories.voice(row)
+    _voice, code = consultations_factories.participant(row)
     return items, f"/take-part/{code}/ballot/"
 
 
@@ -41,11 +41,11 @@ def post(client: Client, path: str, typed: dict[str, Any] | None = None, status:
     return answer["Location"] if status == 302 else answer.content.decode().replace("\xa0", " ")
 
 
-def given(items: list[Item], values: tuple[Any, ...]) -> dict[str, Any]:
+def build_form_data(items: list[Item], values: tuple[Any, ...]) -> dict[str, Any]:
     return {f"option_{item.number}": value for item, value in zip(items, values, strict=True) if value != ""}
 
 
-def kept() -> dict[int, Any]:
+def get_stored_answers() -> dict[int, Any]:
     return {answer.item.number: answer.value for answer in Answer.objects.select_related("item")}
 
 
@@ -61,12 +61,12 @@ def kept() -> dict[int, Any]:
         (RANKS, ("2", "", "1"), {1: 2, 3: 1}, ""),
     ],
 )
-def test_a_draft_is_kept_and_shown_again_with_what_is_left(
+def test_a_draft_is_stored_and_shown_again_with_what_is_left(
     client: Client, rule: dict[str, Any], values: tuple[str, ...], expected: dict[int, Any], left: str
 ) -> None:
     items, address = ballot(rule)
-    post(client, address, given(items, values) | {"keep": "1"})
-    assert kept() == expected
+    post(client, address, build_form_data(items, values) | {"keep": "1"})
+    assert get_stored_answers() == expected
     assert not Ballot.objects.get().is_sent
     assert left in get(client, address)
 
@@ -87,20 +87,20 @@ def test_too_many_dots_are_refused_and_everything_chosen_is_still_there(
 ) -> None:
     items, address = ballot(rule)
     for button in ("keep", "send"):
-        html = post(client, address, given(items, values) | {button: "1"}, 422)
+        html = post(client, address, build_form_data(items, values) | {button: "1"}, 422)
         assert sentence in html
         assert shown in html
-    assert kept() == {}
+    assert get_stored_answers() == {}
 
 
 def test_sending_a_ballot_counts_it_and_changing_it_counts_the_change(client: Client) -> None:
     items, address = ballot(DOTS)
-    post(client, address, given(items, ("2", "", "")) | {"send": "1"})
+    post(client, address, build_form_data(items, ("2", "", "")) | {"send": "1"})
     before = Ballot.objects.get()
     assert before.is_sent
-    post(client, address, given(items, ("", "2", "")) | {"keep": "1"})
+    post(client, address, build_form_data(items, ("", "2", "")) | {"keep": "1"})
     after = Ballot.objects.get()
-    assert kept() == {2: 2}
+    assert get_stored_answers() == {2: 2}
     assert after.is_sent
     assert after.receipt != before.receipt
 
@@ -108,8 +108,8 @@ def test_sending_a_ballot_counts_it_and_changing_it_counts_the_change(client: Cl
 def test_a_ballot_sent_twice_is_one(client: Client) -> None:
     items, address = ballot(DOTS)
     for _ in range(2):
-        post(client, address, given(items, ("1", "1", "")) | {"send": "1"})
-    assert (kept(), Ballot.objects.filter(is_sent=True).count()) == ({1: 1, 2: 1}, 1)
+        post(client, address, build_form_data(items, ("1", "1", "")) | {"send": "1"})
+    assert (get_stored_answers(), Ballot.objects.filter(is_sent=True).count()) == ({1: 1, 2: 1}, 1)
 
 
 def test_an_empty_ballot_is_not_sent(client: Client) -> None:
@@ -120,14 +120,14 @@ def test_an_empty_ballot_is_not_sent(client: Client) -> None:
 def test_a_ballot_after_the_close_is_refused(client: Client) -> None:
     items, address = ballot(DOTS)
     consultations_factories.close(items[0].consultation)
-    assert "no longer taken" in post(client, address, given(items, ("1", "", "")) | {"send": "1"}, 409)
-    assert kept() == {}
+    assert "no longer taken" in post(client, address, build_form_data(items, ("1", "", "")) | {"send": "1"}, 409)
+    assert get_stored_answers() == {}
 
 
 def test_where_there_are_no_options_there_is_no_ballot(client: Client) -> None:
     row = consultations_factories.consultation()
     consultations_factories.open_round(row)
-    _voice, code = consultations_factories.voice(row)
+    _voice, code = consultations_factories.participant(row)
     assert "does not ask that" in get(client, f"/take-part/{code}/ballot/", 404)
 
 
@@ -135,29 +135,29 @@ def test_an_option_that_was_set_aside_is_not_on_the_ballot(client: Client) -> No
     items, address = ballot(DOTS)
     Item.objects.filter(pk=items[0].pk).update(is_withdrawn=True)
     assert items[0].text not in get(client, address)
-    post(client, address, given(items, ("2", "1", "")) | {"send": "1"})
-    assert kept() == {2: 1}
+    post(client, address, build_form_data(items, ("2", "1", "")) | {"send": "1"})
+    assert get_stored_answers() == {2: 1}
 
 
 def test_a_straw_poll_takes_one_option(client: Client) -> None:
     row = consultations_factories.consultation(Method.VOTE)
     items = [consultations_factories.item(row, ItemType.OPTION, text=day) for day in ("Samedi", "Dimanche")]
     consultations_factories.open_round(row, items)
-    _voice, code = consultations_factories.voice(row)
+    _voice, code = consultations_factories.participant(row)
     address = client.get(f"/take-part/{code}/")["Location"]
     assert address == f"/take-part/{code}/ballot/"
     assert "Choose one." in post(client, address, {"send": "1"}, 422)
     post(client, address, {"one": str(items[1].number), "send": "1"})
-    assert kept() == {items[1].number: 1}
+    assert get_stored_answers() == {items[1].number: 1}
     assert re.search(rf'value="{items[1].number}"[^>]* checked', get(client, address))
     assert "Dimanche" in get(client, f"/take-part/{code}/")
 
 
-def test_a_long_ballot_asks_the_database_as_often_as_a_short_one(client: Client) -> None:
+def test_query_count_does_not_grow_with_options(client: Client) -> None:
     counted = []
     for number in (2, 33):
         items, address = ballot(DOTS, number)
-        post(client, address, given(items[:2], ("1", "1")) | {"keep": "1"})
+        post(client, address, build_form_data(items[:2], ("1", "1")) | {"keep": "1"})
         with CaptureQueriesContext(connection) as queries:
             get(client, address)
         counted.append(len(queries))

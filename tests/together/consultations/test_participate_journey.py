@@ -79,7 +79,7 @@ def statements(number: int = 3) -> tuple[list[Item], str]:
     row = consultations_factories.consultation(Method.OPINIONS, is_open_to_statements=True)
     items = [consultations_factories.item(row, ItemType.STATEMENT) for _ in range(number)]
     consultations_factories.open_round(row, items)
-    return items, f"/take-part/{consultations_factories.voice(row)[1]}/"
+    return items, f"/take-part/{consultations_factories.participant(row)[1]}/"
 
 
 def vote_on_all(page: Page) -> None:
@@ -116,7 +116,7 @@ def test_the_keyboard_votes_without_losing_its_place(page: Page) -> None:
     expect(button).to_be_focused()
 
 
-def test_votes_without_network_are_kept_and_leave_when_it_is_back(page: Page) -> None:
+def test_offline_votes_are_queued_and_sent_when_the_network_is_back(page: Page) -> None:
     _items, address = statements()
     page.goto(f"{address}vote/")
     first = page.locator(".statement").inner_text()
@@ -136,9 +136,9 @@ def test_votes_without_network_are_kept_and_leave_when_it_is_back(page: Page) ->
     assert sorted(Vote.objects.values_list("value", flat=True)) == [-1, 1]
 
 
-def test_what_is_typed_survives_a_closed_page_until_the_server_has_it(page: Page) -> None:
+def test_input_survives_a_closed_page_until_the_server_has_it(page: Page) -> None:
     row, [item] = delphi((ItemType.OPEN, {}))
-    address = f"/take-part/{consultations_factories.voice(row)[1]}/{item.number}/"
+    address = f"/take-part/{consultations_factories.participant(row)[1]}/{item.number}/"
     page.goto(address)
     page.get_by_label("Votre réponse").fill("Une longue réponse.")
     page.goto("about:blank")
@@ -150,9 +150,9 @@ def test_what_is_typed_survives_a_closed_page_until_the_server_has_it(page: Page
     assert page.evaluate("Object.keys(localStorage).length") == 0
 
 
-def test_an_answer_given_offline_leaves_when_the_network_is_back(page: Page) -> None:
+def test_an_offline_answer_is_sent_when_the_network_is_back(page: Page) -> None:
     row, [item] = delphi()
-    page.goto(f"/take-part/{consultations_factories.voice(row)[1]}/{item.number}/")
+    page.goto(f"/take-part/{consultations_factories.participant(row)[1]}/{item.number}/")
     page.get_by_role("radio", name="7", exact=True).check()
     page.context.set_offline(True)
     page.get_by_role("button", name="Envoyer ma réponse").click()
@@ -167,7 +167,7 @@ def dots() -> tuple[list[Item], str]:
     row = consultations_factories.consultation(Method.BUDGET)
     items = [consultations_factories.item(row, ItemType.OPTION) for _ in range(33)]
     consultations_factories.open_round(row, items)
-    return items, f"/take-part/{consultations_factories.voice(row)[1]}/ballot/"
+    return items, f"/take-part/{consultations_factories.participant(row)[1]}/ballot/"
 
 
 def test_dots_are_counted_as_the_finger_goes(page: Page) -> None:
@@ -203,7 +203,7 @@ def test_dots_without_scripts_are_refused_with_everything_still_there(page_witho
 
 def test_a_ranking_is_moved_by_keyboard(page: Page) -> None:
     row, [item] = delphi((ItemType.RANKING, {"options": ["Eau", "Soins", "Logements"]}))
-    page.goto(f"/take-part/{consultations_factories.voice(row)[1]}/{item.number}/")
+    page.goto(f"/take-part/{consultations_factories.participant(row)[1]}/{item.number}/")
     up = page.get_by_role("button", name="Monter : Soins")
     up.focus()
     page.keyboard.press("Enter")
@@ -213,9 +213,9 @@ def test_a_ranking_is_moved_by_keyboard(page: Page) -> None:
     assert Answer.objects.get().value == [1, 0, 2]
 
 
-def test_a_press_on_the_picture_places_the_point(page: Page) -> None:
+def test_a_click_on_the_chart_places_the_point(page: Page) -> None:
     row, [item] = delphi((ItemType.PLACEMENT, {"axes": [["cher", "gratuit"], ["lent", "vite"]]}))
-    page.goto(f"/take-part/{consultations_factories.voice(row)[1]}/{item.number}/")
+    page.goto(f"/take-part/{consultations_factories.participant(row)[1]}/{item.number}/")
     frame = page.locator(".plane rect").bounding_box()
     assert frame
     page.mouse.click(frame["x"] + frame["width"] * 0.75, frame["y"] + frame["height"] * 0.25)
@@ -247,7 +247,7 @@ def looked_at(page: Page, address: str) -> None:
 @pytest.mark.look
 def test_each_form_is_accessible_on_a_phone_empty_and_refused(page: Page) -> None:
     row, items = delphi(*TYPES)
-    code = consultations_factories.voice(row)[1]
+    code = consultations_factories.participant(row)[1]
     page.set_viewport_size(PHONE)
     for item in items:
         looked_at(page, f"/take-part/{code}/{item.number}/")
@@ -263,7 +263,7 @@ def test_the_other_pages_are_accessible_on_a_phone(page: Page) -> None:
     round_ = row.rounds.get()
     for value in (6, 7, 8):
         consultations_factories.answered(round_, value)
-    voice, code = consultations_factories.voice(row)
+    voice, code = consultations_factories.participant(row)
     answers.save_answer(participant=voice, item=items[0], value=5, reason="Qui paie ?")
     answers.submit_ballot(participant=voice, code=code)
     consultations_factories.close_round(round_)

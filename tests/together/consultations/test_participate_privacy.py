@@ -1,4 +1,4 @@
-"""Identities stand apart from what is said: the rows of both sides have no value in common."""
+"""Identities are stored apart from answers: the rows of the two sides share no value."""
 
 import uuid
 from collections.abc import Iterable
@@ -29,20 +29,20 @@ SAID: tuple[type[models.Model], ...] = (Participant, Ballot, Answer, ShownFeedba
 SHARED = {"consultation_id", "group_id", "round_id"}  # thousands have the same: they tell nobody apart
 
 
-def telling(kinds: Iterable[type[models.Model]]) -> set[str]:
-    """Every value of every row that could tell one person from another: texts, hashes, identifiers, moments."""
+def collect_identifying_values(kinds: Iterable[type[models.Model]]) -> set[str]:
+    """Collect every stored value that could identify a person: texts, hashes, identifiers, timestamps."""
     return {
         text
         for kind in kinds
         for row in kind._default_manager.values()
         for name, value in row.items()
         if name not in SHARED
-        for text in signs(value)
+        for text in list_representations(value)
     }
 
 
-def signs(value: Any) -> Iterable[str]:
-    """Numbers and truths are too common to join anything; a UUID is written in two ways."""
+def list_representations(value: Any) -> Iterable[str]:
+    """Numbers and booleans are too common to link anything; a UUID has two spellings."""
     if isinstance(value, uuid.UUID):
         return (value.hex, str(value))
     if value is None or isinstance(value, bool | int | float) or value == "":
@@ -73,36 +73,36 @@ def test_where_anonymity_is_set_no_value_is_on_both_sides(client: Client) -> Non
         2,
         2,
     )
-    assert telling(PANEL) & telling(SAID) == set()
+    assert collect_identifying_values(PANEL) & collect_identifying_values(SAID) == set()
     assert set(Panellist.objects.values_list("key", flat=True)) == {None}
 
 
-def test_the_same_search_finds_the_key_where_one_is_kept(client: Client) -> None:
+def test_the_same_search_finds_the_linking_key_when_one_is_stored(client: Client) -> None:
     taken_part(client, is_anonymous=False)
-    shared = telling(PANEL) & telling(SAID)
+    shared = collect_identifying_values(PANEL) & collect_identifying_values(SAID)
     assert {voice.pk.hex for voice in Participant.objects.all()} <= shared
 
 
-def test_no_code_is_kept_on_either_side(client: Client) -> None:
+def test_no_code_is_stored_on_either_side(client: Client) -> None:
     _row, drawn = taken_part(client)
-    everything = telling(PANEL) | telling(SAID)
+    everything = collect_identifying_values(PANEL) | collect_identifying_values(SAID)
     for code in drawn:
         assert not {code, codes.normalize_code(code)} & everything
 
 
-def test_no_column_of_what_is_said_holds_a_moment() -> None:
+def test_no_answer_column_holds_a_timestamp() -> None:
     moments = (models.DateField, models.TimeField)
     found = [field for kind in SAID for field in kind._meta.get_fields() if isinstance(field, moments)]
     assert found == []
 
 
-def test_no_order_of_what_is_said_tells_who_came_first(client: Client) -> None:
-    """Keys of voices, sheets and answers are drawn, not counted."""
+def test_no_ordering_of_answers_reveals_who_came_first(client: Client) -> None:
+    """Keys of participants, ballots and answers are random, not sequential."""
     taken_part(client)
     assert {row.pk.version for kind in (Participant, Ballot, Answer) for row in kind._default_manager.all()} == {4}
 
 
-def test_an_opinion_map_keeps_votes_without_a_name(client: Client) -> None:
+def test_an_opinion_map_stores_votes_without_a_name(client: Client) -> None:
     row = consultations_factories.consultation(Method.OPINIONS, access=Access.PANEL)
     invitations = consultations_factories.invited(row)
     item = consultations_factories.item(row, ItemType.STATEMENT)
@@ -112,7 +112,7 @@ def test_an_opinion_map_keeps_votes_without_a_name(client: Client) -> None:
         client.post(f"{page}vote/", {"item": item.number, "value": "1"})
         client.post(f"{page}finish/")
     assert (Vote.objects.count(), Attendance.objects.count()) == (2, 2)
-    assert telling(PANEL) & telling(SAID) == set()
+    assert collect_identifying_values(PANEL) & collect_identifying_values(SAID) == set()
 
 
 def test_each_receipt_is_opened_by_its_owner_and_by_nobody_else(client: Client) -> None:

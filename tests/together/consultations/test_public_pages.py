@@ -1,4 +1,4 @@
-"""What everybody reads: the list of a territory, the page of a consultation, the door of a code."""
+"""Public pages: a territory's list, a consultation's page, the code entry form."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -35,7 +35,7 @@ pytestmark = pytest.mark.django_db
 Look = Callable[[Page], None]
 
 
-def reading(language: str = "en") -> Client:
+def client_for(language: str = "en") -> Client:
     return Client(headers={"accept-language": language})
 
 
@@ -47,17 +47,17 @@ def open_commune() -> Territory:
 
 def listed(language: str = "en") -> str:
     place = open_commune()
-    page = reading(language).get(reverse("consultations:list", args=[place.slug]))
+    page = client_for(language).get(reverse("consultations:list", args=[place.slug]))
     assert page.status_code == 200
     return page.content.decode()
 
 
-def address(row: Consultation) -> str:
+def consultation_url(row: Consultation) -> str:
     return reverse("consultations:consultation", args=[row.contribution.reference])
 
 
 def shown(row: Consultation) -> str:
-    page = reading().get(address(row))
+    page = client_for().get(consultation_url(row))
     assert page.status_code == 200
     return page.content.decode()
 
@@ -68,13 +68,13 @@ def opened(method: Method = Method.DELPHI, **settings: Any) -> Consultation:
     return row
 
 
-def test_a_territory_without_consultation_says_so_and_leads_on() -> None:
+def test_a_territory_without_consultations_shows_an_empty_state_with_links() -> None:
     html = listed()
     assert "No consultation yet" in html
     assert reverse("consultations:type_code") in html
 
 
-def test_running_ones_stand_before_those_that_are_over_and_drafts_nowhere() -> None:
+def test_running_consultations_come_before_past_ones_and_drafts_are_hidden() -> None:
     over, running, draft = opened(), opened(), consultations_factories.consultation()
     consultations_factories.close(over)
     html = listed()
@@ -83,7 +83,7 @@ def test_running_ones_stand_before_those_that_are_over_and_drafts_nowhere() -> N
     assert text.apply_french_spacing(draft.contribution.title) not in html
 
 
-def test_with_only_past_ones_the_list_says_that_nothing_is_asked_now() -> None:
+def test_with_only_past_ones_the_list_shows_that_none_is_open() -> None:
     row = opened()
     consultations_factories.close(row)
     html = listed()
@@ -91,7 +91,7 @@ def test_with_only_past_ones_the_list_says_that_nothing_is_asked_now() -> None:
     assert text.apply_french_spacing(row.contribution.title) in html
 
 
-def test_the_list_asks_the_database_as_much_for_two_as_for_six() -> None:
+def test_list_query_count_does_not_grow_with_consultations() -> None:
     opened()
     listed()
     counts = []
@@ -105,12 +105,12 @@ def test_the_list_asks_the_database_as_much_for_two_as_for_six() -> None:
 
 
 def test_a_draft_or_an_unknown_reference_has_no_page() -> None:
-    assert reading().get(address(consultations_factories.consultation())).status_code == 404
-    assert reading().get("/c/ZZZZZZZZ/").status_code == 404
-    assert reading().get("/t/nowhere/consultations/").status_code == 404
+    assert client_for().get(consultation_url(consultations_factories.consultation())).status_code == 404
+    assert client_for().get("/c/ZZZZZZZZ/").status_code == 404
+    assert client_for().get("/t/nowhere/consultations/").status_code == 404
 
 
-def test_the_page_says_what_by_which_rule_and_shows_its_print() -> None:
+def test_the_page_shows_the_subject_the_rule_and_its_hash() -> None:
     row = opened()
     html = shown(row)
     for said in (
@@ -123,7 +123,7 @@ def test_the_page_says_what_by_which_rule_and_shows_its_print() -> None:
         assert said in html
 
 
-def test_somebody_comes_in_by_joining_or_by_a_code() -> None:
+def test_somebody_enters_by_joining_or_with_a_code() -> None:
     join = reverse("consultations:join", args=["X"]).replace("X", "{}")
     row = opened()
     assert join.format(row.contribution.reference) in shown(row)
@@ -198,8 +198,8 @@ def test_an_opinion_map_counts_who_voted() -> None:
     item = consultations_factories.item(row, ItemType.STATEMENT)
     consultations_factories.open_round(row, [item])
     row.refresh_from_db()
-    voice, _code = consultations_factories.voice(row)
-    consultations_factories.voice(row)
+    voice, _code = consultations_factories.participant(row)
+    consultations_factories.participant(row)
     assert public.count_respondents(row) == 0
     opinions_actions.cast_vote(participant=voice, item=item, value=1)
     assert public.count_respondents(row) == 1
@@ -224,7 +224,7 @@ def test_a_question_shows_those_that_it_comes_from() -> None:
     assert html.index("À quelles conditions") < html.index("Qui pense à l’eau") < html.index("Qui ouvre la pompe")
 
 
-def test_an_exercise_wears_its_watermark() -> None:
+def test_an_exercise_has_a_watermark() -> None:
     place = contributions.commune()
     row = opened(territory=place)
     drill = contributions.situation(place, nature=Nature.EXERCISE)
@@ -237,7 +237,7 @@ def test_an_exercise_wears_its_watermark() -> None:
 
 
 @pytest.mark.parametrize("method", list(Method))
-def test_each_usual_rule_is_said_in_sentences(method: Method) -> None:
+def test_each_usual_rule_is_described_in_sentences(method: Method) -> None:
     row = consultations_factories.consultation(method, quorum=20)
     sentences = rule_text.describe_rule(row)
     assert row.rule == DEFAULT_RULES[method]
@@ -259,14 +259,14 @@ def test_each_usual_rule_is_said_in_sentences(method: Method) -> None:
         (Method.VOTE, {"majority": "absolute"}, "plus de la moitié"),
     ],
 )
-def test_other_rules_are_said_too(method: Method, rule: dict[str, object], said: str) -> None:
+def test_other_rules_are_described_too(method: Method, rule: dict[str, object], said: str) -> None:
     translations.compile_all()
     row = Consultation(method=method, rule=rule)
     assert said in " ".join(rule_text.describe_rule(row))
 
 
-def test_a_code_that_cannot_be_one_is_refused_with_what_was_typed() -> None:
-    page = reading().post(reverse("consultations:type_code"), {"code": "abc"})
+def test_an_invalid_code_is_rejected_and_the_input_preserved() -> None:
+    page = client_for().post(reverse("consultations:type_code"), {"code": "abc"})
     html = page.content.decode()
     assert page.status_code == 422
     assert 'value="abc"' in html
@@ -317,7 +317,7 @@ def test_no_page_lets_a_question_mark_begin_a_line_alone(client: Client) -> None
     row = consultations_factories.consultation(Method.OPINIONS, is_hidden=False)
     item = consultations_factories.item(row, ItemType.STATEMENT, "Faut-il ouvrir une « salle fraîche » ?")
     consultations_factories.open_round(row, [item])
-    _voice, code = consultations_factories.voice(row)
+    _voice, code = consultations_factories.participant(row)
     shown = "Faut-il ouvrir une «\u00a0salle fraîche\u00a0»\u202f?"
     reference = row.contribution.reference
     for path in (f"/c/{reference}/", f"/c/{reference}/results/", f"/take-part/{code}/", f"/take-part/{code}/vote/"):

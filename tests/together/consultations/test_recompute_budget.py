@@ -36,7 +36,7 @@ def example(tmp_path: Path, old: str = "", new: str = "") -> Path:
     return path
 
 
-def refusal(*words: str | Path) -> str:
+def get_error(*words: str | Path) -> str:
     with pytest.raises(CommandError) as caught:
         recompute(*words)
     return str(caught.value)
@@ -55,7 +55,7 @@ def test_each_rule_has_its_winners(tmp_path: Path) -> None:
     assert recompute(path)["rule"] == "greedy"
 
 
-def test_thresholds_rivals_satisfaction_and_step_are_heard(tmp_path: Path) -> None:
+def test_threshold_rival_satisfaction_and_step_options_are_applied(tmp_path: Path) -> None:
     path = example(tmp_path)
     assert recompute(path, "--threshold", "2")["explained"]["bench"]["reason"] == "funded"
     assert recompute(path, "--threshold", "3")["explained"]["bench"]["reason"] == "below_threshold"
@@ -70,7 +70,7 @@ def test_thresholds_rivals_satisfaction_and_step_are_heard(tmp_path: Path) -> No
     ]
 
 
-def test_cents_are_money_again_in_the_answer(tmp_path: Path) -> None:
+def test_cents_are_converted_back_to_money_in_the_output(tmp_path: Path) -> None:
     found = recompute(example(tmp_path, "bench;10", "bench;9.75"), "--rule", "greedy")
     assert found["spent"] == 69.75
     assert found["explained"]["bench"]["cost"] == 9.75
@@ -86,26 +86,26 @@ def test_cents_are_money_again_in_the_answer(tmp_path: Path) -> None:
         ("VOTES\n", "", "The section VOTES is missing: a line that holds this word alone."),
     ],
 )  # fmt: skip
-def test_a_file_that_cannot_be_counted_is_told_in_a_sentence(tmp_path: Path, old: str, new: str, said: str) -> None:
+def test_an_uncountable_file_is_reported_in_one_message(tmp_path: Path, old: str, new: str, said: str) -> None:
     if old == "VOTES\n":
         path = example(tmp_path)
         path.write_text(path.read_text(encoding="utf-8").partition(old)[0], encoding="utf-8")
     else:
         path = example(tmp_path, old, new)
-    assert refusal(path) == said
+    assert get_error(path) == said
 
 
-def test_a_file_that_is_not_there_is_told_and_one_from_windows_is_read(tmp_path: Path) -> None:
-    assert refusal(tmp_path / "none.pb") == f"“{tmp_path / 'none.pb'}” cannot be read: No such file or directory."
+def test_a_missing_file_is_reported_and_a_windows_one_is_read(tmp_path: Path) -> None:
+    assert get_error(tmp_path / "none.pb") == f"“{tmp_path / 'none.pb'}” cannot be read: No such file or directory."
     path = example(tmp_path)
     path.write_bytes(path.read_text(encoding="utf-8").replace("bench", "café").encode("cp1252"))
     assert "café" in recompute(path)["votes"]
 
 
-def test_options_that_make_no_sense_are_told(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_options_are_reported(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = example(tmp_path)
-    assert refusal(path, "--incompatible", "bench", "moon") == "No project is called “moon”."
-    assert refusal(path, "--rule", "equal-shares", "--step", "0") == "--step is at least 1."
+    assert get_error(path, "--incompatible", "bench", "moon") == "No project is called “moon”."
+    assert get_error(path, "--rule", "equal-shares", "--step", "0") == "--step is at least 1."
     with pytest.raises(SystemExit):
         recompute(path, "--threshold", "-3x")
     with pytest.raises(SystemExit):
@@ -158,7 +158,7 @@ def test_cities_that_publish_their_winners_are_among_the_files() -> None:
 @pytest.mark.shared
 def test_an_experiment_that_declares_no_rule_asks_for_one() -> None:
     (path,) = FOLDER.glob("*Zurich*")
-    assert refusal(path) == "The file declares the rule “unknown”: say which one to use with --rule."
+    assert get_error(path) == "The file declares the rule “unknown”: say which one to use with --rule."
     for rule in budget.RULES:
         assert recompute(path, "--rule", rule)["spent"] <= 60000
 

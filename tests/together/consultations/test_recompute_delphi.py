@@ -102,7 +102,7 @@ def test_full_figures_hide_small_groups(recompute: Recompute) -> None:
     assert recompute(lines[:-1], full=True)["rounds"]["1"]["items"]["x"]["groups"] == {"care": None, "fire": None}
 
 
-def test_full_figures_say_who_left(recompute: Recompute) -> None:
+def test_full_figures_report_who_left(recompute: Recompute) -> None:
     lines = [f"p{n},1,x,{n + 1}," for n in range(9)] + [f"p{n},2,x,{n + 1}," for n in range(3, 9)]
     found = recompute(lines, {**USUAL, "minimum_cell": 3}, full=True)["rounds"]["2"]
     assert found["panel"] == {"stayed": 6, "left": 3, "joined": 0}
@@ -147,7 +147,7 @@ def test_a_missing_or_double_column_is_named(recompute: Recompute, header: str) 
         recompute([], header=header)
 
 
-def test_a_file_that_cannot_be_read_is_said_in_one_sentence(recompute: Recompute, tmp_path: Path) -> None:
+def test_an_unreadable_file_is_reported_in_one_message(recompute: Recompute, tmp_path: Path) -> None:
     with pytest.raises(CommandError, match=r"answers\.csv is empty\."):
         recompute(b"\n \n")
     rule = tmp_path / "rule.json"
@@ -170,7 +170,7 @@ def test_a_file_that_cannot_be_read_is_said_in_one_sentence(recompute: Recompute
         ({**USUAL, "iqr": 3}, "rule.json: “iqr” is no key of the rule."),
     ],
 )
-def test_a_bad_rule_is_said_in_one_sentence(recompute: Recompute, rule: Any, sentence: str) -> None:
+def test_an_invalid_rule_is_reported_in_one_message(recompute: Recompute, rule: Any, sentence: str) -> None:
     with pytest.raises(CommandError, match=re.escape(sentence)):
         recompute([], rule)
 
@@ -211,7 +211,7 @@ def blocks(language: str) -> list[str]:
     return re.findall(rf"```{language}\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)
 
 
-def test_the_example_of_the_page_gives_what_the_page_says(
+def test_the_example_of_the_page_gives_the_documented_output(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capfdbinary: pytest.CaptureFixture[bytes]
 ) -> None:
     (rule, printed), (answers,), (command,) = blocks("json"), blocks("csv"), blocks("sh")

@@ -27,7 +27,7 @@ def recompute(*words: str | Path) -> dict[str, Any]:
         return opinions.run(vars(parser.parse_args([str(word) for word in words])))
 
 
-def refusal(*words: str | Path) -> str:
+def get_error(*words: str | Path) -> str:
     with pytest.raises(CommandError) as caught:
         recompute(*words)
     return str(caught.value)
@@ -37,14 +37,14 @@ def example(kind: str) -> str:
     return re.findall(rf"```{kind}\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.S)[0]
 
 
-def written(tmp_path: Path, text: str | bytes, name: str = "votes.csv") -> Path:
+def write_file(tmp_path: Path, text: str | bytes, name: str = "votes.csv") -> Path:
     path = tmp_path / name
     path.write_bytes(text.encode() if isinstance(text, str) else text)
     return path
 
 
 def test_the_page_shows_what_the_command_prints(tmp_path: Path, capsysbinary: pytest.CaptureFixture[bytes]) -> None:
-    call_command("recompute", "opinions", str(written(tmp_path, example("csv"))))
+    call_command("recompute", "opinions", str(write_file(tmp_path, example("csv"))))
     printed = json.loads(capsysbinary.readouterr().out)
     shown = json.loads(example("json"))
     assert {key: printed[key] for key in shown} == shown
@@ -52,12 +52,12 @@ def test_the_page_shows_what_the_command_prints(tmp_path: Path, capsysbinary: py
 
 def test_every_key_is_on_the_page(tmp_path: Path) -> None:
     text = PAGE.read_text(encoding="utf-8")
-    for key in recompute(written(tmp_path, example("csv"))):
+    for key in recompute(write_file(tmp_path, example("csv"))):
         assert f"`{key}`" in text
 
 
 def test_all_votes_counts_those_that_were_changed(tmp_path: Path) -> None:
-    path = written(tmp_path, example("csv"))
+    path = write_file(tmp_path, example("csv"))
     last, every = recompute(path), recompute(path, "--all-votes")
     assert last["statements"]["10"]["disagree"] == 3
     assert every["statements"]["10"]["disagree"] == 4
@@ -67,14 +67,14 @@ def test_all_votes_counts_those_that_were_changed(tmp_path: Path) -> None:
 
 def test_lines_in_any_order_print_the_same(tmp_path: Path) -> None:
     header, *lines = example("csv").splitlines()
-    first = recompute(written(tmp_path, example("csv")))
+    first = recompute(write_file(tmp_path, example("csv")))
     random.Random(1).shuffle(lines)
-    assert recompute(written(tmp_path, "\n".join([header, *lines]))) == first
+    assert recompute(write_file(tmp_path, "\n".join([header, *lines]))) == first
 
 
 def test_groups_are_taken_from_the_file(tmp_path: Path) -> None:
-    groups = written(tmp_path, "participant,group-id\n1,red\n2,red\n3,\n4,7\n99,7\n", "groups.csv")
-    found = recompute(written(tmp_path, example("csv")), "--groups", groups)
+    groups = write_file(tmp_path, "participant,group-id\n1,red\n2,red\n3,\n4,7\n99,7\n", "groups.csv")
+    found = recompute(write_file(tmp_path, example("csv")), "--groups", groups)
     assert found["groups"] == {"1": "red", "2": "red", "4": 7, "99": 7}
     assert found["group_count"] == 2
     assert found["statements"]["10"]["consensus"] == pytest.approx((2 + 1) / (2 + 2) * (0 + 1) / (1 + 2))
@@ -83,12 +83,12 @@ def test_groups_are_taken_from_the_file(tmp_path: Path) -> None:
 
 
 def test_a_consultation_before_its_first_vote_is_empty(tmp_path: Path) -> None:
-    found = recompute(written(tmp_path, HEADER))
+    found = recompute(write_file(tmp_path, HEADER))
     assert (found["groups"], found["group_count"], found["statements"], found["why"]) == ({}, 0, {}, "few-people")
 
 
 def test_without_groups_everybody_is_one(tmp_path: Path) -> None:
-    found = recompute(written(tmp_path, HEADER + "1,a,x,1\n2,a,y,1\n3,b,x,0\n"))
+    found = recompute(write_file(tmp_path, HEADER + "1,a,x,1\n2,a,y,1\n3,b,x,0\n"))
     assert found["groups"] == {}
     assert found["statements"]["a"] == {"agree": 2, "disagree": 0, "pass": 0, "consensus": 3 / 4}
     assert found["statements"]["b"] == {"agree": 0, "disagree": 0, "pass": 1, "consensus": 1 / 3}
@@ -96,15 +96,15 @@ def test_without_groups_everybody_is_one(tmp_path: Path) -> None:
 
 
 def test_a_file_of_a_spreadsheet_is_read_as_well(tmp_path: Path) -> None:
-    plain = recompute(written(tmp_path, example("csv")))
+    plain = recompute(write_file(tmp_path, example("csv")))
     text = "\ufeff" + example("csv").replace(",", ";").replace("\n", "\r\n")
-    assert recompute(written(tmp_path, text)) == plain
+    assert recompute(write_file(tmp_path, text)) == plain
     quoted = "\n".join(",".join(f'"{cell}"' for cell in line.split(",")) for line in example("csv").split())
-    assert recompute(written(tmp_path, quoted)) == plain
+    assert recompute(write_file(tmp_path, quoted)) == plain
 
 
-def test_ids_may_be_texts_and_moments_fractions(tmp_path: Path) -> None:
-    found = recompute(written(tmp_path, HEADER + "1.5,s1,anna,1\n1.25,s1,anna,-1\n2,s1,bo,0\n"))
+def test_ids_may_be_text_and_timestamps_fractional(tmp_path: Path) -> None:
+    found = recompute(write_file(tmp_path, HEADER + "1.5,s1,anna,1\n1.25,s1,anna,-1\n2,s1,bo,0\n"))
     assert found["statements"] == {"s1": {"agree": 1, "disagree": 0, "pass": 1, "consensus": 0.5}}
 
 
@@ -130,36 +130,36 @@ def test_ids_may_be_texts_and_moments_fractions(tmp_path: Path) -> None:
         (HEADER + '1,1,"a,1\n', "{file}, line 2: this is no CSV, look at its quotation marks."),
     ],
 )
-def test_a_bad_file_is_told_in_one_sentence(tmp_path: Path, text: str | bytes, sentence: str) -> None:
-    path = written(tmp_path, text)
-    assert refusal(path) == sentence.format(file=path)
+def test_an_invalid_file_is_reported_in_one_message(tmp_path: Path, text: str | bytes, sentence: str) -> None:
+    path = write_file(tmp_path, text)
+    assert get_error(path) == sentence.format(file=path)
 
 
-def test_a_file_that_is_not_there_is_told(tmp_path: Path) -> None:
-    assert refusal(tmp_path / "no.csv") == f"{tmp_path / 'no.csv'} cannot be read: No such file or directory."
-    assert refusal(tmp_path) == f"{tmp_path} cannot be read: Is a directory."
+def test_a_missing_file_is_reported(tmp_path: Path) -> None:
+    assert get_error(tmp_path / "no.csv") == f"{tmp_path / 'no.csv'} cannot be read: No such file or directory."
+    assert get_error(tmp_path) == f"{tmp_path} cannot be read: Is a directory."
 
 
-def test_a_participant_in_two_groups_is_told(tmp_path: Path) -> None:
-    groups = written(tmp_path, "participant,group-id\n1,0\n1,1\n", "groups.csv")
+def test_a_participant_in_two_groups_is_reported(tmp_path: Path) -> None:
+    groups = write_file(tmp_path, "participant,group-id\n1,0\n1,1\n", "groups.csv")
     sentence = f"{groups}, line 3, column “participant”: this participant stands on line 2 already."
-    assert refusal(written(tmp_path, example("csv")), "--groups", groups) == sentence
+    assert get_error(write_file(tmp_path, example("csv")), "--groups", groups) == sentence
 
 
 def test_a_seed_is_a_whole_number(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit):
-        recompute(written(tmp_path, example("csv")), "--seed", "-1")
+        recompute(write_file(tmp_path, example("csv")), "--seed", "-1")
     assert "“-1” is not a whole number, 0 or more." in capsys.readouterr().err
-    assert recompute(written(tmp_path, example("csv")), "--seed", "7")["group_count"] == 2
+    assert recompute(write_file(tmp_path, example("csv")), "--seed", "7")["group_count"] == 2
 
 
-def test_limits_are_heard_and_nobody_is_a_group_alone(tmp_path: Path) -> None:
-    path = written(tmp_path, example("csv"))
+def test_limits_are_applied_and_nobody_is_a_group_alone(tmp_path: Path) -> None:
+    path = write_file(tmp_path, example("csv"))
     assert recompute(path, "--smallest", "4")["why"] == "few-people"
     assert recompute(path, "--resamples", "0")["stability"] is None
     assert recompute(path, "--least-votes", "1")["group_count"] == 2
-    assert refusal(path, "--smallest", "1") == "--smallest is at least 2: nobody is a group alone."
-    assert refusal(path, "--least-votes", "0") == "--least-votes is at least 1."
+    assert get_error(path, "--smallest", "1") == "--smallest is at least 2: nobody is a group alone."
+    assert get_error(path, "--least-votes", "0") == "--least-votes is at least 1."
 
 
 def test_every_option_is_on_the_page() -> None:

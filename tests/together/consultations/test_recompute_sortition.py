@@ -11,7 +11,7 @@ from django.core.management.base import CommandError
 from django.utils import translation
 
 from boucle.together.consultations.management.recompute import sortition
-from tests.foundation.files.sheets import write_xlsx
+from tests.foundation.files.workbooks import write_xlsx
 
 PAGE = Path(__file__).parents[3] / "docs" / "reference" / "recompute-sortition.md"
 TEXT = PAGE.read_text(encoding="utf-8")
@@ -33,7 +33,7 @@ def example(tmp_path: Path, old: str = "\n", new: str = "\n") -> tuple[Path, Pat
     return paths
 
 
-def refusal(*words: str | Path) -> str:
+def get_error(*words: str | Path) -> str:
     with pytest.raises(CommandError) as caught:
         recompute(*words)
     return str(caught.value)
@@ -53,7 +53,7 @@ def test_rows_in_another_order_draw_the_same_panel(tmp_path: Path) -> None:
     assert recompute(pool, quotas, "--seed", "3") == first
 
 
-def test_semicolons_a_mark_of_byte_order_and_other_columns_are_read(tmp_path: Path) -> None:
+def test_semicolons_a_byte_order_mark_and_extra_columns_are_accepted(tmp_path: Path) -> None:
     pool, quotas = example(tmp_path, ",", ";")
     first = recompute(*example(tmp_path), "--seed", "3")
     example(tmp_path, ",", ";")
@@ -63,7 +63,7 @@ def test_semicolons_a_mark_of_byte_order_and_other_columns_are_read(tmp_path: Pa
     assert recompute(pool, quotas, "--seed", "3") == first
 
 
-def test_the_size_may_be_said(tmp_path: Path) -> None:
+def test_the_size_may_be_given(tmp_path: Path) -> None:
     found = recompute(*example(tmp_path), "--seed", "3", "--size", "3")
     assert (found["size"], len(found["panel"])) == (3, 3)
 
@@ -78,14 +78,14 @@ def test_the_size_may_be_said(tmp_path: Path) -> None:
         ("woman,2,2", "woman,two,2", "Quotas, line 2, “min”: “two” is not a whole number, 0 or more."),
     ],
 )
-def test_what_cannot_be_read_is_told_in_a_sentence(tmp_path: Path, old: str, new: str, said: str) -> None:
+def test_unparsable_input_is_reported_in_one_message(tmp_path: Path, old: str, new: str, said: str) -> None:
     pool, quotas = example(tmp_path, old, new)
-    assert refusal(pool, quotas, "--seed", "1") == said.format(pool=pool, quotas=quotas)
+    assert get_error(pool, quotas, "--seed", "1") == said.format(pool=pool, quotas=quotas)
 
 
-def test_quotas_that_nobody_can_hold_say_what_to_change(tmp_path: Path) -> None:
+def test_infeasible_quotas_report_what_to_change(tmp_path: Path) -> None:
     pool, quotas = example(tmp_path, "woman,2,2\ngender,man,1,2", "woman,0,0\ngender,man,4,4")
-    said = refusal(pool, quotas, "--seed", "1")
+    said = get_error(pool, quotas, "--seed", "1")
     assert said.startswith("No panel holds all these quotas. The smallest change after which one does: ")
     assert "gender / man, min 4 → 3" in said
 
@@ -93,11 +93,13 @@ def test_quotas_that_nobody_can_hold_say_what_to_change(tmp_path: Path) -> None:
 @pytest.mark.usefixtures("usual_cells")
 def test_files_that_cannot_be_read_are_named(tmp_path: Path) -> None:
     pool, quotas = example(tmp_path)
-    assert refusal(tmp_path / "none.csv", quotas, "--seed", "1").startswith(f"“{tmp_path / 'none.csv'}” cannot be read")
+    assert get_error(tmp_path / "none.csv", quotas, "--seed", "1").startswith(
+        f"“{tmp_path / 'none.csv'}” cannot be read"
+    )
     pool.write_text('id,age,gender\n"' + "x" * 200_000, encoding="utf-8")
-    assert refusal(pool, quotas, "--seed", "1").startswith(f"“{pool}”, line 2: a quotation mark is opened")
+    assert get_error(pool, quotas, "--seed", "1").startswith(f"“{pool}”, line 2: a quotation mark is opened")
     pool.write_text("", encoding="utf-8")
-    assert refusal(pool, quotas, "--seed", "1").startswith("The file is empty")
+    assert get_error(pool, quotas, "--seed", "1").startswith("The file is empty")
 
 
 def test_a_pool_in_french_draws_the_same_from_a_workbook(tmp_path: Path) -> None:

@@ -1,4 +1,4 @@
-"""The report of a Delphi, and what the reports of all methods share: page, PDF, JSON, refusals."""
+"""The Delphi report, and what the reports of all methods share: page, PDF, JSON, errors."""
 
 import hashlib
 from typing import Any
@@ -15,7 +15,7 @@ from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation
 from tests import scenes
 from tests.factories import accounts, consultations, contributions, delphi
-from tests.together.consultations import consent_story, conversations
+from tests.together.consultations import consent_factory, conversations
 
 pytestmark = pytest.mark.django_db
 NAMES = ("report", "report_pdf", "report_json")
@@ -26,16 +26,16 @@ def place() -> Territory:
     return contributions.commune()
 
 
-def address(row: Consultation, name: str) -> str:
+def consultation_url(row: Consultation, name: str) -> str:
     return reverse(f"consultations:{name}", args=[row.contribution.reference])
 
 
 def test_the_same_report_is_a_page_a_pdf_and_json(client: Client) -> None:
     row, items = delphi.two_rounds(groups=["Soins"] * 7)
 
-    shown = client.get(address(row, "report")).content.decode()
-    printed = client.get(address(row, "report_pdf"))
-    found = client.get(address(row, "report_json")).json()
+    shown = client.get(consultation_url(row, "report")).content.decode()
+    printed = client.get(consultation_url(row, "report_pdf"))
+    found = client.get(consultation_url(row, "report_json")).json()
 
     assert printed["Content-Type"] == "application/pdf"
     assert printed.content.startswith(b"%PDF-")
@@ -46,10 +46,10 @@ def test_the_same_report_is_a_page_a_pdf_and_json(client: Client) -> None:
         assert section["title"] in shown.replace("&#x27;", "'")
 
 
-def test_the_checklist_is_filled_from_the_data_and_says_what_it_cannot_know(client: Client) -> None:
+def test_the_checklist_is_filled_from_the_data_and_marks_what_is_unknown(client: Client) -> None:
     row, _items = delphi.two_rounds()
 
-    found = client.get(address(row, "report_json")).json()["checklist"]
+    found = client.get(consultation_url(row, "report_json")).json()["checklist"]
 
     filled = [line for line in found if line["said"]]
     assert 0 < len(filled) < len(found)
@@ -59,28 +59,28 @@ def test_the_checklist_is_filled_from_the_data_and_says_what_it_cannot_know(clie
 def test_a_report_of_too_few_people_gives_no_figure(client: Client) -> None:
     row, items = delphi.two_rounds([(9, 9, 9, 1)], [(9, 9, 9, 1)])
 
-    found = client.get(address(row, "report_json")).json()
+    found = client.get(consultation_url(row, "report_json")).json()
 
     tables = [section["table"] for section in found["sections"] if section["table"]]
     assert items[0].text not in str(tables)
 
 
-def test_typed_signs_of_typst_stay_signs(client: Client) -> None:
+def test_typst_markup_in_user_text_stays_literal(client: Client) -> None:
     row, _items = delphi.two_rounds()
     row.contribution.title = '#panic("non") *gras* $x$ @ici'
     row.contribution.save()
 
-    assert client.get(address(row, "report_pdf")).content.startswith(b"%PDF-")
+    assert client.get(consultation_url(row, "report_pdf")).content.startswith(b"%PDF-")
 
 
-def test_what_is_not_there_has_no_report(client: Client) -> None:
+def test_an_unknown_consultation_has_no_report(client: Client) -> None:
     assert client.get(reverse("consultations:report", args=["rien"])).status_code == 404
 
 
 def begun(method: Method, **settings: Any) -> Consultation:
     """One that takes answers, of any method."""
     if method == Method.CONSENT:
-        return consent_story.begun(**settings)
+        return consent_factory.begun(**settings)
     if method == Method.OPINIONS:
         return conversations.opened(**({"is_hidden": True} | settings))[0]
     row = consultations.consultation(method, **settings)
@@ -97,7 +97,7 @@ def test_while_results_are_hidden_there_is_no_report(client: Client, method: Met
 
     client.force_login(accounts.stranger())
 
-    assert client.get(address(row, name)).status_code == 403
+    assert client.get(consultation_url(row, name)).status_code == 403
 
 
 @pytest.mark.parametrize("name", NAMES)
@@ -106,28 +106,28 @@ def test_an_exercise_has_no_report(place: Territory, client: Client, method: Met
     situation = contributions.situation(place, nature=Nature.EXERCISE)
     row = consultations.close(begun(method, territory=place, situation=situation))
 
-    assert client.get(address(row, name)).status_code == 403
+    assert client.get(consultation_url(row, name)).status_code == 403
 
 
 @pytest.mark.parametrize("method", list(Method))
-def test_nobody_took_part_and_the_report_says_so(client: Client, method: Method) -> None:
+def test_the_report_states_when_nobody_took_part(client: Client, method: Method) -> None:
     cache.clear()
     row = consultations.close(begun(method))
 
-    shown, found = client.get(address(row, "report")), client.get(address(row, "report_json")).json()
+    shown, found = client.get(consultation_url(row, "report")), client.get(consultation_url(row, "report_json")).json()
 
     assert shown.status_code == 200
-    assert client.get(address(row, "report_pdf")).content.startswith(b"%PDF-")
+    assert client.get(consultation_url(row, "report_pdf")).content.startswith(b"%PDF-")
     assert found["method"] == capfirst(row.get_method_display())
     assert "ballots_csv" not in str(found) and "answers.csv" not in str(found) and "votes.csv" not in str(found)
 
 
 @pytest.mark.parametrize("method", list(Method))
-def test_the_rule_that_leaves_is_the_one_whose_print_the_report_gives(client: Client, method: Method) -> None:
+def test_the_exported_rule_matches_the_hash_in_the_report(client: Client, method: Method) -> None:
     row = consultations.close(begun(method))
 
-    found = client.get(address(row, "report_json")).json()
-    rule = client.get(address(row, "rule_json")).content
+    found = client.get(consultation_url(row, "report_json")).json()
+    rule = client.get(consultation_url(row, "rule_json")).content
 
     said = " ".join(next(section["paragraphs"] for section in found["sections"] if section["title"] == "La règle"))
     assert hashlib.sha256(rule).hexdigest() in said
@@ -142,4 +142,4 @@ def test_a_checklist_names_what_it_was_made_after_and_no_other_standard(client: 
 
 
 def client_source(client: Client, row: Consultation) -> str:
-    return str(client.get(address(consultations.close(row), "report_json")).json()["checklist_source"])
+    return str(client.get(consultation_url(consultations.close(row), "report_json")).json()["checklist_source"])

@@ -1,4 +1,4 @@
-"""The reports of an opinion map, of dots, of a vote and of a consent process: what they say is what their pages say."""
+"""Reports of an opinion map, dots, a vote and a consent process match their pages."""
 
 import json
 from datetime import timedelta
@@ -21,7 +21,7 @@ from boucle.together.consultations.models import Consultation, Item
 from boucle.together.consultations.opinions import maps
 from boucle.together.consultations.results import report
 from tests.factories import consultations
-from tests.together.consultations import consent_story, conversations
+from tests.together.consultations import consent_factory, conversations
 
 pytestmark = pytest.mark.django_db
 Content = dict[str, Any]
@@ -36,13 +36,13 @@ def plain(text: str) -> str:
     return text.replace("\u00a0", " ").replace("\u202f", " ")
 
 
-def address(row: Consultation, name: str) -> str:
+def consultation_url(row: Consultation, name: str) -> str:
     return reverse(f"consultations:{name}", args=[row.contribution.reference])
 
 
-def given(row: Consultation) -> Content:
+def get_report_json(row: Consultation) -> Content:
     """The report as JSON, with plain spaces."""
-    answer = Client().get(address(row, "report_json"))
+    answer = Client().get(consultation_url(row, "report_json"))
     assert answer.status_code == 200
     found: Content = json.loads(plain(answer.content.decode()))
     return found
@@ -71,13 +71,17 @@ def files(found: Content) -> list[str]:
 def check_whole(row: Consultation, found: Content) -> None:
     """The page and the PDF hold the same content; every file that is named is there."""
     client = Client()
-    page = plain(client.get(address(row, "report")).content.decode()).replace("&#x27;", "'").replace("&quot;", '"')
+    page = (
+        plain(client.get(consultation_url(row, "report")).content.decode())
+        .replace("&#x27;", "'")
+        .replace("&quot;", '"')
+    )
     for each in found["sections"]:
         cells = [cell for cells in (each["table"] or {"rows": []})["rows"] for cell in cells]
         assert all(said in page for said in (each["title"], *each["paragraphs"], each["command"], *cells)), each
         assert all(client.get(file["path"]).status_code == 200 for file in each["files"])
     assert all(said["topic"] in page and said["said"] in page for said in found["checklist"])
-    printed = client.get(address(row, "report_pdf"))
+    printed = client.get(consultation_url(row, "report_pdf"))
     assert (printed["Content-Type"], printed.content[:5]) == ("application/pdf", b"%PDF-")
 
 
@@ -88,14 +92,14 @@ def mapped(**settings: Any) -> tuple[Consultation, list[Item]]:
 
 
 def dotted(values: list[dict[int, int]]) -> Consultation:
-    """Three ideas, one kept."""
+    """Three ideas, one selected."""
     rule = {"ballot": "dots", "points": 2, "per_item": 2, "allocation": "most-votes", "winners": 1}
     row = consultations.consultation(Method.BUDGET, rule=rule, minimum_cell=3)
     items = [consultations.item(row, ItemType.OPTION, f"Idée {number}") for number in (1, 2, 3)]
     consultations.open_round(row, items)
     row.refresh_from_db()
     for dots in values:
-        voice, code = consultations.voice(row)
+        voice, code = consultations.participant(row)
         answers.save_option_answers(participant=voice, values={items[at]: count for at, count in dots.items()})
         answers.submit_ballot(participant=voice, code=code)
     return consultations.close(row)
@@ -112,26 +116,26 @@ def voted(values: list[int], **settings: Any) -> Consultation:
 
 def consented(*values: int) -> Consultation:
     """One objection that entered the text, a question, a reaction, these answers."""
-    row = consent_story.begun(minimum_cell=3)
+    row = consent_factory.begun(minimum_cell=3)
     user = consultations.facilitator(row)
-    voice, _code = consultations.voice(row)
+    voice, _code = consultations.participant(row)
     question = consent_actions.ask_question(participant=voice, text="Qui a la clé ?")
     consent_actions.answer_question(remark=question, user=user, text="La gardienne.")
-    row = consent_story.at(ConsentStep.REACT, row)
+    row = consent_factory.advance_to(ConsentStep.REACT, row)
     consent_actions.react_to_proposal(participant=voice, text="Cela me rassure.")
-    row = consent_story.at(ConsentStep.OBJECT, row)
-    objection, _voice = consent_story.objected(row)
+    row = consent_factory.advance_to(ConsentStep.OBJECT, row)
+    objection, _voice = consent_factory.objected(row)
     row = consent_actions.go_to_next_step(consultation=row, user=user)
     taken = {objection.pk: "Un agent est là."}
     consent_actions.amend_proposal(
-        consultation=row, user=user, text=consent_story.MENDED, note="Un agent de soin", integrates=taken
+        consultation=row, user=user, text=consent_factory.MENDED, note="Un agent de soin", integrates=taken
     )
-    return consent_story.decided_by(row, *values)
+    return consent_factory.decided_by(row, *values)
 
 
-def test_the_report_of_a_map_says_groups_what_joins_them_and_how_sure_that_is() -> None:
+def test_a_map_report_gives_groups_common_ground_and_stability() -> None:
     row, items = mapped(seed=7)
-    found = given(row)
+    found = get_report_json(row)
     check_whole(row, found)
     groups = rows(found, "Ce qui en est sorti")
     assert [(name, people) for name, people, *_rest in groups] == [("Groupe A", "8"), ("Groupe B", "8")]
@@ -151,21 +155,21 @@ def test_the_report_of_a_map_says_groups_what_joins_them_and_how_sure_that_is() 
 
 def test_the_command_of_the_report_of_a_map_gives_its_groups(tmp_path: Path, capfd: pytest.CaptureFixture[str]) -> None:
     row, _items = mapped(seed=7)
-    command = section(given(row), "Refaire le calcul")["command"].split()
+    command = section(get_report_json(row), "Refaire le calcul")["command"].split()
     file = tmp_path / command[3]
-    answer = Client().get(address(row, "votes_csv"))
+    answer = Client().get(consultation_url(row, "votes_csv"))
     assert f'filename="{file.name}"' in answer["Content-Disposition"]
     file.write_bytes(b"".join(answer))
     call_command("recompute", "opinions", str(file), *command[4:])
-    shown = Client().get(address(row, "map_json")).json()
+    shown = Client().get(consultation_url(row, "map_json")).json()
     assert json.loads(capfd.readouterr().out)["groups"] == shown["groups"]
 
 
-def test_a_map_without_clear_groups_says_so_and_what_most_share() -> None:
+def test_a_map_without_clear_groups_states_it_and_shows_what_most_share() -> None:
     row, items = conversations.opened()
     for _ in range(12):
         conversations.person(row, items, [1] * len(items))
-    found = given(consultations.close(row))
+    found = get_report_json(consultations.close(row))
     check_whole(row, found)
     assert "Tout le monde vote de la même façon" in section(found, "Ce qui en est sorti")["paragraphs"][0]
     assert section(found, "Ce qui en est sorti")["table"] is None
@@ -176,34 +180,34 @@ def test_a_map_that_is_being_computed_is_waited_for(monkeypatch: pytest.MonkeyPa
     row, _items = mapped()
     monkeypatch.setattr(maps, "MAX_INLINE_VOTES", 10)
     client = Client()
-    assert client.get(address(row, "report")).headers["Location"] == address(row, "results")
+    assert client.get(consultation_url(row, "report")).headers["Location"] == consultation_url(row, "results")
     for name in ("report_pdf", "report_json"):
-        answer = client.get(address(row, name))
+        answer = client.get(consultation_url(row, name))
         assert (answer.status_code, answer["Retry-After"]) == (503, "60")
 
 
-def test_a_map_of_too_few_people_says_nothing_of_what_they_said() -> None:
+def test_a_map_of_too_few_people_reveals_no_answers() -> None:
     row, items = conversations.opened()
     for _ in range(4):
         conversations.person(row, items, [1] * len(items))
-    found = given(consultations.close(row))
+    found = get_report_json(consultations.close(row))
     check_whole(row, found)
     assert items[0].text not in str(found)
     assert [each for each in found["sections"] if each["command"] or each["files"]] == []
 
 
-def test_a_statement_set_aside_is_in_the_counts_and_its_words_are_not() -> None:
+def test_a_statement_set_aside_is_in_the_counts_and_its_text_is_not() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
     Item.objects.filter(pk=items[0].pk).update(is_withdrawn=True)
-    found = given(consultations.close(row))
+    found = get_report_json(consultations.close(row))
     assert items[0].text not in str(found)
     assert line(found, "Phrases écartées par la modération") == "1"
 
 
 def test_the_report_of_dots_gives_the_reason_of_each_line_and_other_rules() -> None:
     row = dotted([{0: 2}, {0: 1, 1: 1}, {1: 1}, {0: 1}])
-    found = given(row)
+    found = get_report_json(row)
     check_whole(row, found)
     kept = [["1. Idée 1", "4 points de 3 personnes", "Retenue : n° 1, avec 4 points de 3 personnes."]]
     assert rows(found, "Ce qui est retenu") == kept
@@ -222,24 +226,24 @@ def test_the_command_of_the_report_of_dots_gives_the_same_winners(
     tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
     row = dotted([{0: 2}, {0: 1, 1: 1}, {1: 1}, {0: 1}])
-    command = section(given(row), "Refaire le calcul")["command"].split()
+    command = section(get_report_json(row), "Refaire le calcul")["command"].split()
     file = tmp_path / command[3]
-    answer = Client().get(address(row, "ballots_pb"))
+    answer = Client().get(consultation_url(row, "ballots_pb"))
     assert f'filename="{file.name}"' in answer["Content-Disposition"]
     file.write_bytes(b"".join(answer))
     call_command("recompute", "budget", str(file), *command[4:])
     assert json.loads(capfd.readouterr().out)["winners"] == ["1"]
 
 
-def test_dots_of_too_few_people_are_not_told() -> None:
-    found = given(dotted([{0: 2}, {1: 1}]))
+def test_dots_of_too_few_people_are_hidden() -> None:
+    found = get_report_json(dotted([{0: 2}, {1: 1}]))
     assert "Idée" not in str(found)
     assert [each for each in found["sections"] if each["command"] or each["files"]] == []
 
 
 def test_the_report_of_a_vote_gives_counts_quorum_and_verdict() -> None:
     row = voted([1, 1, 1, -1, 0], quorum=4)
-    found = given(row)
+    found = get_report_json(row)
     check_whole(row, found)
     asked = section(found, "1. Ouvrir la salle ?")
     assert asked["paragraphs"] == [
@@ -258,29 +262,32 @@ def test_the_report_of_a_vote_gives_counts_quorum_and_verdict() -> None:
 
 def test_the_file_of_a_vote_adds_up_to_its_report() -> None:
     row = voted([1, 1, 1, -1, 0])
-    lines = b"".join(Client().get(address(row, "ballots_csv"))).decode().splitlines()[1:]
+    lines = b"".join(Client().get(consultation_url(row, "ballots_csv"))).decode().splitlines()[1:]
     counted = {value: sum(said.endswith(f",{value}") for said in lines) for value in ("1", "-1", "0")}
-    told = {name: int(count) for name, count, _share in section(given(row), "1. Ouvrir la salle ?")["table"]["rows"]}
+    told = {
+        name: int(count)
+        for name, count, _share in section(get_report_json(row), "1. Ouvrir la salle ?")["table"]["rows"]
+    }
     assert counted == {"1": told["oui"], "-1": told["non"], "0": told["ni oui ni non"]}
 
 
 def test_a_vote_of_too_few_people_has_no_count() -> None:
-    found = given(voted([1, -1]))
+    found = get_report_json(voted([1, -1]))
     assert "oui, " not in str(found) and "Ouvrir la salle" not in str(found)
     assert [each for each in found["sections"] if each["files"]] == []
 
 
-def test_the_report_of_a_vote_asks_the_database_as_often_for_many_as_for_few(
+def test_vote_report_query_count_does_not_grow_with_votes(
     django_assert_max_num_queries: DjangoAssertNumQueries,
 ) -> None:
     row = voted([1] * 12)
     with django_assert_max_num_queries(30):
-        Client().get(address(row, "report_json"))
+        Client().get(consultation_url(row, "report_json"))
 
 
-def test_the_report_of_consent_tells_the_way_of_the_proposal() -> None:
+def test_the_consent_report_gives_the_history_of_the_proposal() -> None:
     row = consented(1, 1, 0)
-    found = given(row)
+    found = get_report_json(row)
     check_whole(row, found)
     outcome = section(found, "Ce qui en est sorti")
     assert outcome["paragraphs"] == [
@@ -298,40 +305,40 @@ def test_the_report_of_consent_tells_the_way_of_the_proposal() -> None:
     assert [said[1:] for said in rows(found, "Questions et réponses")] == [["Qui a la clé ?", "La gardienne."]]
     assert [said[1:] for said in rows(found, "Réactions")] == [["Cela me rassure."]]
     texts = [each["paragraphs"][-1] for each in found["sections"] if each["title"].startswith("Version ")]
-    assert texts == [consent_story.MENDED, consent_story.TEXT]
+    assert texts == [consent_factory.MENDED, consent_factory.TEXT]
     assert files(found) == ["ballots.csv", "results/rule.json", "receipts.json"]
 
 
 def test_the_file_of_consent_holds_one_answer_by_line_and_nobody() -> None:
     row = consented(1, 0, -1)
-    lines = b"".join(Client().get(address(row, "ballots_csv"))).decode().splitlines()[1:]
+    lines = b"".join(Client().get(consultation_url(row, "ballots_csv"))).decode().splitlines()[1:]
     assert [said.split(",")[1] for said in lines] == ["-1", "0", "1"]
 
 
 def test_two_answers_are_in_no_report_and_no_file_of_consent() -> None:
     row = consented(1, 1)
-    found, page = given(row), Client().get(address(row, "consent")).content.decode()
+    found, page = get_report_json(row), Client().get(consultation_url(row, "consent")).content.decode()
     check_whole(row, found)
     assert section(found, "Ce qui en est sorti")["table"] is None
     assert "disent oui" not in str(found) and "tout le monde dit oui" not in page
     assert files(found) == ["results/rule.json", "receipts.json"]
-    assert Client().get(address(row, "ballots_csv")).status_code == 403
+    assert Client().get(consultation_url(row, "ballots_csv")).status_code == 403
 
 
 def test_consent_that_hides_nothing_keeps_its_last_answers_until_the_close() -> None:
-    row = consent_story.at(ConsentStep.DECIDE, consent_story.begun(is_hidden=False, minimum_cell=3))
+    row = consent_factory.advance_to(ConsentStep.DECIDE, consent_factory.begun(is_hidden=False, minimum_cell=3))
     for value in (1, 1, 0):
-        voice, code = consultations.voice(row)
+        voice, code = consultations.participant(row)
         consent_actions.cast_final_vote(participant=voice, code=code, value=value)
-    found = given(row)
+    found = get_report_json(row)
     assert section(found, "Ce qui en est sorti")["paragraphs"] == [
         "La proposition est encore en chemin : rien n’est décidé."
     ]
     assert "disent oui" not in str(found)
-    assert Client().get(address(row, "ballots_csv")).status_code == 403
+    assert Client().get(consultation_url(row, "ballots_csv")).status_code == 403
 
 
-def test_the_decision_stands_in_the_report_with_what_is_kept_and_why() -> None:
+def test_the_report_includes_the_decision_with_what_is_retained_and_why() -> None:
     row = voted([1, 1, 1])
     choices = {item: decisions_actions.ItemOutcome(True, "Trois oui, aucun non.") for item in row.items.all()}
     user = consultations.facilitator(row)
@@ -342,28 +349,28 @@ def test_the_decision_stands_in_the_report_with_what_is_kept_and_why() -> None:
         review_on=clock.today() + timedelta(days=90),
         outcomes=choices,
     )
-    made = section(given(row), "Ce qui a été décidé")
+    made = section(get_report_json(row), "Ce qui a été décidé")
     assert made["paragraphs"][0] == "La salle ouvre."
     assert made["table"]["rows"] == [["Ouvrir la salle ?", "retenue", "Trois oui, aucun non."]]
 
 
 def test_the_json_of_a_report_is_the_content_of_its_page() -> None:
     row = voted([1, 1, -1])
-    response = Client().get(address(row, "report"))
+    response = Client().get(consultation_url(row, "report"))
     made = response.context["report"]
     assert isinstance(made, report.Report)
-    assert json.loads(plain(json.dumps(report.serialize_report(made), ensure_ascii=False))) == given(row)
+    assert json.loads(plain(json.dumps(report.serialize_report(made), ensure_ascii=False))) == get_report_json(row)
     assert made.filled == sum(1 for one in made.checklist if one.said) < len(made.checklist)
 
 
 @pytest.mark.parametrize("make", [lambda: mapped()[0], lambda: dotted([{0: 1}] * 3), lambda: voted([1] * 3)])
 def test_a_page_of_results_leads_to_its_report(make: Any) -> None:
     row = make()
-    page = Client().get(address(row, "results")).content.decode()
-    assert address(row, "report") in page and address(row, "report_pdf") in page
+    page = Client().get(consultation_url(row, "results")).content.decode()
+    assert consultation_url(row, "report") in page and consultation_url(row, "report_pdf") in page
 
 
 def test_the_page_of_consent_leads_to_its_report() -> None:
     row = consented(1, 1, 1)
-    page = Client().get(address(row, "results"), follow=True).content.decode()
-    assert address(row, "report") in page and address(row, "report_pdf") in page
+    page = Client().get(consultation_url(row, "results"), follow=True).content.decode()
+    assert consultation_url(row, "report") in page and consultation_url(row, "report_pdf") in page

@@ -24,7 +24,7 @@ def conversation() -> tuple[Consultation, str]:
     """Two camps, and the code of somebody who is of the first one."""
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    voice, code = consultations.voice(row)
+    voice, code = consultations.participant(row)
     for item, value in zip(items, conversations.camp(1, 1)[0], strict=True):
         opinions_actions.cast_vote(participant=voice, item=item, value=value)
     return row, code
@@ -37,7 +37,7 @@ def dots() -> Consultation:
     consultations.open_round(row, items)
     row.refresh_from_db()
     for dots in ({items[0]: 2}, {items[0]: 1, items[1]: 1}, {items[1]: 1}, {items[0]: 1}):
-        voice, code = consultations.voice(row)
+        voice, code = consultations.participant(row)
         answers.save_option_answers(participant=voice, values=dots)
         answers.submit_ballot(participant=voice, code=code)
     return consultations.close(row)
@@ -67,7 +67,7 @@ def read_dots(page: Page, row: Consultation) -> None:
     expect(page.get_by_text("Votre feuille du tour 1 est dans le compte.")).to_be_visible()
 
 
-def test_a_map_is_read_and_its_votes_taken_away(page: Page) -> None:
+def test_a_map_is_read_and_its_votes_downloaded(page: Page) -> None:
     row, code = conversation()
     read_map(page, row, code)
     axe.assert_accessible(page)
@@ -93,7 +93,7 @@ def test_a_count_is_read_without_scripts(page_without_scripts: Page) -> None:
 
 
 @pytest.mark.look
-def test_a_vote_is_accessible_and_says_its_verdict(page: Page) -> None:
+def test_a_vote_is_accessible_and_shows_its_verdict(page: Page) -> None:
     row = consultations.consultation(Method.VOTE, minimum_cell=3)
     item = consultations.item(row, ItemType.PROPOSAL, "Ouvrir la salle ?")
     round_ = consultations.open_round(row, [item])

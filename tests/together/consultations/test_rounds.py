@@ -1,4 +1,4 @@
-"""Rounds are append-only; each refusal of preparing, opening and closing is a sentence."""
+"""Rounds are append-only; each error in preparing, opening and closing has a message."""
 
 from collections.abc import Callable
 from datetime import timedelta
@@ -45,7 +45,7 @@ def opened(row: Consultation, round_: Round) -> Round:
     return rounds.open_round(round=round_, by=Principal(user=consultations_factories.facilitator(row)))
 
 
-def test_a_consultation_hangs_on_what_it_may_change() -> None:
+def test_a_consultation_is_linked_to_what_it_may_change() -> None:
     place = contributions.commune()
     lesson = contributions.contribution(territory=place)
     row = consultations_factories.consultation(territory=place, about=lesson)
@@ -62,7 +62,7 @@ def test_the_first_round_locks_the_rule_and_publishes(row: Consultation, in_engl
         consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule={})
 
 
-def test_the_database_keeps_a_locked_rule_and_an_opened_round(row: Consultation) -> None:
+def test_the_database_protects_a_locked_rule_and_an_opened_round(row: Consultation) -> None:
     round_ = opened(row, planned(row))
     for broken in (
         lambda: Consultation.objects.filter(pk=row.pk).update(rule={"scale": [1, 5]}),
@@ -72,7 +72,7 @@ def test_the_database_keeps_a_locked_rule_and_an_opened_round(row: Consultation)
             broken()
 
 
-def test_each_round_writes_to_those_who_stay_and_invites_again_whoever_never_came() -> None:
+def test_each_round_emails_remaining_panellists_and_reinvites_absent_ones() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     stays, other, leaves = consultations_factories.invited(row, 3)
     first = opened(row, planned(row))
@@ -115,7 +115,7 @@ def test_closing_the_whole_closes_its_round(row: Consultation) -> None:
     assert (closed.stage, round_.is_open, closed.closed_at is not None) == (Stage.CLOSED, False, True)
 
 
-def test_the_public_pages_move_with_each_opening_and_close(row: Consultation) -> None:
+def test_each_opening_and_close_invalidates_the_public_pages(row: Consultation) -> None:
     place = row.contribution.territory
 
     def revision() -> int:
@@ -132,7 +132,7 @@ def test_the_public_pages_move_with_each_opening_and_close(row: Consultation) ->
     assert seen == sorted(set(seen))
 
 
-def test_a_planned_round_is_written_anew_and_an_open_one_only_gets_time(row: Consultation) -> None:
+def test_a_planned_round_can_be_edited_and_an_open_one_only_extended(row: Consultation) -> None:
     user, round_ = consultations_factories.facilitator(row), planned(row)
     other = consultations_factories.item(row)
     changed = schedule.update_round(round=round_, user=user, items=[other], introduction="Bonjour", closes_at=None)
@@ -289,7 +289,7 @@ REFUSALS: tuple[tuple[Callable[[Consultation], object], Access, str], ...] = (
 
 
 @pytest.mark.parametrize(("wrong", "access", "sentence"), REFUSALS)
-def test_what_cannot_be_done_is_said(
+def test_each_disallowed_action_raises_an_error_with_a_message(
     wrong: Callable[[Consultation], object], access: Access, sentence: str, in_english: None
 ) -> None:
     row = consultations_factories.consultation(access=access)
@@ -312,9 +312,7 @@ def test_what_cannot_be_done_is_said(
         (Method.OPINIONS, {"minimum_group": 1}, "“minimum_group” is a whole number from 2 to 1000."),
     ],
 )
-def test_a_rule_that_does_not_read_is_refused(
-    method: Method, rule: dict[str, Any], sentence: str, in_english: None
-) -> None:
+def test_an_unparsable_rule_is_rejected(method: Method, rule: dict[str, Any], sentence: str, in_english: None) -> None:
     row = consultations_factories.consultation(method)
     with pytest.raises(NotAllowedError) as refusal:
         consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
@@ -354,7 +352,7 @@ def test_items_trade_places_around_what_was_asked(row: Consultation) -> None:
     assert [item.text for item in row.items.all()] == ["trois", "deux", "un"]
 
 
-def test_many_lines_add_no_double_and_may_be_sent_again(row: Consultation) -> None:
+def test_adding_many_lines_creates_no_duplicates_and_can_be_repeated(row: Consultation) -> None:
     consultations_factories.item(row, text="Prévenir les voisins")
     lines = ["prévenir les voisins", "Ouvrir une salle", " Ouvrir  une salle "]
     for expected in (1, 0):

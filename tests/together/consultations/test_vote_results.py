@@ -28,7 +28,7 @@ def opened(item_type: ItemType = ItemType.PROPOSAL, **fields: Any) -> tuple[Cons
 
 def cast(row: Consultation, item: Item, values: list[Any], **fields: Any) -> None:
     for value in values:
-        voice, code = consultations.voice(row, **fields)
+        voice, code = consultations.participant(row, **fields)
         answers.save_answer(participant=voice, item=item, value=value)
         answers.submit_ballot(participant=voice, code=code)
 
@@ -51,7 +51,7 @@ def test_more_yes_than_no_is_adopted() -> None:
     assert "Adopté. 3 oui, 1 non, 1 ni l’un ni l’autre ; il fallait 2 oui." in page
 
 
-def test_three_rules_say_three_things_of_the_same_votes() -> None:
+def test_three_rules_give_three_verdicts_on_the_same_votes() -> None:
     row = closed([1, 1, 1, 0])
     (found,) = results.compute_results(row, results.list_cast_votes(row))
     assert isinstance(found, results.ProposalResult)
@@ -86,7 +86,7 @@ def test_everybody_without_an_opinion_adopts_nothing() -> None:
     assert "0 oui, 0 non, 3 ni l’un ni l’autre" in content(closed([0, 0, None]))
 
 
-def test_a_straw_poll_says_which_answer_comes_first_and_shows_ties() -> None:
+def test_a_straw_poll_shows_the_leading_answer_and_ties() -> None:
     options = {"options": ["lundi", "mardi", "jeudi"]}
     page = content(closed([[0], [0], [1]], item_type=ItemType.CHOICE, settings=options))
     assert "« lundi » arrive en tête, avec 2 sur 3." in page
@@ -102,7 +102,7 @@ def test_several_answers_are_shares_of_people_not_of_crosses() -> None:
     assert (found.people, found.counts, found.is_chosen) == (3, [3, 2], True)
 
 
-def test_few_people_show_nothing_of_what_they_said() -> None:
+def test_too_few_people_reveal_no_answers() -> None:
     row = closed([1, -1])
     page = content(row)
     assert "Moins de 3 personnes ont participé" in page and "Adopté" not in page
@@ -127,7 +127,7 @@ def test_a_small_family_is_masked() -> None:
     assert "masqué" in content(row)
 
 
-def test_nothing_leaves_before_the_close_not_even_to_somebody_who_is_signed_in() -> None:
+def test_nothing_is_exposed_before_the_close_even_to_signed_in_users() -> None:
     row, item = opened()
     cast(row, item, [1, 1, 1])
     client = Client()
@@ -141,7 +141,7 @@ def test_nothing_leaves_before_the_close_not_even_to_somebody_who_is_signed_in()
     assert "Adopté" not in content(row)
 
 
-def test_every_receipt_is_listed_at_the_close_by_its_signs_and_can_be_looked_for() -> None:
+def test_every_receipt_is_listed_at_the_close_by_its_hash_and_is_searchable() -> None:
     row = closed([1, -1, 0, 1])
     receipts = sorted(sheet.receipt for sheet in Ballot.objects.all())
     page = content(row, "receipts")
@@ -152,13 +152,13 @@ def test_every_receipt_is_listed_at_the_close_by_its_signs_and_can_be_looked_for
     assert "Il n’y est pas" in content(row, "receipts", receipt="0" * 64)
 
 
-def test_the_ballots_that_leave_hold_no_receipt_and_stand_in_the_order_of_what_they_say() -> None:
+def test_exported_ballots_hold_no_receipt_and_are_sorted_by_content() -> None:
     row = closed([1, -1, 0, 1])
     lines = content(row, "ballots_csv").splitlines()
     assert lines == ["ballot,1", "1,-1", "2,0", "3,1", "4,1"]
 
 
-def test_the_page_asks_the_database_as_often_for_many_votes_as_for_few(
+def test_query_count_does_not_grow_with_votes(
     django_assert_max_num_queries: DjangoAssertNumQueries,
 ) -> None:
     row = closed([1] * 12)

@@ -64,7 +64,7 @@ def test_statements_hold_both_counts() -> None:
     assert first["comment-body"] == items[0].text
 
 
-def test_pseudonyms_are_stable_and_tell_nothing_of_who_came_first() -> None:
+def test_pseudonyms_are_stable_and_do_not_reveal_who_came_first() -> None:
     row, items = conversations.opened()
     voices = conversations.two_camps(row, items)
     names = [opinions_queries.get_pseudonym(voice) for voice in voices]
@@ -76,7 +76,7 @@ def test_pseudonyms_are_stable_and_tell_nothing_of_who_came_first() -> None:
     assert all(len(str(name)) == 15 for name in names)
 
 
-def test_a_statement_that_looks_like_a_formula_is_only_words() -> None:
+def test_a_statement_that_looks_like_a_formula_is_escaped() -> None:
     row, items = conversations.opened()
     items[1].text = "=1+1"
     items[1].save()
@@ -108,7 +108,7 @@ def test_the_last_votes_are_those_that_came_last(cast: list[tuple[int, int, int]
     assert "".join(results.render_all_votes(lines)).count("\n") == len(cast) + 1
 
 
-def test_the_reference_page_names_the_columns_that_leave() -> None:
+def test_the_reference_page_names_the_exported_columns() -> None:
     page = (Path(__file__).parents[3] / "docs/reference/result-files.md").read_text(encoding="utf-8")
     for columns in (results.VOTE_COLUMNS, results.STATEMENT_COLUMNS):
         assert all(f"| `{name}` |" in page for name in columns)

@@ -31,8 +31,8 @@ def place() -> Territory:
     return actors.place()
 
 
-def typed(**changes: Any) -> dict[str, Any]:
-    """What somebody who takes their time sends."""
+def build_form_data(**changes: Any) -> dict[str, Any]:
+    """Build form data that passes the anti-robot delay."""
     earlier = str(int(clock.now().timestamp()) - 60)
     sent = {
         "who": "person",
@@ -52,7 +52,7 @@ def typed(**changes: Any) -> dict[str, Any]:
 
 def present(place: Territory, status: int = 200, **changes: Any) -> str:
     contributions.theme()
-    answer = Client().post(f"/t/{place.slug}/actors/present/", typed(**changes))
+    answer = Client().post(f"/t/{place.slug}/actors/present/", build_form_data(**changes))
     assert answer.status_code == status
     return plain(answer.content.decode())
 
@@ -94,7 +94,7 @@ def test_an_address_stays_apart_from_what_is_shown(place: Territory) -> None:
     present(place)
     row = Actor.objects.get().contribution
     assert list(Contact.objects.values_list("email", "phone")) == [("lea@acteurs.example", "0465710000")]
-    contributions.walk(row, State.PUBLISHED, rules.SYSTEM)
+    contributions.advance_to_state(row, State.PUBLISHED, rules.SYSTEM)
     search.work()
     for path in (f"/t/{place.slug}/actors/", f"/a/{row.reference}/", f"/t/{place.slug}/actors/?format=json"):
         html = read(path)
@@ -114,7 +114,9 @@ def test_an_address_stays_apart_from_what_is_shown(place: Territory) -> None:
         ({"commune": "Atlantis"}, "Atlantis"),
     ],
 )
-def test_what_is_wrong_is_said_and_nothing_is_lost(place: Territory, changes: dict[str, Any], said: str) -> None:
+def test_an_invalid_form_shows_errors_and_preserves_the_input(
+    place: Territory, changes: dict[str, Any], said: str
+) -> None:
     html = present(place, status=422, **changes)
     assert said in html
     assert 'value="Léa Pré"' in html and "Je tiens la liste des voisins." in html
@@ -146,7 +148,7 @@ def test_a_referent_sees_what_was_agreed_to(place: Territory) -> None:
     assert "elle ne peut pas être publiée" in read(f"/moderation/{silent.reference}/", client=client)
 
 
-def test_the_list_is_searched_by_words_role_and_themes(place: Territory) -> None:
+def test_the_list_is_searched_by_text_role_and_themes(place: Territory) -> None:
     actors.researcher("Équipe Eaux", seeks="Un terrain de mesure.")
     actors.practitioner("Régie des eaux", offers="Nos relevés de pression.")
     actors.actor("Voisins du Fort", role="association", offers_themes=["chaleur"])
@@ -171,7 +173,7 @@ def test_the_map_is_equal_to_the_list_and_places_people_by_commune_only(place: T
     assert names(place) == [name for _number, name in pins]
 
 
-def test_a_distance_is_said_to_whoever_is_somewhere_not_to_the_middle_of_a_commune(place: Territory) -> None:
+def test_a_distance_is_shown_for_a_precise_location_not_for_a_commune_centre(place: Territory) -> None:
     actors.actor("Régie des eaux", lat=45.74, lon=4.92)
     search.work()
     here = f"/t/{place.slug}/actors/"
@@ -201,7 +203,7 @@ def test_a_list_takes_as_many_queries_whatever_its_length(place: Territory, djan
         assert len(names(place)) == 12
 
 
-def test_a_person_leaves_as_open_data_only_if_they_agreed_to_that_too(place: Territory) -> None:
+def test_a_person_is_exported_as_open_data_only_if_they_agreed_to_that_too(place: Territory) -> None:
     shown = actors.actor("Léa Pré", is_person=True)
     shared = actors.actor("Oscar Dubois", is_person=True, is_shared=True, knows_themes=["soins", "eau"])
     actors.actor("Régie muette")
@@ -231,8 +233,8 @@ def test_a_person_leaves_as_open_data_only_if_they_agreed_to_that_too(place: Ter
     assert "Oscar Dubois" in read(f"/api/v1/fiches/{shared.contribution.reference}")
 
 
-def test_taking_the_agreement_to_open_data_back_is_immediate(place: Territory) -> None:
-    actor, secret = actors.made("Léa Pré", is_person=True, is_shared=True)
+def test_revoking_open_data_consent_is_immediate(place: Territory) -> None:
+    actor, secret = actors.create_actor("Léa Pré", is_person=True, is_shared=True)
     search.work()
     client = Client()
     assert "Léa Pré" in read(f"/t/{place.slug}/actors/?format=csv")
@@ -243,7 +245,7 @@ def test_taking_the_agreement_to_open_data_back_is_immediate(place: Territory) -
 
 
 def test_whoever_leaves_is_found_nowhere(place: Territory) -> None:
-    actor, secret = actors.made("Léa Pré", is_person=True, is_shared=True)
+    actor, secret = actors.create_actor("Léa Pré", is_person=True, is_shared=True)
     search.work()
     assert "Quitter l’annuaire ?" in read(f"/actor/{secret}/leave/")
     assert Client().post(f"/actor/{secret}/leave/").status_code == 302
@@ -255,8 +257,8 @@ def test_whoever_leaves_is_found_nowhere(place: Territory) -> None:
     assert "Un référent lit votre page" in read(f"/actor/{secret}/")
 
 
-def test_a_correction_waits_behind_what_is_shown(place: Territory) -> None:
-    actor, secret = actors.made("Régie des eaux", knows="Les pompes.")
+def test_an_edit_stays_pending_behind_the_published_version(place: Territory) -> None:
+    actor, secret = actors.create_actor("Régie des eaux", knows="Les pompes.")
     html = read(f"/actor/{secret}/revise/")
     assert "Les pompes." in html and "agrees" not in html
     sent = {"who": "organisation", "title": "Régie des eaux", "role": "practitioner", "text": "Trois réservoirs."}
@@ -271,7 +273,7 @@ def test_a_correction_waits_behind_what_is_shown(place: Territory) -> None:
     assert "Les vannes." in page and "Les pompes." not in page
 
 
-def test_a_page_says_with_whom_both_said_that_they_work(place: Territory) -> None:
+def test_a_page_shows_mutually_confirmed_ties(place: Territory) -> None:
     one, other = actors.researcher(), actors.practitioner()
     actors.tied(one, other[0], actors.theme("eau"))
     for actor, partner in ((one[0], "Régie des eaux"), (other[0], "Équipe Eaux et sociétés")):
@@ -294,7 +296,7 @@ def test_a_member_finds_their_private_page_by_their_account(place: Territory) ->
     user = accounts.referent(place)
     content = contributions.content(place, "actor", title="Référente de Bron", address="", knows_themes=["eau"])
     made = submission.submit_actor(territory=place, content=content, by=rules.Principal(user=user))
-    contributions.walk(made.contribution, State.PUBLISHED, rules.Principal(secret=made.secret))
+    contributions.advance_to_state(made.contribution, State.PUBLISHED, rules.Principal(secret=made.secret))
     client = Client()
     client.force_login(user)
     assert "Ma page privée" in read(f"/actor/{made.contribution.reference}/", client=client)
@@ -305,7 +307,7 @@ def test_a_member_finds_their_private_page_by_their_account(place: Territory) ->
 
 
 def test_everything_is_deleted_on_one_more_press(place: Territory) -> None:
-    actor, secret = actors.made("Léa Pré", is_person=True)
+    actor, secret = actors.create_actor("Léa Pré", is_person=True)
     assert "Tout effacer" in read(f"/actor/{secret}/erase/")
     assert "Tout est effacé" in plain(Client().post(f"/actor/{secret}/erase/").content.decode())
     assert (Actor.objects.count(), Contact.objects.count()) == (0, 0)
@@ -313,7 +315,7 @@ def test_everything_is_deleted_on_one_more_press(place: Territory) -> None:
     read(f"/actor/{secret}/", status=410)
 
 
-def test_the_moving_map_finds_actors_and_says_who_they_are() -> None:
+def test_the_interactive_map_finds_actors_and_names_them() -> None:
     place = territories.metropole()
     bron = Territory.objects.get(code="69029")
     shown = actors.actor(territory=place, lat=45.73, lon=4.91)

@@ -14,7 +14,7 @@ from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, actors, contributions, search
 from tests.site import axe
-from tests.site.reading import read
+from tests.site.form_delay import backdate_form
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -33,7 +33,7 @@ def present(page: Page, place: Territory) -> None:
     page.get_by_role("group", name="Sur quels thèmes cherchez-vous").get_by_label("Trouver de l’eau").check()
     page.get_by_label("Votre adresse électronique").fill("lea@acteurs.example")
     page.get_by_label("J’accepte que ce que j’écris").check()
-    read(page)
+    backdate_form(page)
     page.get_by_role("button", name="Envoyer").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre page est arrivée")
 
@@ -44,7 +44,7 @@ def publish(place: Territory) -> None:
     search.work()
 
 
-def letter_link(live_server: LiveServer, word: str) -> str:
+def find_email_link(live_server: LiveServer, word: str) -> str:
     messages_jobs.send_due()
     found = [re.search(rf"/{word}/[^/\s]+/", str(letter.body)) for letter in mail.outbox]
     return live_server.url + next(each[0] for each in reversed(found) if each is not None)
@@ -65,10 +65,10 @@ def test_two_who_did_not_know_each_other_are_introduced(page_without_scripts: Pa
     expect(page.get_by_text("Vous cherchez : « Trouver de l’eau ». Régie des eaux le propose.")).to_be_visible()
     page.get_by_role("link", name="Demander à être mis en relation").click()
     page.get_by_label("Votre message").fill("Pourrais-je mesurer la pression chez vous ?")
-    read(page)
+    backdate_form(page)
     page.get_by_role("button", name="Envoyer le message").click()
     expect(page.get_by_text("Votre message à Régie des eaux est en attente")).to_be_visible()
-    page.goto(letter_link(live_server, "meeting"))
+    page.goto(find_email_link(live_server, "meeting"))
     expect(page.get_by_text("Pourrais-je mesurer la pression chez vous ?")).to_be_visible()
     page.get_by_role("button", name="Accepter").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Vous voilà en relation")
@@ -80,7 +80,7 @@ def test_two_who_did_not_know_each_other_are_introduced(page_without_scripts: Pa
 
 
 @pytest.mark.look
-def test_no_page_of_the_directory_shuts_anybody_out(page: Page, live_server: LiveServer) -> None:
+def test_every_directory_page_is_accessible(page: Page, live_server: LiveServer) -> None:
     place = actors.place()
     one, other = actors.researcher(), actors.practitioner("Régie intercommunale des eaux du plateau de la Sauvenière")
     actors.tied(one, other[0])
@@ -95,7 +95,7 @@ def test_no_page_of_the_directory_shuts_anybody_out(page: Page, live_server: Liv
         f"/a/{other[0].contribution.reference}/meet/",
         f"/actor/{one[1]}/",
         f"/actor/{one[1]}/tie/{other[0].contribution.reference}/",
-        letter_link(live_server, "meeting"),
+        find_email_link(live_server, "meeting"),
     ):
         page.goto(address)
         axe.assert_accessible(page)

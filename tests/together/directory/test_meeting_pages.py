@@ -1,4 +1,4 @@
-"""Meeting by pages: from a suggestion or a page to two letters, or to none."""
+"""Meeting requests by page: from a suggestion or a profile to two emails, or to none."""
 
 import re
 from typing import Any
@@ -73,7 +73,7 @@ def test_the_other_one_accepts_by_one_button(one: Made, other: Made) -> None:
     assert "vous avez dit oui tous les deux" in read(f"/actor/{one[1]}/")
 
 
-def test_a_no_is_told_as_silence_is(one: Made, other: Made) -> None:
+def test_a_refusal_is_indistinguishable_from_silence(one: Made, other: Made) -> None:
     ask(one, other)
     path = path_in_mail("meeting")
     assert "n’a pas votre adresse" in plain(Client().post(path, {"answer": "no"}).content.decode())
@@ -81,7 +81,7 @@ def test_a_no_is_told_as_silence_is(one: Made, other: Made) -> None:
     assert "Pourrions-nous" not in read(path)
 
 
-def test_the_words_of_somebody_who_left_are_read_no_more(one: Made, other: Made) -> None:
+def test_the_message_of_somebody_who_left_is_no_longer_shown(one: Made, other: Made) -> None:
     ask(one, other)
     path = path_in_mail("meeting")
     Client().post(f"/actor/{one[1]}/leave/")
@@ -100,13 +100,13 @@ def test_an_empty_message_a_robot_or_a_stranger_is_refused(one: Made, other: Mad
     assert Meeting.objects.count() == 0
 
 
-def test_a_refusal_keeps_what_was_written(one: Made, other: Made) -> None:
+def test_an_error_preserves_the_input(one: Made, other: Made) -> None:
     ask(one, other)
     again = ask(one, other, status=422, key="0190c1d2-0000-7000-8000-000000000003")
     assert "Vous avez déjà écrit à Régie des eaux" in again and "Pourrions-nous mesurer ensemble ?" in again
 
 
-def test_from_a_page_one_says_who_one_is_by_the_private_link(one: Made, other: Made) -> None:
+def test_from_a_profile_one_identifies_oneself_by_the_private_link(one: Made, other: Made) -> None:
     path = f"/a/{other[0].contribution.reference}/meet/"
     assert "Vous n’y êtes pas encore" in read(path)
     sent = Client().post(path, {"link": f"https://boucle.example/actor/{one[1]}/"})
@@ -135,7 +135,7 @@ def test_a_tie_is_asked_confirmed_and_ended_by_pages(one: Made, other: Made) -> 
     assert "Régie des eaux" not in read(page)
 
 
-def test_the_private_page_takes_as_many_queries_whatever_hangs_on_it(
+def test_private_page_query_count_does_not_grow_with_related_rows(
     one: Made, other: Made, django_assert_max_num_queries: Any
 ) -> None:
     for number in range(6):

@@ -50,7 +50,7 @@ def test_a_project_leads_back_to_the_first_questions() -> None:
     assert phone.pk in {card.pk for card in whole.list_outputs(whole.steps[1])}
 
 
-def test_a_card_taken_out_of_its_group_stands_as_it_came() -> None:
+def test_a_card_taken_out_of_its_group_is_unchanged() -> None:
     workshop, user = workshops.workshop()
     one, other, third = workshops.written(workshops.step_under_way(workshop, user, 1), "un", "deux", "trois")
     step = workshops.step_under_way(workshop, user, 2)
@@ -78,7 +78,7 @@ def test_dots_that_somebody_sends_again_replace_the_former_ones() -> None:
     assert whole.list_outputs(step) == [heat, soup]
 
 
-def test_nobody_objects_is_consent_and_everybody_says_yes_is_consensus() -> None:
+def test_no_objection_is_consent_and_a_unanimous_yes_is_consensus() -> None:
     workshop, user = workshops.workshop("creative")
     (proposal,) = workshops.written(workshops.step_under_way(workshop, user, 1), "Une radio par palier")
     step = steps_workshop.add_step(workshop=workshop, user=user, kind="consent")
@@ -100,7 +100,7 @@ def test_nobody_objects_is_consent_and_everybody_says_yes_is_consensus() -> None
     assert board.load_board(workshop).list_outputs(step) == []
 
 
-def test_two_people_who_move_one_card_are_told() -> None:
+def test_two_people_who_move_one_card_get_a_conflict_message() -> None:
     workshop, user = workshops.workshop("debrief")
     (card,) = workshops.written(workshops.step_under_way(workshop, user, 1), "La sirène s’est tue")
     cards.move_card(card=card, user=user, lane=1, seen_lane=0)
@@ -118,7 +118,7 @@ def test_a_facilitator_goes_back_and_no_card_is_lost() -> None:
     assert [card.text for card in board.load_board(workshop).list_own(back)] == ["avant", "après coup"]
 
 
-def test_an_ended_workshop_takes_no_card_until_it_is_taken_up_again() -> None:
+def test_an_ended_workshop_accepts_no_card_until_it_is_reopened() -> None:
     workshop, user = workshops.workshop("debrief")
     step = workshops.step_under_way(workshop, user, 1)
     steps_workshop.end_workshop(workshop=workshop, user=user)
@@ -131,7 +131,7 @@ def test_an_ended_workshop_takes_no_card_until_it_is_taken_up_again() -> None:
 
 
 @pytest.mark.parametrize("future", conversion.TARGETS)
-def test_a_card_goes_on_in_another_room_and_names_its_workshop(future: str) -> None:
+def test_a_card_becomes_a_contribution_elsewhere_and_names_its_workshop(future: str) -> None:
     workshop, user = workshops.workshop("debrief")
     (card,) = workshops.written(workshops.step_under_way(workshop, user, 1), "Une réserve d’eau par palier")
     made = conversion.convert_card(card=card, user=user, target=future)

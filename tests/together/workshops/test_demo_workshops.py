@@ -21,7 +21,7 @@ def test_three_projects_lead_back_to_the_first_questions(client: Client) -> None
         assert words in report
 
 
-def test_four_models_stand_on_two_axes() -> None:
+def test_four_models_are_placed_on_two_axes() -> None:
     models = Workshop.objects.get(contribution__title="Quatre façons de tenir un plan d’urgence")
     whole = load_board(models)
     plane = whole.steps[3]
@@ -30,7 +30,7 @@ def test_four_models_stand_on_two_axes() -> None:
     assert len(lefts) == len(middles) == 4 and lefts == sorted(lefts)
 
 
-def test_they_are_told_once() -> None:
+def test_the_demo_workshops_are_seeded_once() -> None:
     workshop = Workshop.objects.select_related("contribution__territory").latest("pk")
     count = Workshop.objects.count()
     workshops.seed_workshops(

@@ -5,7 +5,7 @@ from playwright.sync_api import Browser, Page, expect
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.together.workshops.models import Card
-from tests.conftest import opened
+from tests.conftest import open_page
 from tests.factories import accounts, workshops
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -31,10 +31,10 @@ def join(page: Page, code: str, nickname: str) -> None:
 def test_cards_appear_on_every_screen_without_reloading(browser: Browser, live_server: LiveServer) -> None:
     made, user = workshops.workshop()
     with (
-        opened(browser, live_server) as desk,
-        opened(browser, live_server, viewport=PHONE) as heron,
-        opened(browser, live_server, viewport=PHONE) as gingko,
-        opened(browser, live_server, viewport=PHONE, java_script_enabled=False) as tilleul,
+        open_page(browser, live_server) as desk,
+        open_page(browser, live_server, viewport=PHONE) as heron,
+        open_page(browser, live_server, viewport=PHONE) as gingko,
+        open_page(browser, live_server, viewport=PHONE, java_script_enabled=False) as tilleul,
     ):
         sign_in(desk, user.email)
         desk.goto(f"/workshops/{made.contribution.reference}/lead/")
@@ -65,7 +65,7 @@ def test_cards_are_dragged_onto_one_another_and_into_columns(browser: Browser, l
     made, user = workshops.workshop()
     workshops.written(workshops.step_under_way(made, user, 1), "Plus d’eau", "Qui prévient les sourds ?")
     workshops.step_under_way(made, user, 2)
-    with opened(browser, live_server) as desk:
+    with open_page(browser, live_server) as desk:
         sign_in(desk, user.email)
         desk.goto(f"/workshops/{made.contribution.reference}/lead/")
         first, second = (desk.locator("[data-card]").nth(place) for place in (0, 1))
@@ -77,10 +77,10 @@ def test_cards_are_dragged_onto_one_another_and_into_columns(browser: Browser, l
         expect(desk.locator("[data-lane='2']")).to_contain_text("Le froid")
 
 
-def test_a_card_written_without_a_network_leaves_when_it_is_back(browser: Browser, live_server: LiveServer) -> None:
+def test_a_card_written_offline_is_sent_when_the_network_is_back(browser: Browser, live_server: LiveServer) -> None:
     made, user = workshops.workshop("debrief")
     workshops.step_under_way(made, user, 1)
-    with opened(browser, live_server, viewport=PHONE) as heron:
+    with open_page(browser, live_server, viewport=PHONE) as heron:
         join(heron, made.code, "Héron")
         heron.get_by_label("Une idée par carte").fill("Écrite dans le tunnel")
         heron.context.set_offline(True)

@@ -1,4 +1,4 @@
-"""Before and after the meeting: a date is found, people are missing, and everybody hears what came out."""
+"""Before and after the meeting: choosing a date, missing roles, and notifying everybody of the results."""
 
 import io
 import re
@@ -21,7 +21,7 @@ from boucle.foundation.tasks.models import Task
 from boucle.together.workshops.meeting import attendance
 from boucle.together.workshops.models import Card, NeedCount, Photo, Workshop
 from tests.factories import accounts, workshops
-from tests.together.workshops.pressing import join, press, read
+from tests.together.workshops.clients import join, press, read
 
 pytestmark = pytest.mark.django_db
 
@@ -33,18 +33,16 @@ def led(client: Client) -> tuple[Workshop, User]:
     return made, user
 
 
-def write_day(days: int) -> str:
+def format_day(days: int) -> str:
     return f"{timezone.localtime(clock.now() + timedelta(days=days)):%Y-%m-%d}T18:00"
 
 
-def test_people_say_which_dates_suit_them_and_hear_of_the_one_that_is_chosen(
-    led: tuple[Workshop, User], client: Client
-) -> None:
+def test_people_vote_on_dates_and_are_notified_of_the_chosen_one(led: tuple[Workshop, User], client: Client) -> None:
     made, _user = led
-    past = client.post(f"/workshops/{made.contribution.reference}/lead/meeting/", {"starts_at": write_day(-1)})
+    past = client.post(f"/workshops/{made.contribution.reference}/lead/meeting/", {"starts_at": format_day(-1)})
     assert past.status_code == 422 and "Cette date est passée" in past.content.decode()
     for days in (10, 12):
-        press(client, made, "meeting", starts_at=write_day(days))
+        press(client, made, "meeting", starts_at=format_day(days))
     first, second = made.dates.all()
     heron = join(made, "Héron", email="heron@exemple.be", needs=["hearing"])
     assert "Quelles dates vous vont ?" in read(heron, f"/w/{made.code}/")
@@ -77,7 +75,7 @@ def test_roles_are_read_as_people_list_them(typed: str, roles: list[tuple[str, i
     assert attendance.parse_roles(typed) == roles
 
 
-def test_events_of_a_scenario_are_told_one_after_the_other(led: tuple[Workshop, User], client: Client) -> None:
+def test_events_of_a_scenario_are_revealed_one_after_the_other(led: tuple[Workshop, User], client: Client) -> None:
     made, _user = led
     assert "Commencez d’abord l’étape" in press(client, made, "event", on=2)
     press(client, made, "go", step=2)
@@ -91,7 +89,7 @@ def test_events_of_a_scenario_are_told_one_after_the_other(led: tuple[Workshop, 
     assert read(heron, f"/w/{made.code}/screen/").index("EHPAD") > 0
 
 
-def test_what_came_out_is_told_to_whoever_wrote(led: tuple[Workshop, User], client: Client) -> None:
+def test_contributors_are_notified_of_the_results(led: tuple[Workshop, User], client: Client) -> None:
     made, _user = led
     reference = made.contribution.reference
     press(client, made, "go", step=5)
@@ -135,7 +133,7 @@ def test_what_is_not_for_everybody_stays_with_whoever_facilitates(led: tuple[Wor
         answer = Client().get(f"/workshops/{reference}/{name}").content.decode()
         assert "Une idée" in answer and "insulte" not in answer
     assert Client().get(f"/workshops/{reference}/kit.pdf").status_code == 403
-    press(client, made, "end")  # taken up again
+    press(client, made, "end")  # reopened
     assert "Ce qui en est sorti" not in Client().get(f"/workshops/{reference}/").content.decode()
     press(client, made, "aside", on=2, card=insult.pk, back=1)
     insult.refresh_from_db()

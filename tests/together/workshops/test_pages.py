@@ -12,7 +12,7 @@ from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card, Participant, Step, Workshop
 from boucle.together.workshops.steps.actions import workshop
 from tests.factories import accounts, contributions, workshops
-from tests.together.workshops.pressing import join, press
+from tests.together.workshops.clients import join, press
 
 pytestmark = pytest.mark.django_db
 
@@ -72,7 +72,7 @@ def test_people_join_with_a_code_and_a_nickname_and_write(led: tuple[Workshop, U
     assert Participant.objects.get().left_at is not None
 
 
-def test_a_workshop_is_lived_from_questions_to_its_public_report(led: tuple[Workshop, User], client: Client) -> None:
+def test_a_workshop_runs_from_questions_to_its_public_report(led: tuple[Workshop, User], client: Client) -> None:
     made, _user = led
     reference = made.contribution.reference
     assert Client().get(f"/workshops/{reference}/").status_code == 404  # nobody hears of one in preparation
@@ -107,7 +107,7 @@ def test_a_workshop_is_lived_from_questions_to_its_public_report(led: tuple[Work
     assert {row["text"] for row in rows} >= {"'=1+1", "Une carte en papier", "Eau"}
 
 
-def test_only_whoever_facilitates_reaches_the_desk_and_the_files_before_the_end(led: tuple[Workshop, User]) -> None:
+def test_only_the_facilitator_reaches_the_dashboard_and_the_files_before_the_end(led: tuple[Workshop, User]) -> None:
     made, user = led
     reference = made.contribution.reference
     workshop.go_to_step(workshop=made, user=user, number=1)
@@ -157,7 +157,7 @@ def test_a_step_is_changed_and_taken_out_before_it_begins(led: tuple[Workshop, U
     assert [step.number for step in made.steps.all()] == [1, 2, 3, 4, 5, 6]
 
 
-def test_a_board_is_read_by_a_fixed_number_of_statements(
+def test_a_board_takes_a_fixed_number_of_queries(
     led: tuple[Workshop, User], django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     made, user = led

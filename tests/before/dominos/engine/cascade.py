@@ -29,13 +29,13 @@ def rows(path: Path) -> list[dict[str, str]]:
 
 
 def town(services: list[dict[str, str]], dependencies: list[dict[str, str]]) -> Model:
-    """A territory through the reader, which sets nothing aside."""
-    read = reading.territory(sheet(services), sheet(dependencies))
+    """Build a model through the file parser, which must reject no row."""
+    read = reading.territory(to_csv(services), to_csv(dependencies))
     assert [one for told in read.problems.values() for one in told if not one.is_kept] == []
     return model.compile(read.services, read.dependencies)
 
 
-def sheet(given: list[dict[str, str]]) -> io.BytesIO:
+def to_csv(given: list[dict[str, str]]) -> io.BytesIO:
     text = io.StringIO()
     writer = csv.DictWriter(text, list(given[0]))
     writer.writeheader()

@@ -1,4 +1,5 @@
-"""The engine told slowly: minute by minute, with sets, straight from the definition. It shares no code with it."""
+"""Naive reference implementation: minute by minute, with sets, from the definition; it shares no code with the
+engine."""
 
 from dataclasses import dataclass, replace
 

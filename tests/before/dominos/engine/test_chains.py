@@ -13,7 +13,7 @@ from tests.before.dominos.engine.test_run import MORE, cases
 
 
 def lost(case: Case) -> Losses:
-    return run.run(towns.of(case), towns.outages(*case.outages), case.horizon)
+    return run.run(towns.build_model(case), towns.outages(*case.outages), case.horizon)
 
 
 def spells(losses: Losses, service: int) -> list[tuple[int, int]]:
@@ -77,7 +77,7 @@ def test_a_restart_begins_again_when_supply_fails_meanwhile() -> None:
 
 def test_a_loop_alone_never_falls_and_never_comes_back() -> None:
     gates = (Gate(0, (1,), 1, autonomy=5), Gate(1, (0,), 1, autonomy=5), Gate(2, (1,), 1, autonomy=0))
-    town = towns.of(Case((0,) * 3, gates, (), 100))
+    town = towns.build_model(Case((0,) * 3, gates, (), 100))
     assert len(run.run(town, towns.outages((2, 0, 10)), 100)) == 1
     short = run.run(town, towns.outages((0, 10, 14)), 100)
     assert spells(short, 1) == []
@@ -90,13 +90,13 @@ def test_a_loop_alone_never_falls_and_never_comes_back() -> None:
 
 def test_a_loop_that_something_else_feeds_comes_back() -> None:
     gates = (Gate(0, (1, 2), 1, autonomy=0), Gate(1, (0,), 1, autonomy=0))
-    town = towns.of(Case((0,) * 3, gates, (), 100))
+    town = towns.build_model(Case((0,) * 3, gates, (), 100))
     losses = run.run(town, towns.outages((0, 10, 20), (2, 0, 5)), 100)
     assert [spells(losses, n) for n in range(2)] == [[(10, 20)], [(10, 20)]]
     assert deadlocks.black_start(town) == []
 
 
-def test_what_comes_back_beside_what_falls_is_not_held_by_a_loop_alone() -> None:
+def test_a_service_restarting_as_another_fails_is_not_sustained_by_a_loop_alone() -> None:
     # 1 and 2 are a loop that 0 may restart; 3 falls at 20, and 0 with it, at the minute when 1 is freed.
     gates = (Gate(0, (3,), 1, autonomy=0), Gate(1, (0, 2), 1, autonomy=0), Gate(2, (1,), 1, autonomy=0))
     case = Case((0,) * 4, gates, ((1, 10, 20), (3, 20, 30)), 60)
@@ -106,7 +106,7 @@ def test_what_comes_back_beside_what_falls_is_not_held_by_a_loop_alone() -> None
 
 
 def test_an_empty_territory_loses_nothing() -> None:
-    assert len(run.run(towns.of(Case((), (), (), 100)), towns.outages(), 100)) == 0
+    assert len(run.run(towns.build_model(Case((), (), (), 100)), towns.outages(), 100)) == 0
 
 
 # Two services that feed each other, fall in turn and come back: the last loss is twenty steps from the outage.
@@ -129,8 +129,8 @@ def test_every_loss_has_a_chain_that_ends_in_an_outage(case: Case) -> None:
 
 @settings(max_examples=100 * MORE)
 @given(cases())
-def test_copies_side_by_side_are_as_many_runs(case: Case) -> None:
-    town = towns.of(case)
+def test_batched_copies_equal_as_many_separate_runs(case: Case) -> None:
+    town = towns.build_model(case)
     count = len(case.outages)
     alone = [run.run(town, towns.outages(one), case.horizon) for one in case.outages]
     shifted = towns.outages(*((service * count + at, *when) for at, (service, *when) in enumerate(case.outages)))
@@ -142,9 +142,9 @@ def test_copies_side_by_side_are_as_many_runs(case: Case) -> None:
             assert getattr(together, name)[rows].tolist() == getattr(one, name).tolist()
 
 
-def test_the_same_outages_in_another_order_lose_the_same() -> None:
+def test_outage_order_does_not_change_the_losses() -> None:
     rows = ((0, 10, 50), (1, 20, 40), (2, 5, 90))
-    town = towns.of(Case((0,) * 4, (Gate(3, (0, 1, 2), 2, autonomy=1),), (), 100))
+    town = towns.build_model(Case((0,) * 4, (Gate(3, (0, 1, 2), 2, autonomy=1),), (), 100))
     one, other = (run.run(town, towns.outages(*order), 100) for order in (rows, rows[::-1]))
     assert one.start.tolist() == other.start.tolist()
     assert one.because.tolist() == other.because.tolist()

@@ -40,7 +40,7 @@ def cost(model: Model, outages: Outages, horizon: int = 24 * HOUR) -> float:
 @settings(max_examples=60)
 @given(drawn())
 def test_each_service_lost_alone_costs_what_its_own_run_costs(case: Case) -> None:
-    model = towns.of(case)
+    model = towns.build_model(case)
     found = ranking.single(model, 30, length=7)
     assert [one.person_hours for one in found] == sorted((one.person_hours for one in found), reverse=True)
     plain = {row: cost(model, towns.outages((row, 0, 7)), 30) for row in range(len(model))}
@@ -50,7 +50,7 @@ def test_each_service_lost_alone_costs_what_its_own_run_costs(case: Case) -> Non
 @settings(max_examples=60)
 @given(drawn())
 def test_each_pair_costs_what_its_own_run_costs(case: Case) -> None:
-    model = towns.of(case)
+    model = towns.build_model(case)
     found = ranking.pairs(model, 30, among=np.arange(len(model)))
     plain = {
         two: cost(model, towns.outages(*((row, 0, 30) for row in two)), 30)
@@ -64,7 +64,7 @@ def test_two_that_stand_in_for_one_another_cost_more_together() -> None:
     assert (one.services, one.more) == ((0, 1), 50 * 24)
 
 
-def test_cases_in_smaller_parts_cost_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_smaller_batches_give_the_same_costs(monkeypatch: pytest.MonkeyPatch) -> None:
     whole = ranking.single(valley(), 24 * HOUR)
     monkeypatch.setattr(cases, "MAX_BATCH_CELLS", 1)
     assert ranking.single(valley(), 24 * HOUR) == whole
@@ -85,17 +85,17 @@ def test_a_draw_is_the_run_of_its_own_autonomies(monkeypatch: pytest.MonkeyPatch
     assert draws.draw(model, evening(), 24 * HOUR, 40, seed=4).total.tolist() != found.total.tolist()
 
 
-def test_draws_follow_the_triangular_law_and_fail_as_often_as_said() -> None:
+def test_draws_follow_the_triangular_distribution_and_the_failure_rate() -> None:
     model = valley()
     autonomies = np.array([draws.sample_autonomies(model, 1, number) for number in range(4000)])
     assert np.mean(autonomies[:, 0] == 0) == pytest.approx(0.3, abs=0.03)
     there = autonomies[autonomies[:, 0] > 0, 0] / HOUR
     law = stats.triang(c=(2 - 1) / (6 - 1), loc=1, scale=5)
     assert stats.kstest(there, law.cdf).statistic < 0.03
-    assert set(autonomies[:, 1].tolist()) == {0}  # sure: min, likely and max alike
+    assert set(autonomies[:, 1].tolist()) == {0}  # certain: min, likely and max are equal
 
 
-def test_draws_say_how_often_and_when_a_vital_function_breaks() -> None:
+def test_draws_report_how_often_and_when_a_vital_function_fails() -> None:
     found = draws.draw(valley(), evening(), 24 * HOUR, 400, seed=1)
     mast = found.breaks[:, valley().services.kind.names.index("mast")]
     assert found.lost[2] == np.sum(mast != NEVER)
@@ -106,7 +106,7 @@ def test_draws_say_how_often_and_when_a_vital_function_breaks() -> None:
 
 
 @pytest.mark.parametrize("workers", [2, 3])
-def test_processes_change_nothing_of_what_is_found(workers: int, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_multiprocessing_does_not_change_the_results(workers: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(draws, "MAX_BATCH_CELLS", 120)
     monkeypatch.setattr(cases, "MAX_BATCH_CELLS", 30)
     model = valley()
@@ -143,7 +143,7 @@ def test_measures_are_ranked_by_what_they_spare() -> None:
     assert places == {"": 0, "x": 100, "y": 10}
 
 
-def test_a_measure_that_comes_on_the_way_spares_what_is_left_to_lose() -> None:
+def test_a_measure_starting_mid_run_spares_only_the_remaining_losses() -> None:
     model, before = valley(), 100 * 2.25 + 10 * 1.25
     found = measures.compare(model, evening(), 24 * HOUR, [
         Measure("generator", (Part(2, "autonomy", 9.0 * HOUR, supplier=0, start=8 * HOUR + 30),)),
@@ -158,7 +158,7 @@ def test_a_measure_that_comes_on_the_way_spares_what_is_left_to_lose() -> None:
     assert found[0].before == before
 
 
-def test_each_draw_is_the_run_of_its_autonomies_with_what_changes_on_the_way() -> None:
+def test_each_draw_equals_the_run_of_its_autonomies_with_mid_run_changes() -> None:
     model = valley()
     parts = (
         Part(2, "failure", 1.0, start=60), Part(2, "autonomy", 45.0, start=8 * HOUR),
@@ -177,8 +177,8 @@ def test_each_draw_is_the_run_of_its_autonomies_with_what_changes_on_the_way() -
     assert len(set(totals)) > 2
 
 
-def test_a_backup_that_starts_later_is_full_and_one_that_was_there_goes_on() -> None:
-    """Gate 0 is the mast's: its failure falls from one to nothing in the copy whose luck is bad, from there on."""
+def test_a_backup_added_later_starts_full_and_an_existing_one_continues() -> None:
+    """Gate 0 is the mast's: from then on, its failure drops from one to zero in the unlucky draw."""
     model = valley()
     then = timed_changes.build_changes([(Change.FAILURE, 0, 500, 0.1), (Change.AUTONOMY, 0, 600, 240.0)])
     reserves = np.full((2, model.gates), 120, np.int32)
@@ -190,7 +190,7 @@ def test_a_backup_that_starts_later_is_full_and_one_that_was_there_goes_on() -> 
     assert rows.value.tolist() == [120, 240, 240]
 
 
-def test_a_measure_changes_nothing_of_the_territory_that_it_is_tried_on() -> None:
+def test_evaluating_a_measure_does_not_mutate_the_model() -> None:
     model = valley()
     parts = (Part(2, "failure", 0.0), Part(2, "refill", 120.0), Part(2, "restart", 0.0), Part(2, "autonomy", 9.0))
     changed, _, _ = measures.apply_measure(model, evening(), Measure("all", parts))

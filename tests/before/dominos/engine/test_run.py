@@ -1,4 +1,4 @@
-"""The engine against its definition, told slowly, on hundreds of small territories."""
+"""The engine against the naive reference implementation, on hundreds of small territories."""
 
 import os
 
@@ -46,19 +46,19 @@ def cases(
 @settings(max_examples=150 * MORE)
 @given(cases())
 def test_the_engine_agrees_with_its_definition(case: Case) -> None:
-    losses = run.run(towns.of(case), towns.outages(*case.outages), HORIZON)
+    losses = run.run(towns.build_model(case), towns.outages(*case.outages), HORIZON)
     assert towns.downs(losses) == slow.downs(case)
 
 
 @settings(max_examples=50 * MORE)
 @given(cases(lag=0, refills=(0,)))
 def test_the_engine_agrees_with_its_definition_where_everything_moves_at_once(case: Case) -> None:
-    losses = run.run(towns.of(case), towns.outages(*case.outages), HORIZON)
+    losses = run.run(towns.build_model(case), towns.outages(*case.outages), HORIZON)
     assert towns.downs(losses) == slow.downs(case)
 
 
 @settings(max_examples=150 * MORE)
 @given(cases(changing=True))
-def test_the_engine_agrees_with_its_definition_where_reserves_and_restarts_change_on_the_way(case: Case) -> None:
-    losses = run.run(towns.of(case), towns.outages(*case.outages), HORIZON, later=towns.later(case))
+def test_the_engine_agrees_with_its_definition_with_mid_run_changes(case: Case) -> None:
+    losses = run.run(towns.build_model(case), towns.outages(*case.outages), HORIZON, later=towns.build_changes(case))
     assert towns.downs(losses) == slow.downs(case)

@@ -1,4 +1,4 @@
-"""Small territories for the tests of the engine, from a few words."""
+"""Builders of small territories for the engine tests."""
 
 from dataclasses import replace
 
@@ -21,8 +21,8 @@ def services(count: int, restart: tuple[int, ...] = (), people: int = 1) -> Serv
     )  # fmt: skip
 
 
-def of(case: Case) -> Model:
-    """Each gate of the case as rows of its own group."""
+def build_model(case: Case) -> Model:
+    """Build a model with one dependency group per gate of the case."""
     rows = [
         (gate.service, supplier, 2, gate.need, group, gate.autonomy, gate.refill)
         for group, gate in enumerate(case.gates)
@@ -37,8 +37,8 @@ def of(case: Case) -> Model:
     return replace(town, has_refill=town.has_refill or any(one[0] == "refill" for one in case.changes))
 
 
-def later(case: Case) -> TimedChanges:
-    """What changes on the way; the gates of a model are sorted by service, and by group within one."""
+def build_changes(case: Case) -> TimedChanges:
+    """Build the mid-run changes; a model's gates are sorted by service, then by group."""
     order = sorted(range(len(case.gates)), key=lambda at: (case.gates[at].service, at))
     return timed_changes.build_changes([
         (Change(what), row if what == "restart" else order.index(row), minute, value)

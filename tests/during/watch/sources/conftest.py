@@ -1,4 +1,4 @@
-"""A server that the sources of these tests are on: nothing else is asked."""
+"""The local server that hosts these tests' sources; nothing else is contacted."""
 
 from collections.abc import Iterator
 

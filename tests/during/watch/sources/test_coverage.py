@@ -34,7 +34,7 @@ def read(server: Web, reply: Reply) -> None:
     poller.poll_due_sources()
 
 
-def test_no_alert_is_said_only_after_a_recent_reading(bron: Territory, server: Web, client: Client) -> None:
+def test_no_alert_is_claimed_only_after_a_recent_fetch(bron: Territory, server: Web, client: Client) -> None:
     page = client.get(ALERTS).text
     assert NO_ALERT not in page and "aucune lecture réussie" in page
     read(server, CALM)

@@ -30,7 +30,7 @@ THIRD = date(2026, 12, 3)
         "3rd of December 2026",
     ],
 )
-def test_a_whole_day_is_read_without_a_word(cell: str) -> None:
+def test_a_full_date_is_parsed_without_a_note(cell: str) -> None:
     assert dates.parse_date(cell) == dates.ParsedCell(THIRD)
 
 
@@ -44,7 +44,7 @@ def test_a_whole_day_is_read_without_a_word(cell: str) -> None:
         ("dès maintenant", None, "“dès maintenant” is no date: none is kept."),
     ],
 )
-def test_what_was_understood_is_told(cell: str, day: date | None, sentence: str) -> None:
+def test_the_interpretation_is_reported(cell: str, day: date | None, sentence: str) -> None:
     reading = dates.parse_date(cell)
     assert (reading.value, str(reading), reading.is_unclear) == (day, sentence, False)
 
@@ -59,7 +59,7 @@ def test_a_day_without_its_year_is_the_nearest_one() -> None:
     assert dates.parse_date("5 janvier").is_unclear
 
 
-def test_the_column_says_whether_the_day_or_the_month_comes_first() -> None:
+def test_the_column_determines_whether_the_day_or_the_month_comes_first() -> None:
     assert dates.detect_date_order(["01/02/2026", "25/02/2026"]) == dates.DAY_FIRST
     assert dates.detect_date_order(["01/02/2026", "02/25/2026"]) == dates.MONTH_FIRST
     assert dates.detect_date_order(["01/02/2026"]) == dates.DAY_FIRST
@@ -68,11 +68,11 @@ def test_the_column_says_whether_the_day_or_the_month_comes_first() -> None:
 
 
 @pytest.mark.parametrize("cell", ["31/02/2026", "bientôt", "99999", "32 décembre 2026"])
-def test_what_is_no_day_is_unclear(cell: str) -> None:
+def test_an_invalid_date_is_marked_unclear(cell: str) -> None:
     assert dates.parse_date(cell) == dates.ParsedCell(is_unclear=True)
 
 
-def test_what_was_understood_is_said_in_the_readers_language() -> None:
+def test_the_interpretation_is_reported_in_the_language_of_the_reader() -> None:
     with translation.override("fr"):
         said = files_queries.format_cell_note(dates.parse_date("déc-26"))
     assert said == "« déc-26 » ne donne pas de jour : lu comme le 1 décembre 2026.".replace(" :", "\u00a0:").replace(

@@ -25,11 +25,11 @@ from boucle.foundation.files.cells import kinds
         ("", ""),
     ],
 )
-def test_a_place_is_known_by_its_everyday_name(said: str, code: str) -> None:
+def test_a_place_is_recognised_by_its_everyday_name(said: str, code: str) -> None:
     assert kinds.find_kind(said, kinds.PLACE_ALIASES) == code
 
 
-def test_people_are_known_by_their_everyday_names() -> None:
+def test_people_are_recognised_by_their_everyday_names() -> None:
     said = ("tout public", "Seniors", "élèves", "PMR", "personnes isolées")
     assert [kinds.find_kind(each, kinds.PEOPLE_ALIASES) for each in said] == [
         "everybody", "elderly", "children", "disabled", "isolated",

@@ -20,12 +20,12 @@ from boucle.foundation.files.cells import numbers
         ("-0,5", -0.5),
     ],
 )
-def test_a_number_that_can_mean_one_thing_is_read_without_a_word(cell: str, value: float) -> None:
+def test_an_unambiguous_number_is_parsed_without_a_note(cell: str, value: float) -> None:
     reading = numbers.parse_number(cell)
     assert (reading.value, reading.note) == (value, "")
 
 
-def test_a_point_before_three_digits_marks_thousands_where_whole_things_are_counted_and_it_is_told() -> None:
+def test_in_a_count_a_point_before_three_digits_means_thousands_and_is_reported() -> None:
     people = numbers.parse_number("8.400", is_whole=True)
     assert (people.value, str(people)) == (
         8400,
@@ -39,30 +39,30 @@ def test_a_point_before_three_digits_marks_thousands_where_whole_things_are_coun
     ("column", "sign", "value"),
     [(["1.200", "0,5"], ",", 1200), (["1.200", "0.5"], ".", 1.2), (["1.200", "1.000.000"], ",", 1200)],
 )
-def test_the_other_cells_of_a_column_say_what_a_point_means(column: list[str], sign: str, value: float) -> None:
+def test_the_other_cells_of_a_column_determine_what_a_point_means(column: list[str], sign: str, value: float) -> None:
     assert numbers.detect_decimal_separator(column) == sign
     reading = numbers.parse_number("1.200", sign)
     assert (reading.value, reading.note) == (value, "")
 
 
-def test_a_column_that_disagrees_shows_nothing() -> None:
+def test_an_inconsistent_column_gives_no_hint() -> None:
     assert numbers.detect_decimal_separator(["0,5", "0.5"]) == ""
     assert numbers.detect_decimal_separator(["12", "nc", ""]) == ""
 
 
 @pytest.mark.parametrize("cell", ["env. 30", "environ 30", "~30", "30 personnes", "plus de 30", "30 pers."])
-def test_about_so_many_is_read_and_told(cell: str) -> None:
+def test_an_approximate_number_is_parsed_and_reported(cell: str) -> None:
     reading = numbers.parse_number(cell)
     assert (reading.value, str(reading)) == (30, f"“{cell}” is read as 30.")
 
 
 @pytest.mark.parametrize("cell", ["", "-", "n/a", "NC", "inconnu"])
-def test_a_cell_that_says_nothing_is_not_wrong(cell: str) -> None:
+def test_an_empty_cell_is_not_an_error(cell: str) -> None:
     assert numbers.parse_number(cell) == numbers.ParsedCell()
 
 
 @pytest.mark.parametrize("cell", ["beaucoup", "2 à 3", "1e999", "--3"])
-def test_what_is_no_number_is_unclear(cell: str) -> None:
+def test_an_invalid_number_is_marked_unclear(cell: str) -> None:
     assert numbers.parse_number(cell) == numbers.ParsedCell(is_unclear=True)
 
 
@@ -87,10 +87,10 @@ def test_a_duration_is_read_in_hours(cell: str, hours: float) -> None:
 
 
 @pytest.mark.parametrize("cell", ["1:75", "demain", "3 pommes"])
-def test_what_is_no_duration_is_unclear(cell: str) -> None:
+def test_an_invalid_duration_is_marked_unclear(cell: str) -> None:
     assert numbers.parse_hours(cell).is_unclear
 
 
-def test_a_small_two_above_a_line_is_no_digit() -> None:
+def test_a_superscript_two_is_not_a_digit() -> None:
     assert [numbers.parse_number(cell).value for cell in ("30 m²", "30 m2", "1,5 km^2")] == [30, 30, 1.5]
     assert numbers.parse_number("5²").is_unclear

@@ -21,7 +21,7 @@ NAMES = (
 
 there = pytest.mark.skipif(not FOLDER.exists(), reason="the folder of shared data is not beside the project")
 
-Line = tuple[Id, Id, int, float]  # participant, statement, value, moment
+Line = tuple[Id, Id, int, float]  # participant, statement, value, timestamp
 
 
 def table(name: str, file: str) -> list[dict[str, str]]:

@@ -34,7 +34,7 @@ def test_alpha_gives_the_published_value_for_two_observers_of_yes_and_no() -> No
     assert agreement.krippendorff(zip("0100000010", "1110010000", strict=True)) == pytest.approx(0.095, abs=0.0005)
 
 
-def test_alpha_is_one_when_all_agree_and_not_defined_without_variety() -> None:
+def test_alpha_is_one_when_all_agree_and_undefined_without_variation() -> None:
     assert agreement.krippendorff([("a", "a"), ("b", "b")]) == 1
     assert agreement.krippendorff([("a", "a"), ("a", "a")]) is None
     assert agreement.krippendorff([("a", None), (None, "b")]) is None
@@ -65,7 +65,7 @@ def test_weighted_kappa_worked_by_hand() -> None:
     assert agreement.kappa(first, second, "quadratic") == pytest.approx(1 - (1 / 3) / (5 / 3))
 
 
-def test_kappa_is_not_defined_without_variety_or_pairs() -> None:
+def test_kappa_is_undefined_without_variation_or_pairs() -> None:
     assert agreement.kappa([3, 3], [3, 3]) is None
     assert agreement.kappa([], []) is None
     assert agreement.kappa([0, 0], [1, 1]) == 0
@@ -113,7 +113,7 @@ def test_kappa_lies_between_minus_one_and_one(pairs, weights) -> None:
 
 @settings(max_examples=60)
 @given(st.lists(st.lists(st.none() | st.sampled_from("abc"), max_size=4), max_size=15), st.randoms())
-def test_alpha_is_at_most_one_and_minds_no_order(units, random) -> None:
+def test_alpha_is_at_most_one_and_independent_of_order(units, random) -> None:
     found = agreement.krippendorff(units)
     turned = agreement.krippendorff([random.sample(unit, len(unit)) for unit in random.sample(units, len(units))])
     assert found is None or found <= 1 + 1e-9

@@ -9,8 +9,8 @@ from boucle.together.consultations.engine import allocation
 Case = tuple[dict[str, int], list[dict[str, int]], int]
 
 
-def asked(costs: dict[str, int], votes: dict[str, int], budget: int, **more: object) -> allocation.Problem:
-    """Each vote is of another voter."""
+def build_problem(costs: dict[str, int], votes: dict[str, int], budget: int, **more: object) -> allocation.Problem:
+    """Each vote comes from a different voter."""
     ballots = [{name: 1} for name, number in votes.items() for _ in range(number)]
     return allocation.problem(costs, ballots, budget, **more)  # type: ignore[arg-type]
 
@@ -20,7 +20,7 @@ def reasons(found: allocation.Allocation) -> dict[str, str]:
 
 
 def test_greedy_skips_what_does_not_fit_and_goes_on() -> None:
-    found = allocation.greedy(asked({"a": 60, "b": 50, "c": 40}, {"a": 3, "b": 2, "c": 1}, 100))
+    found = allocation.greedy(build_problem({"a": 60, "b": 50, "c": 40}, {"a": 3, "b": 2, "c": 1}, 100))
     assert found.winners == ("a", "c")
     assert found.spent == 100
     assert reasons(found) == {"a": "funded", "b": "over_left", "c": "funded"}
@@ -30,37 +30,37 @@ def test_greedy_skips_what_does_not_fit_and_goes_on() -> None:
 
 
 def test_greedy_without_skip_stops_at_the_first_that_does_not_fit() -> None:
-    found = allocation.greedy(asked({"a": 60, "b": 50, "c": 40}, {"a": 3, "b": 2, "c": 1}, 100), skips=False)
+    found = allocation.greedy(build_problem({"a": 60, "b": 50, "c": 40}, {"a": 3, "b": 2, "c": 1}, 100), skips=False)
     assert found.winners == ("a",)
     assert reasons(found) == {"a": "funded", "b": "over_left", "c": "stopped"}
     assert found.explained["c"].because == "b"
 
 
 def test_a_budget_smaller_than_every_project_funds_none() -> None:
-    found = allocation.greedy(asked({"a": 60, "b": 50}, {"a": 3, "b": 2}, 10))
+    found = allocation.greedy(build_problem({"a": 60, "b": 50}, {"a": 3, "b": 2}, 10))
     assert (found.winners, found.spent) == ((), 0)
     assert reasons(found) == {"a": "over_budget", "b": "over_budget"}
 
 
 def test_a_project_without_votes_is_not_funded_though_it_is_free() -> None:
-    found = allocation.greedy(asked({"a": 0, "b": 10}, {"b": 1}, 10))
+    found = allocation.greedy(build_problem({"a": 0, "b": 10}, {"b": 1}, 10))
     assert reasons(found) == {"b": "funded", "a": "no_votes"}
 
 
 def test_a_free_project_with_votes_is_funded_when_nothing_is_left() -> None:
-    assert allocation.greedy(asked({"a": 0, "b": 10}, {"a": 1, "b": 2}, 10)).winners == ("b", "a")
+    assert allocation.greedy(build_problem({"a": 0, "b": 10}, {"a": 1, "b": 2}, 10)).winners == ("b", "a")
 
 
 def test_below_the_threshold_a_project_is_set_aside_and_stops_nobody() -> None:
-    problem = asked({"a": 99, "b": 10}, {"a": 2, "b": 3}, 10, threshold=3)
+    problem = build_problem({"a": 99, "b": 10}, {"a": 2, "b": 3}, 10, threshold=3)
     found = allocation.greedy(problem, skips=False)
     assert found.winners == ("b",)
     assert found.explained["a"].reason == "below_threshold"
     assert found.explained["a"].threshold == 3
 
 
-def test_of_two_incompatible_projects_the_later_one_is_passed_over_and_told() -> None:
-    problem = asked({"a": 10, "b": 10, "c": 10}, {"a": 3, "b": 2, "c": 1}, 30, incompatible=[("b", "a")])
+def test_of_two_incompatible_projects_the_later_one_is_skipped_with_a_reason() -> None:
+    problem = build_problem({"a": 10, "b": 10, "c": 10}, {"a": 3, "b": 2, "c": 1}, 30, incompatible=[("b", "a")])
     for skips in (True, False):
         found = allocation.greedy(problem, skips=skips)
         assert found.winners == ("a", "c")
@@ -68,12 +68,12 @@ def test_of_two_incompatible_projects_the_later_one_is_passed_over_and_told() ->
 
 
 def test_the_rival_of_a_project_that_was_not_funded_may_be() -> None:
-    problem = asked({"a": 99, "b": 10}, {"a": 3, "b": 2}, 30, incompatible=[("b", "a")])
+    problem = build_problem({"a": 99, "b": 10}, {"a": 3, "b": 2}, 30, incompatible=[("b", "a")])
     assert allocation.greedy(problem).winners == ("b",)
 
 
 def test_ties_go_to_the_cheaper_then_to_the_smaller_number() -> None:
-    problem = asked({"10": 5, "9": 5, "2": 6}, {"10": 1, "9": 1, "2": 1}, 5)
+    problem = build_problem({"10": 5, "9": 5, "2": 6}, {"10": 1, "9": 1, "2": 1}, 5)
     assert [problem.ids[at] for at in problem.order] == ["9", "10", "2"]
     assert allocation.greedy(problem).winners == ("9",)
 
@@ -85,7 +85,7 @@ def test_points_count_before_voters() -> None:
     assert allocation.greedy(problem).winners == ("b",)
 
 
-def test_what_makes_no_sense_is_refused() -> None:
+def test_invalid_input_is_rejected() -> None:
     with pytest.raises(ValueError, match="0 or more"):
         allocation.problem({"a": -1}, [], 1)
     with pytest.raises(ValueError, match="z"):
@@ -94,7 +94,7 @@ def test_what_makes_no_sense_is_refused() -> None:
         allocation.problem({"a": 1}, [], 1, incompatible=[("a", "y")])
 
 
-def test_nothing_at_all_has_an_answer() -> None:
+def test_empty_input_has_a_result() -> None:
     assert allocation.greedy(allocation.problem({}, [], 0)) == allocation.Allocation((), 0, {})
 
 

@@ -24,7 +24,7 @@ def test_two_dots_may_go_on_one_item_where_the_rule_lets_them() -> None:
     assert faults == [ballots.Violation("too_many_on_one", "a", 2, 1)]
 
 
-def test_a_third_dot_is_told_with_what_is_allowed() -> None:
+def test_a_third_dot_is_reported_with_the_allowed_maximum() -> None:
     faults = ballots.check({"a": 1, "b": 2}, rule(ballots.DOTS, most=2))
     assert faults == [ballots.Violation("too_many", "", 3, 2)]
 
@@ -55,7 +55,7 @@ def test_a_knapsack_needs_every_cost() -> None:
         ballots.Rule(ballots.KNAPSACK, ITEMS, costs={"a": 1})
 
 
-def test_a_ranking_that_repeats_is_told() -> None:
+def test_a_ranking_with_a_repeat_is_reported() -> None:
     assert codes(["a", "b", "a"], rule(ballots.RANKING)) == ["repeated_item"]
 
 

@@ -59,7 +59,7 @@ def test_an_answer_between_two_marks_counts_for_the_nearest() -> None:
     assert summarize([1, 1.4, 1.5, 9], rule()).distribution == (2, 1, 0, 0, 0, 0, 0, 0, 1)
 
 
-def test_nobody_gives_nothing_but_counts() -> None:
+def test_no_answers_give_only_counts() -> None:
     assert summarize([], rule()) == Summary(0, 0, (0,) * 9)
     found = delphi.scale([None, None, float("nan")], rule())
     assert found == delphi.Item(Summary(0, 3, (0,) * 9), Verdict.TOO_FEW, None)
@@ -155,7 +155,7 @@ def test_rounds_end_for_a_reason_of_the_rule() -> None:
     assert delphi_verdict.ending(2, [True, True], rule()) is None
 
 
-def test_a_small_group_is_hidden_and_so_is_the_one_that_would_tell_it() -> None:
+def test_a_small_group_is_hidden_as_is_the_one_that_would_reveal_it() -> None:
     assert delphi_groups.select_visible_groups({"a": 9, "b": 8, "c": 7}, 5) == {"a", "b", "c"}
     assert delphi_groups.select_visible_groups({"a": 9, "b": 8, "c": 2}, 5) == {"a"}
     assert delphi_groups.select_visible_groups({"a": 9, "b": 3, "c": 2}, 5) == {"a"}

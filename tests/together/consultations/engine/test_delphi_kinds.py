@@ -48,7 +48,7 @@ def test_what_a_person_left_out_comes_last_and_tied() -> None:
     assert (found.n, found.no_opinion, found.mean_ranks, found.w) == (1, 1, (1, 2.5, 2.5), None)
 
 
-def test_nobody_ranks_nothing() -> None:
+def test_no_rankings_give_an_empty_result() -> None:
     assert delphi_kinds.ranking([]) == delphi_kinds.Ranking(0, 0, (), None)
     assert delphi_kinds.ranking([[None, None]]) == delphi_kinds.Ranking(0, 1, (), None)
 
@@ -65,7 +65,7 @@ def test_a_placement_has_a_median_on_each_axis_and_a_cloud() -> None:
     assert found.cloud == ((2, 8, 2), (4, 6, 1))
 
 
-def test_nobody_places_nothing() -> None:
+def test_no_placements_give_an_empty_result() -> None:
     found = delphi_kinds.placement([], RULE)
     assert (found.x.n, found.y.median, found.cloud) == (0, None, ())
 
@@ -77,7 +77,7 @@ def test_a_place_with_three_numbers_is_refused() -> None:
 
 @settings(max_examples=40)
 @given(st.lists(st.lists(st.none() | st.integers(1, 4), min_size=3, max_size=3), max_size=12), st.randoms())
-def test_w_lies_between_0_and_1_and_minds_no_order(rows, random) -> None:
+def test_w_lies_between_0_and_1_and_is_independent_of_order(rows, random) -> None:
     found = delphi_kinds.ranking(rows)
     assert found.w is None or 0 <= found.w <= 1
     shuffled = delphi_kinds.ranking(random.sample(rows, len(rows)))

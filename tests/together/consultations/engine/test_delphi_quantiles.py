@@ -29,7 +29,7 @@ def test_no_opinion_is_left_out() -> None:
     assert quantiles.quartiles([None, 7, float("nan"), 8, 9]) == quantiles.Quartiles(7.5, 8, 8.5)
 
 
-def test_nobody_has_no_quartiles() -> None:
+def test_no_answers_give_no_quartiles() -> None:
     assert quantiles.quartiles([None, None]) == quantiles.Quartiles(None, None, None)
     assert quantiles.quartiles([]) == quantiles.Quartiles(None, None, None)
 

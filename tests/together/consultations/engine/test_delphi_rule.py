@@ -1,4 +1,4 @@
-"""The rule that is written before round one: what it may say, and the sentence for what it may not."""
+"""The rule set before round one: valid keys, and the error message for invalid ones."""
 
 import re
 from typing import Any
@@ -146,7 +146,7 @@ def test_a_null_is_a_key_that_is_not_stated() -> None:
         ({"iqr": 3}, "“iqr” is no key of the rule. Known here: scale, step, quantile"),
     ],
 )
-def test_a_bad_rule_is_refused_with_a_sentence_that_names_the_key(change: dict[str, Any], sentence: str) -> None:
+def test_an_invalid_rule_is_rejected_with_a_message_that_names_the_key(change: dict[str, Any], sentence: str) -> None:
     with pytest.raises(ValueError, match=re.escape(sentence)):
         delphi_rule.parse({**USUAL, **change})
 
@@ -157,7 +157,7 @@ def test_a_rule_that_is_no_object_is_refused(written: Any) -> None:
         delphi_rule.parse(written)
 
 
-def test_a_refusal_keeps_its_sentence_apart_from_its_values() -> None:
+def test_an_error_keeps_its_message_apart_from_its_values() -> None:
     with pytest.raises(TranslatableError) as caught:
         delphi_rule.parse({**USUAL, "iqr": 3})
     assert str(caught.value) == caught.value.message % caught.value.values

@@ -25,7 +25,7 @@ def test_who_has_too_little_pays_it_all_and_the_others_the_rest(satisfaction: st
     assert found.spent == 37
 
 
-def test_what_supporters_cannot_pay_is_told_with_what_they_have() -> None:
+def test_a_project_that_supporters_cannot_afford_is_reported_with_their_funds() -> None:
     # c costs 20 and its supporters have 6 and 10.
     found = equal_shares.allocate(allocation.problem({**COSTS, "c": 20}, BALLOTS, 40), completes=False)
     assert found.winners == ("a", "b")
@@ -99,7 +99,9 @@ def test_thresholds_and_zeros_are_as_in_greedy() -> None:
 
 
 @pytest.mark.parametrize(("costs", "ballots", "budget"), [({}, [], 5), ({"a": 5}, [], 5), ({"a": 5}, [{}], 0)])
-def test_nobody_and_nothing_fund_nothing(costs: dict[str, int], ballots: list[dict[str, int]], budget: int) -> None:
+def test_no_voters_or_no_projects_fund_nothing(
+    costs: dict[str, int], ballots: list[dict[str, int]], budget: int
+) -> None:
     assert equal_shares.allocate(allocation.problem(costs, ballots, budget)).winners == ()
 
 

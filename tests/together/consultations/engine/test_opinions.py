@@ -97,7 +97,7 @@ def test_a_group_has_at_least_the_smallest_size() -> None:
     ],
     ids=["empty", "one participant", "two participants", "constant votes", "all pass", "one statement each"],
 )
-def test_where_there_can_be_no_groups_the_map_says_why(rows: list[Line], why: Why) -> None:
+def test_a_map_that_cannot_have_groups_gives_the_reason(rows: list[Line], why: Why) -> None:
     found = charted(rows)
     assert (found.count, found.why, found.silhouette, found.stability) == (0, why, None, None)
     assert set(found.labels) <= {-1}

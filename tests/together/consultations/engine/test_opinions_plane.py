@@ -59,7 +59,7 @@ def test_a_sample_follows_the_ids_and_hardly_moves_with_a_newcomer() -> None:
     assert clusters.sample_indexes(ids[:5], 100, 0).tolist() == [0, 1, 2, 3, 4]
 
 
-def test_between_silhouettes_as_good_the_fewer_groups_stand() -> None:
+def test_equal_silhouettes_favour_fewer_groups() -> None:
     chance = np.random.default_rng(0)
     middles = np.repeat([[0, 0], [10, 0], [10, 1.2]], 30, axis=0)
     places = middles + chance.normal(0, 0.3, (90, 2))

@@ -21,7 +21,7 @@ b;
 """
 
 
-def refusal(text: str) -> str:
+def get_error(text: str) -> str:
     with pytest.raises(errors.TranslatableError) as caught:
         pabulib.read(text)
     return str(caught.value)
@@ -49,7 +49,7 @@ def test_a_file_is_read_with_its_quotes_and_its_cents() -> None:
     assert (found.to_currency(600), found.to_currency(405)) == (60, 40.5)
 
 
-def test_a_mark_of_byte_order_and_lines_of_windows_change_nothing() -> None:
+def test_a_byte_order_mark_and_windows_line_endings_change_nothing() -> None:
     assert pabulib.read("\ufeff" + FILE.replace("\n", "\r\n")) == pabulib.read(FILE)
 
 
@@ -99,17 +99,17 @@ def test_the_first_of_a_ranking_is_worth_as_many_points_as_it_has_names() -> Non
          "allows 1."),
     ],
 )  # fmt: skip
-def test_what_cannot_be_understood_is_told_with_its_section_and_line(old: str, new: str, said: str) -> None:
-    assert refusal(changed(old, new)) == said
+def test_a_parse_error_is_reported_with_its_section_and_line(old: str, new: str, said: str) -> None:
+    assert get_error(changed(old, new)) == said
 
 
 @pytest.mark.usefixtures("usual_cells")
-def test_a_cell_without_end_is_told() -> None:
-    assert "a quotation mark that is not closed" in refusal(changed("Bench", '"' + "x" * 200_000))
+def test_an_unterminated_cell_is_reported() -> None:
+    assert "a quotation mark that is not closed" in get_error(changed("Bench", '"' + "x" * 200_000))
 
 
 def test_an_empty_file_has_no_section() -> None:
-    assert refusal("") == "The section META is missing: a line that holds this word alone."
+    assert get_error("") == "The section META is missing: a line that holds this word alone."
 
 
 def test_points_in_halves_are_refused() -> None:

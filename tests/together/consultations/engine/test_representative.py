@@ -44,7 +44,7 @@ def test_a_case_by_hand() -> None:
     assert bridges.compute_consensus(HAND, "disagree").tolist() == pytest.approx([2 / 10 * 7 / 12, 1 / 10 * 1 / 12])
 
 
-def test_what_speaks_for_a_group_is_not_what_all_share() -> None:
+def test_a_representative_statement_is_not_one_that_all_share() -> None:
     first, second = representative.chosen(HAND)
     assert [(one.statement, one.way) for one in first] == [(0, "agree")]
     assert [(one.statement, one.way) for one in second] == []  # six of ten disagree: not surely more than half
@@ -55,7 +55,7 @@ def test_what_speaks_for_a_group_is_not_what_all_share() -> None:
     assert bridges.shared(everybody, "disagree") == []
 
 
-def test_at_most_five_speak_for_a_group_the_strongest_first() -> None:
+def test_a_group_has_at_most_five_representative_statements_strongest_first() -> None:
     agree = [[20 - number for number in range(8)], [0] * 8]
     seen = counts(agree, [list(range(8)), [20] * 8], [[0] * 8, [0] * 8])
     first, second = representative.chosen(seen)
@@ -70,7 +70,7 @@ def test_where_all_said_the_same_no_group_stands_out() -> None:
     assert representative.chosen(alike) == [[], []]
 
 
-def test_a_statement_nobody_voted_on_speaks_for_nobody() -> None:
+def test_a_statement_without_votes_represents_nobody() -> None:
     unseen = counts([[0], [0]], [[0], [0]], [[0], [0]])
     assert representative.chosen(unseen) == [[], []]
     assert bridges.bridges(unseen) == []
@@ -102,7 +102,7 @@ def test_intervals_are_those_of_scipy(said: int, seen: int, level: float) -> Non
 
 @given(tables)
 @settings(max_examples=40)
-def test_every_choice_is_sure_and_no_statement_comes_twice(columns: list[list[tuple[int, int, int]]]) -> None:
+def test_every_choice_is_significant_and_no_statement_comes_twice(columns: list[list[tuple[int, int, int]]]) -> None:
     seen = table(columns)
     for group, found in enumerate(representative.chosen(seen, shown=1000)):
         assert all(one.z_p > 1.2816 and one.z_ratio > 1.2816 and one.p > 0.5 for one in found)

@@ -64,7 +64,7 @@ def test_a_public_with_a_quota_and_nobody_in_the_pool_is_absent() -> None:
     assert sortition.draw(pool(LOPSIDED), asked, 3, 4).absent == (("gender", "other"),)
 
 
-def test_quotas_that_cannot_be_held_say_the_smallest_change() -> None:
+def test_infeasible_quotas_report_the_smallest_change() -> None:
     asked = (quotas.Quota("gender", "man", 3, 3), quotas.Quota("gender", "woman", 2, 2))
     with pytest.raises(quotas.InfeasibleError) as caught:
         sortition.draw(pool(LOPSIDED), asked, 1)
@@ -130,7 +130,7 @@ def pools(draw: st.DrawFn) -> tuple[quotas.Pool, tuple[quotas.Quota, ...], int]:
 
 @settings(max_examples=30)
 @given(pools(), st.integers(0, 10**6), st.randoms())
-def test_the_lottery_is_as_fair_as_can_be_holds_the_quotas_and_knows_no_order(
+def test_the_lottery_is_maximally_fair_meets_the_quotas_and_ignores_order(
     case: tuple[quotas.Pool, tuple[quotas.Quota, ...], int], seed: int, chance: Random
 ) -> None:
     people, asked, size = case

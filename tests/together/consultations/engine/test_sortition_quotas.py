@@ -39,7 +39,7 @@ def test_quotas_and_people_are_sorted() -> None:
         ("gender,other,1,", "Quotas, line 2: “max” is empty."),
     ],
 )
-def test_a_quota_that_makes_no_sense_is_told_with_its_line(line: str, said: str) -> None:
+def test_an_invalid_quota_is_reported_with_its_line(line: str, said: str) -> None:
     with pytest.raises(errors.TranslatableError) as caught:
         parsed(line)
     assert str(caught.value) == said
@@ -65,7 +65,7 @@ def test_no_quota_at_all_is_refused() -> None:
         ([], "The pool has nobody in it."),
     ],
 )
-def test_a_person_who_cannot_be_placed_is_told_with_their_line(lines: list[str], said: str) -> None:
+def test_a_person_who_cannot_be_placed_is_reported_with_their_line(lines: list[str], said: str) -> None:
     with pytest.raises(errors.TranslatableError) as caught:
         people(*lines)
     assert str(caught.value) == said
@@ -85,7 +85,7 @@ def test_the_size_is_between_the_minima_and_the_maxima_of_every_category() -> No
         (5, 4, "The pool has 4 people, the panel needs 5."),
     ],
 )
-def test_a_size_that_does_not_fit_is_told(size: int, pool: int, said: str) -> None:
+def test_a_size_that_does_not_fit_is_reported(size: int, pool: int, said: str) -> None:
     with pytest.raises(errors.TranslatableError) as caught:
         quotas.choose_size(ASKED, size, pool)
     assert str(caught.value) == said

@@ -19,12 +19,12 @@ def rule(**keys: Any) -> Rule:
     return delphi_rule.parse({**USUAL, **keys})
 
 
-def said(values: list[float | None]) -> dict[str, float | None]:
+def by_participant(values: list[float | None]) -> dict[str, float | None]:
     return {f"p{place}": value for place, value in enumerate(values)}
 
 
 def compare(before: list[float | None], after: list[float | None], **keys: Any) -> stability.Stability:
-    return stability.stability(said(before), said(after), rule(**keys))
+    return stability.stability(by_participant(before), by_participant(after), rule(**keys))
 
 
 def test_two_of_ten_who_move_are_a_fifth_of_the_histogram() -> None:
@@ -50,7 +50,7 @@ def test_the_same_answer_from_all_twice_is_stable_without_kappa() -> None:
     assert (found.kappa, found.stable) == (None, True)
 
 
-def test_nobody_in_both_rounds_is_nothing_to_say() -> None:
+def test_nobody_in_both_rounds_gives_no_result() -> None:
     empty = stability.Stability(0, 0, None, None, None, None, None, None)
     assert stability.stability({}, {}, rule()) == empty
     assert stability.stability({"a": 7}, {"b": 7}, rule()) == empty
@@ -63,7 +63,7 @@ def test_too_few_pairs_are_not_called_stable() -> None:
 
 def test_only_who_answered_twice_is_compared() -> None:
     """Three dissenters leave; those who stay have not moved."""
-    found = stability.stability(said([7, 7, 8, 1, 1, 1]), said([7, 7, 8]), rule())
+    found = stability.stability(by_participant([7, 7, 8, 1, 1, 1]), by_participant([7, 7, 8]), rule())
     assert (found.n, found.histogram, found.stable) == (3, 0, True)
 
 
@@ -105,7 +105,7 @@ def test_agreeing_is_read_from_the_high_band_where_the_rule_has_no_median() -> N
     banded = rule(agreement=None, seventy_fifteen={})
     assert stability.get_agreement_threshold(banded) == 7
     assert stability.get_agreement_threshold(rule(agreement=None)) is None
-    assert stability.stability(said([5]), said([8]), rule(agreement=None)).mcnemar_p is None
+    assert stability.stability(by_participant([5]), by_participant([8]), rule(agreement=None)).mcnemar_p is None
 
 
 def test_the_change_of_the_coefficient_of_variation_has_its_sign() -> None:
@@ -117,7 +117,7 @@ def test_the_change_of_the_coefficient_of_variation_has_its_sign() -> None:
 
 def test_a_threshold_on_what_is_not_defined_decides_nothing() -> None:
     below_zero = rule(scale=[-9, 0], agreement=None, stability={"coefficient_change_at_most": 0.2})
-    assert stability.stability(said([-3, -4]), said([-3, -4]), below_zero).stable is None
+    assert stability.stability(by_participant([-3, -4]), by_participant([-3, -4]), below_zero).stable is None
 
 
 def test_an_answer_off_the_scale_is_refused() -> None:
@@ -127,20 +127,22 @@ def test_an_answer_off_the_scale_is_refused() -> None:
 
 def test_stayers_are_set_against_leavers() -> None:
     """1 to 9, quartiles 3 and 7: of the leavers 1, 2, 9 all three dissent; of the stayers 3 to 8 one does, 8."""
-    before = said([3, 4, 5, 6, 7, 8, 1, 2, 9])
-    found = dropout.dropout(before, said([3, 4, None, 6, 7, 8]), "linear")
+    before = by_participant([3, 4, 5, 6, 7, 8, 1, 2, 9])
+    found = dropout.dropout(before, by_participant([3, 4, None, 6, 7, 8]), "linear")
     assert found.stayers == dropout.Cohort(6, 5.5, 1)
     assert found.leavers == dropout.Cohort(3, 2, 3)
     assert (found.difference, found.is_hidden) == (-3.5, False)
 
 
 def test_few_leavers_are_counted_and_hidden() -> None:
-    found = dropout.dropout(said([5, 5, 5, 5, 5, 1]), said([5, 5, 5, 5, 5]), "linear", minimum_cell=3)
+    found = dropout.dropout(
+        by_participant([5, 5, 5, 5, 5, 1]), by_participant([5, 5, 5, 5, 5]), "linear", minimum_cell=3
+    )
     assert found == dropout.Dropout(dropout.Cohort(5, None, None), dropout.Cohort(1, None, None), None, True)
 
 
 def test_when_nobody_leaves_there_is_no_difference() -> None:
-    found = dropout.dropout(said([5, 6]), said([5, 6]), "linear")
+    found = dropout.dropout(by_participant([5, 6]), by_participant([5, 6]), "linear")
     assert (found.leavers, found.difference, found.is_hidden) == (dropout.Cohort(0, None, None), None, False)
     assert dropout.dropout({}, {}, "linear").stayers == dropout.Cohort(0, None, None)
 

@@ -25,7 +25,7 @@ def test_tied_options_lead_together() -> None:
     assert tally.poll(["b", "a"], ("a", "b", "c"), 2).leading == ("a", "b")
 
 
-def test_nobody_voted_leads_nowhere_and_has_no_share() -> None:
+def test_a_poll_without_votes_has_no_leader_and_no_shares() -> None:
     found = voted()
     assert found.leading == ()
     assert found.share_of_cast["yes"] is None
@@ -61,7 +61,7 @@ def test_a_simple_majority_is_one_yes_more() -> None:
 
 
 @pytest.mark.parametrize(("base", "needed", "met"), [("expressed", 5, True), ("cast", 6, False), ("panel", 11, False)])
-def test_an_absolute_majority_says_of_what(base: str, needed: int, met: bool) -> None:
+def test_an_absolute_majority_states_its_base(base: str, needed: int, met: bool) -> None:
     found = tally.decide(voted(yes=5, no=4, abstain=2), majority=tally.ABSOLUTE, base=base)
     assert (found.needed, found.met) == (needed, met)
 
@@ -72,7 +72,7 @@ def test_two_thirds_of_nine_are_six_exactly() -> None:
     assert tally.decide(voted(yes=7, no=3), majority=tally.QUALIFIED, share=Fraction(7, 10)).met
 
 
-def test_three_rules_part_on_the_same_votes() -> None:
+def test_three_rules_differ_on_the_same_votes() -> None:
     compared = tally.compare(voted(yes=6, no=1, abstain=1))
     assert (compared.consent.reason, compared.consensus.reason) == ("objected", "objected")
     assert compared.majority.met

@@ -27,12 +27,12 @@ def test_the_last_vote_stands_and_every_vote_is_counted() -> None:
     assert votes.count_latest(found.matrix).seen.tolist() == [1]
 
 
-def test_of_two_votes_at_the_same_moment_the_greater_stands_whichever_line_is_first() -> None:
+def test_of_two_simultaneous_votes_the_greater_wins_whichever_line_is_first() -> None:
     rows: list[Line] = [("a", 1, -1, 5), ("a", 1, 0, 5)]
     assert conversations.collected(rows).matrix.tolist() == conversations.collected(rows[::-1]).matrix.tolist() == [[0]]
 
 
-def test_numbers_stand_by_size_before_texts() -> None:
+def test_numeric_ids_sort_by_value_before_text_ids() -> None:
     found = conversations.collected([("b", 10, 1, 0), (9, 2, 1, 0), (10, "x", 1, 0), ("a", 2, 1, 0)])
     assert found.participants == [9, 10, "a", "b"]
     assert found.statements == [2, 10, "x"]
@@ -45,7 +45,7 @@ def test_a_statement_that_nobody_voted_on_has_its_column() -> None:
     assert found.events.seen.tolist() == [0, 1, 0]
 
 
-def test_no_vote_is_a_matrix_of_nothing() -> None:
+def test_no_votes_give_an_empty_matrix() -> None:
     found = conversations.collected([])
     assert (found.participants, found.statements, found.matrix.shape) == ([], [], (0, 0))
     assert conversations.collected([], asked=(1,)).matrix.shape == (0, 1)
@@ -68,7 +68,7 @@ def test_a_line_that_is_no_vote_is_refused_with_its_number(columns: tuple[list[i
 
 @given(some_lines)
 @settings(max_examples=60)
-def test_arrays_say_what_a_dictionary_says(rows: list[Line]) -> None:
+def test_arrays_give_the_same_result_as_a_dictionary(rows: list[Line]) -> None:
     found = conversations.collected(rows)
     last: dict[tuple[object, object], tuple[float, int]] = {}
     for who, what, value, moment in rows:

@@ -1,0 +1,127 @@
+"""Code conventions: sizes, names, silenced checks."""
+
+import ast
+import re
+from collections import defaultdict
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+CODE = sorted(path for path in (ROOT / "boucle").rglob("*.py") if "migrations" not in path.parts)
+TESTS = sorted((ROOT / "tests").rglob("*.py"))
+CONFIG = sorted((ROOT / "config").rglob("*.py"))
+
+CODE_CAP = 400
+TEST_CAP = 600
+FUNCTION_CAP = 40
+# Exceptions may only shrink: a file or function that gets shorter leaves the list.
+LONG_FILES: dict[str, int] = {}
+LONG_FUNCTIONS: dict[str, int] = {}
+
+ALLOWED_MODULES = {
+    "__init__", "actions", "api", "apps", "backends", "context", "engine", "enums", "exports", "feeds", "forms",
+    "jobs", "middleware", "models", "queries", "registry", "rules", "transitions", "urls", "views", "detector",
+    "events",
+}  # fmt: skip
+FORBIDDEN_NAMES = {"utils", "helpers", "manager", "managers", "service", "services", "common", "misc"}
+
+
+def lines(path: Path) -> int:
+    return len(path.read_text(encoding="utf-8").splitlines())
+
+
+def name(path: Path) -> str:
+    return path.relative_to(ROOT).as_posix()
+
+
+def test_no_file_is_longer_than_its_cap() -> None:
+    caps = [(path, CODE_CAP) for path in CODE + CONFIG] + [(path, TEST_CAP) for path in TESTS]
+    long = {name(path): lines(path) for path, cap in caps if lines(path) > cap}
+    assert long == LONG_FILES
+
+
+def test_no_function_is_longer_than_its_cap() -> None:
+    long: dict[str, int] = {}
+    for path in CODE + CONFIG:
+        for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+            if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef) and node.end_lineno:
+                size = node.end_lineno - node.lineno + 1
+                if size > FUNCTION_CAP:
+                    long[f"{name(path)}:{node.name}"] = size
+    assert long == LONG_FUNCTIONS
+
+
+def test_no_module_has_a_catch_all_name() -> None:
+    assert [name(path) for path in CODE if path.stem in FORBIDDEN_NAMES] == []
+
+
+def test_package_files_have_the_standard_role_names() -> None:
+    free = {ROOT / "boucle/foundation/core", ROOT / "boucle/demo"}
+    packages = [apps.parent for apps in (ROOT / "boucle").rglob("apps.py") if apps.parent not in free]
+    strange = [
+        name(path) for package in packages for path in sorted(package.glob("*.py")) if path.stem not in ALLOWED_MODULES
+    ]
+    assert strange == []
+
+
+def test_every_package_has_a_docstring() -> None:
+    packages = [apps.parent / "__init__.py" for apps in (ROOT / "boucle").rglob("apps.py")]
+    silent = [name(path) for path in packages if not ast.get_docstring(ast.parse(path.read_text(encoding="utf-8")))]
+    assert silent == []
+
+
+def test_every_module_has_a_docstring() -> None:
+    silent = [
+        name(path)
+        for path in CODE + CONFIG
+        if path.stem not in {"apps", "__init__"} and not ast.get_docstring(ast.parse(path.read_text(encoding="utf-8")))
+    ]
+    assert silent == []
+
+
+def test_no_file_imports_one_thing_under_two_names() -> None:
+    doubled = [
+        f"{name(path)}: {', '.join(sorted(one))}" for path in CODE + CONFIG for one in list_duplicate_imports(path)
+    ]
+    assert doubled == []
+
+
+def list_duplicate_imports(path: Path) -> list[set[str]]:
+    """List the aliases of whatever a file imports more than once at top level."""
+    names: dict[tuple[str | None, str], set[str]] = defaultdict(set)
+    for node in ast.parse(path.read_text(encoding="utf-8")).body:
+        if isinstance(node, ast.ImportFrom):
+            for one in node.names:
+                names[node.module, one.name].add(one.asname or one.name)
+    return [given for given in names.values() if len(given) > 1]
+
+
+def test_engines_do_not_import_django() -> None:
+    engines = [path for path in CODE if path.stem == "engine" or "engine" in path.relative_to(ROOT).parts]
+    guilty = [name(path) for path in engines if re.search(r"^\s*(from|import) django", path.read_text("utf-8"), re.M)]
+    assert guilty == []
+
+
+def test_every_silenced_check_has_its_reason_beside_it() -> None:
+    mark = re.compile(r"#\s*(noqa|type: ignore)(:|\[)?[^#\n]*(#.*)?$")
+    bare = [
+        f"{name(path)}:{number}"
+        for path in CODE + CONFIG
+        for number, line in enumerate(path.read_text(encoding="utf-8").splitlines(), 1)
+        if (found := mark.search(line)) and not found.group(3)
+    ]
+    assert bare == []
+
+
+def test_no_todo_is_left_in_the_code() -> None:
+    words = re.compile(r"\b(TODO|FIXME|XXX|NotImplementedError)\b")
+    assert [name(path) for path in CODE + CONFIG if words.search(path.read_text(encoding="utf-8"))] == []
+
+
+def test_migrations_import_no_live_code() -> None:
+    """The exception is `core.ids`: Django writes callable field defaults into migrations by name."""
+    imports = {
+        module
+        for path in (ROOT / "boucle").rglob("migrations/*.py")
+        for module in re.findall(r"^\s*(?:from|import) (boucle\S*)", path.read_text("utf-8"), re.M)
+    }
+    assert imports == {"boucle.foundation.core.ids"}

@@ -1,0 +1,121 @@
+"""Automatic playback of an exercise: injects arrive on schedule, including those of a past crisis."""
+
+import io
+from datetime import date, datetime, time, timedelta
+from pathlib import Path
+
+import pytest
+from django.test import Client
+
+from boucle.before.plans.activation import engine
+from boucle.before.plans.activation.actions import injects
+from boucle.before.plans.activation.views import chronologies
+from boucle.during.watch.enums import Origin
+from boucle.during.watch.models import Message
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.enums import Nature
+from tests.factories import accounts, plans
+from tests.factories import plan_active as plan_active_factories
+
+CHRONOLOGIES = Path(__file__).resolve().parents[4] / "shared" / "data" / "chronologies"
+pytestmark = pytest.mark.django_db
+
+
+def test_each_inject_arrives_once_at_its_minute_in_the_crisis_room() -> None:
+    scenario = plan_active_factories.scenario()
+    early, _late = (
+        plan_active_factories.inject(scenario, minutes=5, text="Trois étages sans eau."),
+        plan_active_factories.inject(scenario, minutes=40),
+    )
+    activation = plan_active_factories.activation(scenario, plays_alone=True)
+    assert injects.play_due_injects() == 0
+    with clock.freeze(activation.started_at + timedelta(minutes=6)):
+        assert [injects.play_due_injects(), injects.play_due_injects()] == [1, 0]
+    message = Message.objects.get()
+    assert (message.origin, message.room.situation) == (Origin.INJECT, activation.situation)
+    assert message.text == f"{early.title}\n\nTrois étages sans eau."
+    with clock.freeze(activation.started_at + timedelta(hours=1)):
+        plan_active_factories.ended(activation)
+        assert injects.play_due_injects() == 0
+
+
+def test_no_inject_is_played_during_a_real_crisis() -> None:
+    scenario = plan_active_factories.scenario()
+    plan_active_factories.inject(scenario, minutes=0)
+    assert not plan_active_factories.activation(scenario, nature=Nature.REAL, plays_alone=True).plays_alone
+    assert injects.play_due_injects() == 0
+
+
+def test_the_exercise_leader_turns_automatic_playback_on_and_off(client: Client) -> None:
+    scenario = plan_active_factories.scenario()
+    plan_active_factories.inject(scenario, minutes=0)
+    activation = plan_active_factories.activation(scenario)
+    client.force_login(plans.manager(scenario.plan))
+    address = f"/activations/{activation.pk}/injects/"
+    assert "Laisser chacun arriver à sa minute" in client.get(address).content.decode()
+    page = client.post(f"{address}alone/", {"alone": "1"}, follow=True).content.decode()
+    assert "Les jouer moi-même" in page and injects.play_due_injects() == 1
+    client.force_login(accounts.stranger())
+    assert client.post(f"{address}alone/", {"alone": "0"}).status_code in {403, 404}
+
+
+@pytest.mark.parametrize(
+    ("written", "hour"),
+    [
+        ("13:47", time(13, 47)),
+        ("vers 17 h", time(17)),
+        ("02:30 a 03:30", time(2, 30)),
+        ("debut d’apres-midi", time(13, 30)),
+        ("nuit", time(2)),
+        ("", None),
+        ("on ne sait pas", None),
+    ],
+)
+def test_hours_are_read_as_people_write_them(written: str, hour: time | None) -> None:
+    assert engine.parse_time(written) == hour
+
+
+def test_a_line_without_an_hour_follows_the_one_before_it() -> None:
+    day = date(2021, 7, 14)
+    lines = [(2, day, "10:00", "Plan déclenché", ""), (3, day, "", "Trains arrêtés", ""), (4, None, "", "Bilan", "")]
+    assert [event.at for event in engine.build_events(lines)] == [datetime.combine(day, time(10))] * 2 + [None]
+
+
+def test_a_chronology_becomes_injects_once(client: Client) -> None:
+    scenario = plan_active_factories.scenario()
+    client.force_login(plans.manager(scenario.plan))
+    address = f"/plans/{scenario.plan.slug}/scenarios/{scenario.pk}/injects/file/"
+    assert client.get(address).status_code == 200
+
+    def send(text: str) -> str:
+        file = io.BytesIO(text.encode())
+        file.name = "crue.csv"
+        return client.post(address, {"file": file, "minutes": 60}, follow=True).content.decode()
+
+    lines = (
+        "Date;Heure;Lieu;Fait;Source\n14/07/2021;10:00;Trooz;L’eau monte;RTBF\n14/07/2021;12 h;Trooz;Le pont cède;\n"
+    )
+    assert "2 événements ont été ajoutés" in send(lines)
+    assert "0 événement" in send(lines)
+    first, last = scenario.injects.order_by("minutes")
+    assert (first.minutes, first.title, last.minutes) == (0, "L’eau monte", 60)
+    assert first.text.endswith("RTBF")
+    assert "Il faut deux colonnes" in send("Nom;Rue\nA;B\n")
+    assert "Aucune ligne n’a de jour lisible" in send("Date;Fait\nun jour;Il pleut\n")
+
+
+@pytest.mark.shared
+@pytest.mark.skipif(not CHRONOLOGIES.exists(), reason="the public chronologies are not here")
+def test_the_flood_of_the_vesdre_is_played_in_two_hours() -> None:
+    with (CHRONOLOGIES / "vesdre-2021.csv").open("rb") as file:
+        events = chronologies.parse_events(file, file.name)
+    start, end = engine.find_busiest_window(events)
+    assert (start.date(), end.date()) == (date(2021, 7, 13), date(2021, 7, 15))
+    timed = engine.rescale_times(events, start, end, 120)
+    assert len(timed) > 25 and [timed[0][0], timed[-1][0]] == [0, 120]
+    scenario = plan_active_factories.scenario()
+    user = plans.manager(scenario.plan)
+    assert injects.create_injects(scenario=scenario, user=user, timed=timed) == len(timed)
+    with pytest.raises(NotAllowedError):
+        injects.create_injects(scenario=scenario, user=user, timed=[])

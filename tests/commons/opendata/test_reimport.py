@@ -1,0 +1,135 @@
+"""Reimporting creates no duplicates, whether the list was renamed, reordered, corrected or exported by Boucle."""
+
+import csv
+import io
+import re
+
+import pytest
+from django.db import connection
+from django.test import Client
+from django.test.utils import CaptureQueriesContext
+
+from boucle.commons.opendata import actions, queries
+from boucle.commons.opendata.actions import matching
+from boucle.commons.opendata.engine import drafts
+from boucle.commons.opendata.models import ImportRun
+from boucle.foundation.lifecycle import jobs
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories.models import Territory
+from tests.commons.opendata.test_import import read, run_import
+from tests.factories import accounts
+
+HEADER = "Nom;Description;Thématique;Adresse"
+ROWS = ["Soupe;Une soupe.;manger;1 rue Haute", "Pain;Du pain.;manger;2 rue Haute", "Thé;Du thé.;liens;"]
+LIST = "\n".join([HEADER, *ROWS])
+
+
+def test_the_same_list_under_another_name_creates_no_duplicates(bron: Territory) -> None:
+    run_import(read(bron, LIST, "a-list.csv"))
+    again = read(bron, "\n".join([HEADER, *reversed(ROWS)]), "a-list (1).csv")
+    assert run_import(again) == {"known": 3}
+    assert again.source == "a-list"
+
+
+def test_another_list_with_the_same_numbers_is_another_list(bron: Territory) -> None:
+    run_import(read(bron, "id;nom;thème\n1;Soupe;manger\n2;Pain;manger\n", "repas.csv"))
+    other = read(bron, "id;nom;thème\n1;Garderie;enfants\n2;Crèche;enfants\n", "enfants.csv")
+    assert run_import(other) == {"taken": 2}
+    assert other.source == "enfants"
+
+
+def test_a_corrected_address_corrects_the_fiche(bron: Territory) -> None:
+    somebody = accounts.coordinator(bron)
+    run_import(read(bron, LIST, user=somebody))
+    corrected = LIST.replace("1 rue Haute", "1 bis rue Haute")
+    assert run_import(read(bron, corrected, "corrected.csv", user=somebody)) == {"revised": 1, "known": 2}
+    assert run_import(read(bron, corrected, "corrected.csv", user=somebody)) == {"known": 3}
+    assert Contribution.objects.count() == 3
+
+
+def test_two_rows_of_one_title_stay_two(bron: Territory) -> None:
+    rows = f"{HEADER}\nSoupe;Midi.;manger;1 rue Haute\nSoupe;Soir.;manger;2 rue Basse\n"
+    run_import(read(bron, rows))
+    moved = rows.replace("2 rue Basse", "3 place du Marché")
+    assert run_import(read(bron, moved)) == {"known": 1, "taken": 1}
+
+
+@pytest.fixture
+def exported(bron: Territory, client: Client) -> list[list[str]]:
+    """Return three published fiches as the site exports them."""
+    header = "nom;description;thème;adresse;public;date de début;horaires;téléphone;site;latitude;longitude;complet"
+    rows = [
+        "Soupe;Une soupe, « debout ».;manger;1 rue Haute;familles, seniors;03/12/2026;9h-12h;+33 4 72 00 00 01;"
+        "https://soupe.example/;45,7331;4,913;non",
+        "Thé;=Du thé;liens;;;;;0472000002;;;;oui",
+    ]
+    choices = actions.ImportChoices(publishes=True)
+    run_import(read(bron, "\n".join([header, *rows]), user=accounts.coordinator(bron), choices=choices))
+    while jobs.process_outbox():
+        pass
+    answer = client.get(f"/t/{bron.slug}/list/?format=csv")
+    return list(csv.reader(io.StringIO(b"".join(answer.streaming_content).decode())))  # type: ignore[attr-defined]  # a file
+
+
+def save(rows: list[list[str]], delimiter: str = ",") -> str:
+    output = io.StringIO()
+    csv.writer(output, delimiter=delimiter).writerows(rows)
+    return output.getvalue()
+
+
+def as_excel_saves(cell: str) -> str:
+    if match := re.fullmatch(r"(\d{4})-(\d\d)-(\d\d)(?:T(\d\d:\d\d):\d\dZ)?", cell):
+        year, month, day, hour = match.groups()
+        return f"{day}/{month}/{year}" + (f" {hour}" if hour else "")
+    if re.fullmatch(r"\d+\.\d+", cell):
+        return cell.replace(".", ",")
+    return {"true": "VRAI", "false": "FAUX"}.get(cell, cell)
+
+
+def test_what_boucle_exports_is_recognised(bron: Territory, exported: list[list[str]]) -> None:
+    assert len(exported) == 3
+    assert run_import(read(bron, save(exported), "export.csv")) == {"known": 2}
+
+
+def test_an_export_saved_in_excel_is_still_recognised(bron: Territory, exported: list[list[str]]) -> None:
+    rows = [[as_excel_saves(cell) for cell in row] for row in exported]
+    saved = save(rows, ";").encode("cp1252")
+    assert run_import(read(bron, saved, "export.csv")) == {"known": 2}
+
+
+def test_an_export_is_fully_reimported_into_an_empty_site(bron: Territory, exported: list[list[str]]) -> None:
+    names = (
+        "title",
+        "text",
+        "theme__slug",
+        "address",
+        "lat",
+        "lon",
+        "initiative__audiences",
+        "initiative__starts_on",
+        "initiative__hours",
+        "initiative__public_phone",
+        "initiative__public_url",
+        "initiative__is_full",
+    )
+    before = list(Contribution.objects.order_by("title").values_list(*names))
+    Contribution.objects.update(source="elsewhere", source_key="")
+    ImportRun.objects.all().delete()
+    rows = [[cell if place else cell[:-4] + "0000" for place, cell in enumerate(row)] for row in exported[1:]]
+    run = read(bron, save([exported[0], *rows]), "export.csv")
+    assert run_import(run) == {"taken": 2}, list(queries.iter_report_rows(run))
+    made = Contribution.objects.filter(source_key__gt="").order_by("title").values_list(*names)
+    assert list(made) == before
+
+
+@pytest.mark.skipif(connection.vendor != "sqlite", reason="PostgreSQL reads a small table whole, whatever its indexes")
+def test_what_is_already_there_is_found_without_reading_every_fiche(bron: Territory) -> None:
+    run = read(bron, LIST)
+    rows = [drafts.build_draft(cells, run.mapping) for cells in run.rows.values_list("cells", flat=True)]
+    with CaptureQueriesContext(connection) as captured:
+        matching.FicheMatcher(run, rows)
+    with connection.cursor() as cursor:
+        for query in captured:
+            cursor.execute("EXPLAIN QUERY PLAN " + query["sql"])
+            assert "SCAN" not in " ".join(str(step[-1]) for step in cursor.fetchall())
+    assert len(captured) == 2

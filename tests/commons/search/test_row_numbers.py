@@ -1,0 +1,47 @@
+"""Row numbers continue across pages; selects show the current choice."""
+
+import pytest
+from django.http import QueryDict
+
+from boucle.commons.search.lists import pagination, parser
+from tests.factories import contributions, search
+
+pytestmark = pytest.mark.django_db
+
+
+def open_page(address: str) -> tuple[pagination.ListPage, pagination.NumberedPage]:
+    """Return a page of two rows, at a URL given by another page."""
+    typed = QueryDict(address.removeprefix("?"))
+    asked, _sentences = parser.parse_filter(typed, contributions.commune())
+    page = pagination.get_page(asked.changed(size=2))
+    return page, pagination.number_page(page, typed)
+
+
+def test_rows_are_numbered_on_from_page_to_page_and_back() -> None:
+    for _time in range(5):
+        search.published()
+    _page, one = open_page("?")
+    assert (one.first, one.previous, one.next.endswith("&rang=3")) == (1, "", True)
+    page, two = open_page(one.next)
+    assert (two.first, two.previous, two.next.endswith("&rang=5")) == (3, page.previous, True)
+    _page, three = open_page(two.next)
+    assert (three.first, three.next, three.previous.endswith("&rang=3")) == (5, "", True)
+
+
+@pytest.mark.parametrize("typed", ["x", "-3", "²", "1234567", "0", ""])
+def test_an_invalid_start_number_falls_back_to_one(typed: str) -> None:
+    for _time in range(3):
+        search.published()
+    first, _numbered = open_page("?")
+    assert open_page(f"{first.next}&rang={typed}")[1].first == 1
+
+
+def test_a_select_shows_the_current_choice_and_lists_the_neutral_option_first() -> None:
+    offered = [("a", "Un"), ("b", "Deux")]
+    assert [(each.value, each.is_chosen) for each in pagination.list_choices("b", "Tout", offered)] == [
+        ("", False),
+        ("a", False),
+        ("b", True),
+    ]
+    assert pagination.list_choices("", "Tout", offered)[0] == pagination.Choice("", "Tout", True)
+    assert [each.label for each in pagination.build_choices("a", offered)] == ["Un", "Deux"]

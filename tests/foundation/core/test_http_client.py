@@ -1,0 +1,121 @@
+"""The outbound HTTP client, against local servers."""
+
+import gzip
+import itertools
+import time
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from boucle.foundation.core import http_client
+from tests.factories import web
+from tests.factories.web import Reply, Web
+
+
+@pytest.fixture
+def server() -> Iterator[Web]:
+    with web.serve() as made:
+        yield made
+
+
+def fetch(server: Web, path: str, **options: Any) -> http_client.Response:
+    return http_client.fetch(server.address(path), name="Test", **{"allows": server.allows, "timeout": 5, **options})
+
+
+def get_error_reason(server: Web, path: str, **options: Any) -> str:
+    with pytest.raises(http_client.FetchError) as refused:
+        fetch(server, path, **options)
+    return refused.value.reason
+
+
+def test_the_user_agent_is_sent_and_a_compressed_response_is_decompressed(server: Web) -> None:
+    server.pages["/a"] = Reply(gzip.compress(b"Bonjour"), headers={"Content-Encoding": "gzip"})
+    server.pages["/b"] = Reply(b"Bonjour", headers={"Content-Encoding": "gzip"})  # declared, but false
+    assert fetch(server, "/a").content == fetch(server, "/b").content == b"Bonjour"
+    assert server.asked[0].headers["user-agent"] == "Test"
+    assert fetch(server, "/nothing").status == 404
+
+
+def test_localhost_is_blocked_by_default(server: Web) -> None:
+    assert get_error_reason(server, "/a", allows=http_client.is_public_ip) == "inner"
+    assert server.asked == []
+
+
+def test_a_redirect_cannot_lead_to_localhost(server: Web) -> None:
+    with web.serve() as other:
+        server.pages["/a"] = Reply(status=302, headers={"Location": other.address("/secret")})
+        assert get_error_reason(server, "/a") == "inner"
+        assert other.asked == []
+
+
+def test_redirects_are_followed_and_permanent_ones_reported(server: Web) -> None:
+    server.pages["/a"] = Reply(status=301, headers={"Location": "/b"})
+    server.pages["/b"] = Reply(status=308, headers={"Location": "/été"})
+    server.pages["/%C3%A9t%C3%A9"] = Reply(b"ok")
+    server.pages["/c"] = Reply(status=302, headers={"Location": "/b"})
+    server.pages["/round"] = Reply(status=302, headers={"Location": "/round"})
+    server.pages["/file"] = Reply(status=302, headers={"Location": "file:///a"})
+    assert (fetch(server, "/a").url, fetch(server, "/a").is_moved) == (server.address("/%C3%A9t%C3%A9"), True)
+    assert fetch(server, "/c").is_moved is False
+    assert get_error_reason(server, "/round") == "redirections"
+    assert get_error_reason(server, "/file") == "address"
+
+
+def test_an_oversized_response_is_rejected_even_when_compressed(server: Web) -> None:
+    server.pages["/a"] = Reply(b"x" * 2000)
+    server.pages["/b"] = Reply(gzip.compress(b"x" * 100_000), headers={"Content-Encoding": "gzip"})
+    server.pages["/c"] = Reply(itertools.repeat(b"x" * 500))  # without an end
+    assert [get_error_reason(server, path, most=1000) for path in ("/a", "/b", "/c")] == ["heavy"] * 3
+
+
+def test_a_trickling_response_times_out(server: Web) -> None:
+    def drip() -> Iterator[bytes]:
+        for _time in range(40):
+            time.sleep(0.05)
+            yield b"x"
+
+    server.pages["/a"] = lambda _asked: Reply(drip())
+    began = time.monotonic()
+    assert get_error_reason(server, "/a", timeout=0.3) == "slow"
+    assert time.monotonic() - began < 1.5
+
+
+def test_a_truncated_response_is_an_error(server: Web) -> None:
+    server.pages["/a"] = Reply([b"abc"], headers={"Content-Length": "10"})
+    assert get_error_reason(server, "/a") == "broken"
+
+
+def test_a_stopped_server_is_reported_as_unreachable() -> None:
+    with web.serve() as gone:
+        pass
+    assert get_error_reason(gone, "/") == "silence"
+
+
+def test_a_local_proxy_is_used(server: Web, monkeypatch: pytest.MonkeyPatch) -> None:
+    with web.serve() as proxy:
+        proxy.pages["/a"] = Reply(b"by the proxy")
+        monkeypatch.setenv("http_proxy", proxy.address())
+        for name in ("no_proxy", "NO_PROXY"):
+            monkeypatch.delenv(name, raising=False)
+        assert fetch(server, "/a").content == b"by the proxy"
+        assert get_error_reason(server, "/a", allows=http_client.is_public_ip) == "inner"
+
+
+@pytest.mark.parametrize(
+    ("written", "address"),
+    [
+        (" exemple.fr/flux ", "https://exemple.fr/flux"),
+        ("<http://exemple.fr/a?b=c d#e>", "http://exemple.fr/a?b=c%20d"),
+        (
+            "https://préfecture.exemple.fr/alertes été.xml",
+            "https://xn--prfecture-c4a.exemple.fr/alertes%20%C3%A9t%C3%A9.xml",
+        ),
+        ("https://exemple.fr:99999/", ""),
+        ("inondation", ""),
+        ("ftp://exemple.fr/", ""),
+        ("", ""),
+    ],
+)
+def test_a_url_is_parsed_as_a_browser_does(written: str, address: str) -> None:
+    assert http_client.normalize_url(written) == address

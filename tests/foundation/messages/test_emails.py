@@ -1,0 +1,175 @@
+"""Emails: queued in the caller's transaction, sent once by the worker."""
+
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from django.db import IntegrityError, transaction
+from pytest_django.fixtures import Settings
+
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.messages import actions, engine, jobs
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import MailboxMail, OutgoingEmail
+from tests.foundation.messages.conftest import SmtpHandler
+
+FACTS = {"title": "Soupe <chaude>", "reference": "7Q4K2ZB", "territory": "Bron", "path": "/f/7Q4K2ZB/"}
+
+
+def queue_email(contact: Contact, template: str = "receipt", **more: Any) -> OutgoingEmail:
+    given: dict[str, Any] = {"dedupe": f"{template}:1", "once": {"private_path": "/follow/abc/"}, "language": "en"}
+    return actions.enqueue_email(template=template, contact=contact, context=FACTS, **{**given, **more})
+
+
+def test_an_email_is_sent_as_plain_text_and_html(somebody: Contact, post: SmtpHandler) -> None:
+    queue_email(somebody)
+    assert jobs.send_due() == 1
+    (mail,) = post.mails
+    assert mail["To"] == "awa@bron.example"
+    assert mail["Subject"] == "Received: “Soupe <chaude>” (7Q4K2ZB)"
+    plain, page = (part.get_content() for part in mail.iter_parts())
+    assert "http://testserver/follow/abc/" in plain
+    assert "<title>Received: “Soupe &lt;chaude&gt;” (7Q4K2ZB)</title>" in page
+    assert '<a href="http://testserver/follow/abc/">http://testserver/follow/abc/</a>' in page
+
+
+def test_the_private_link_does_not_stay_in_the_table_once_sent(somebody: Contact, post: SmtpHandler) -> None:
+    letter = queue_email(somebody)
+    jobs.send_due()
+    letter.refresh_from_db()
+    assert (letter.once, letter.next_at, letter.error) == ({}, None, "")
+    assert letter.sent_at is not None
+
+
+def test_the_same_email_queued_twice_is_sent_once(somebody: Contact, post: SmtpHandler) -> None:
+    assert queue_email(somebody) == queue_email(somebody)
+    jobs.send_due()
+    jobs.send_due()
+    assert len(post.mails) == 1
+
+
+def test_an_email_of_a_failed_transaction_is_never_sent(somebody: Contact, post: SmtpHandler) -> None:
+    with pytest.raises(ZeroDivisionError), transaction.atomic():
+        queue_email(somebody)
+        _ = 1 / 0
+    assert jobs.send_due() == 0
+    assert post.mails == []
+
+
+def test_an_email_is_retried_with_growing_delays(somebody: Contact, post: SmtpHandler) -> None:
+    post.answer = "451 come back later"
+    letter = queue_email(somebody)
+    before = clock.now()
+    assert jobs.send_due() == 0
+    letter.refresh_from_db()
+    assert letter.next_at is not None
+    assert timedelta(seconds=59) < letter.next_at - before < timedelta(seconds=90)
+    assert letter.error == "SMTPRecipientsRefused 451"
+    post.answer = "250 OK"
+    OutgoingEmail.objects.update(next_at=clock.now())
+    assert jobs.send_due() == 1
+
+
+def test_a_permanently_rejected_address_is_neither_retried_nor_stored_in_the_error(
+    somebody: Contact, post: SmtpHandler
+) -> None:
+    post.answer = "550 no such user awa@bron.example"
+    letter = queue_email(somebody)
+    jobs.send_due()
+    letter.refresh_from_db()
+    assert (letter.next_at, letter.sent_at, letter.error) == (None, None, "SMTPRecipientsRefused 550")
+
+
+def test_an_unresponsive_server_postpones_the_email(somebody: Contact, settings: Settings, closed_port: int) -> None:
+    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+    settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
+    letter = queue_email(somebody)
+    assert jobs.send_due() == 0
+    letter.refresh_from_db()
+    assert letter.error == "ConnectionRefusedError"
+    assert letter.next_at is not None
+
+
+def test_one_rejected_email_does_not_block_the_others(somebody: Contact, post: SmtpHandler) -> None:
+    queue_email(somebody, dedupe="a", template="merged")
+    gone = Contact.objects.create(purpose="sender", email="", consent_at=clock.now(), keep_until=clock.today())
+    queue_email(gone, dedupe="b")
+    queue_email(somebody, dedupe="c")
+    assert jobs.send_due() == 2
+    assert len(post.mails) == 2
+
+
+def test_an_email_claimed_by_a_dead_worker_is_sent_later_with_the_same_id(somebody: Contact, post: SmtpHandler) -> None:
+    letter = queue_email(somebody)
+    claimed = actions.claim_next_email()
+    assert claimed == letter
+    assert jobs.send_due() == 0, "nobody takes a claimed letter"
+    OutgoingEmail.objects.update(next_at=clock.now())
+    assert jobs.send_due() == 1
+    assert post.mails[0]["Message-ID"] == f"<{letter.uid}@testserver>"
+
+
+def test_an_email_is_in_french_by_default(somebody: Contact, post: SmtpHandler) -> None:
+    queue_email(somebody, language="fr")
+    jobs.send_due()
+    words = str(post.mails[0]["Subject"]).split()  # header folding adds spaces
+    assert words == ["Bien", "reçu", ":", "«", "Soupe", "<chaude>", "»", "(7Q4K2ZB)"]
+
+
+def test_a_reply_to_a_relayed_message_goes_to_its_sender(somebody: Contact, post: SmtpHandler) -> None:
+    queue_email(somebody, "relay", once={"message": "Bonjour,\nil reste de la soupe ?"}, reply_to=somebody)
+    jobs.send_due()
+    assert post.mails[0]["Reply-To"] == "awa@bron.example"
+    plain = post.mails[0].get_body(("plain",)).get_content()  # type: ignore[union-attr]
+    assert "il reste de la soupe ?" in plain
+    assert "Your answer to this mail goes straight to them" in plain
+
+
+@pytest.mark.parametrize("template", sorted(Template.values))
+@pytest.mark.parametrize("language", ["fr", "en"])
+def test_every_email_has_a_subject_and_a_text(
+    somebody: Contact, post: SmtpHandler, template: str, language: str
+) -> None:
+    context = {
+        **FACTS,
+        "reason": "advertising",
+        "note": "Écrivez sans prix.",
+        "review_on": "2027-02-01",
+        "merged_path": "/f/0000000/",
+        "what": "transport",
+        "subscription": 1,
+        "list_path": "/t/bron/list/",
+        "more": 2,
+        "count": 1,
+        "fiches": [{"title": "Soupe", "place": "Bron", "path": "/f/1/", "days": 3}],
+    }
+    once = {"private_path": "/follow/abc/", "message": "Bonjour"}
+    actions.enqueue_email(
+        template=template, contact=somebody, dedupe="x", context=context, once=once, language=language
+    )
+    assert jobs.send_due() == 1
+    plain = post.mails[0].get_body(("plain",)).get_content()  # type: ignore[union-attr]
+    assert post.mails[0]["Subject"]
+    assert "http://testserver" in plain
+    assert "\n\n\n" not in plain
+
+
+def test_an_email_needs_exactly_one_recipient(somebody: Contact) -> None:
+    with pytest.raises(IntegrityError), transaction.atomic():
+        actions.enqueue_email(template="receipt", dedupe="nobody")
+
+
+def test_retry_delays_double_up_to_six_hours_then_end() -> None:
+    assert engine.compute_retry_delay(1) == timedelta(minutes=1)
+    assert engine.compute_retry_delay(4) == timedelta(minutes=8)
+    assert engine.compute_retry_delay(12) == timedelta(hours=6)
+    assert engine.compute_retry_delay(engine.MAX_ATTEMPTS) is None
+
+
+def test_the_demo_mailbox_stores_what_would_be_sent(somebody: Contact, settings: Settings) -> None:
+    settings.EMAIL_BACKEND = "boucle.foundation.messages.backends.Mailbox"
+    queue_email(somebody)
+    assert jobs.send_due() == 1
+    kept = MailboxMail.objects.get()
+    assert (kept.recipient, kept.subject) == ("awa@bron.example", "Received: “Soupe <chaude>” (7Q4K2ZB)")

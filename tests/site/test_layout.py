@@ -1,0 +1,170 @@
+"""The page layout: navigation by available routes and permissions, forms, icons, badges."""
+
+import re
+
+import pytest
+from django import forms
+from django.contrib.auth.models import AnonymousUser
+from django.template import engines
+from django.test import Client, RequestFactory
+from django.urls import resolve, reverse
+from django.utils import translation
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.situations.models import Theme
+from boucle.site.registry import navigation, staff_menu
+from boucle.site.templatetags import boucle, icons
+from config import translations
+from tests.factories import accounts, contributions, library
+
+
+class Soup(forms.Form):
+    title = forms.CharField(label="Un titre court", help_text="Ce que c’est, et où.", max_length=20)
+    phone = forms.CharField(label="Téléphone", required=False)
+    theme = forms.ChoiceField(label="Thème", choices=[("a", "Manger"), ("b", "Dormir")], widget=forms.RadioSelect)
+    consent = forms.BooleanField(label="J’accepte")
+    key = forms.CharField(widget=forms.HiddenInput)
+
+
+def rendered(source: str, **known: object) -> str:
+    translations.compile_all()
+    with translation.override("fr"):
+        return engines["django"].from_string(source).render(known)
+
+
+def test_a_field_ties_its_label_its_hint_and_its_error() -> None:
+    form = Soup({"title": "x" * 30, "key": "1"})
+    html = rendered("{% field form.title %}", form=form)
+    assert '<label for="id_title">Un titre court</label>' in html
+    assert 'id="id_title_helptext">Ce que c’est, et où.</p>' in html
+    assert 'class="why" id="id_title_error"' in html
+    assert 'aria-describedby="id_title_helptext id_title_error"' in html
+    assert 'aria-invalid="true"' in html
+    assert f'value="{"x" * 30}"' in html
+
+
+def test_an_optional_field_is_marked_as_such() -> None:
+    assert "(facultatif)" in rendered("{% field form.phone %}", form=Soup())
+
+
+def test_a_choice_is_a_group_with_its_question() -> None:
+    html = rendered("{% field form.theme %}", form=Soup({"theme": "c"}))
+    assert "<legend>Thème</legend>" in html
+    assert html.count('<label class="choice"') == 2
+    assert 'class="why" id="id_theme_error"' in html
+
+
+def test_a_checkbox_has_its_label_beside_it() -> None:
+    html = rendered("{% field form.consent %}", form=Soup())
+    assert html.index('type="checkbox"') < html.index("J’accepte")
+
+
+def test_a_hidden_field_shows_nothing() -> None:
+    assert "<label" not in rendered("{% field form.key %}", form=Soup())
+
+
+def test_the_error_summary_links_to_each_invalid_field() -> None:
+    html = rendered('{% include "site/alarm.html" %}', form=Soup({"title": "Soupe", "theme": "a", "key": "1"}))
+    assert "Une réponse est à corriger" in html
+    assert '<a href="#id_consent">' in html
+    assert "Tout ce que vous avez écrit est encore là." in html
+    both = rendered('{% include "site/alarm.html" %}', form=Soup({"title": "", "theme": "a", "key": "1"}))
+    assert "2 réponses sont à corriger" in both
+
+
+def test_a_valid_form_has_no_error_summary() -> None:
+    assert rendered('{% include "site/alarm.html" %}', form=Soup()).strip() == ""
+
+
+def test_a_state_has_a_word_and_a_shape() -> None:
+    assert boucle.mark("published", "Publiée") == '<span class="mark published">Publiée</span>'
+    assert boucle.mark("proposed", "<b>") == '<span class="mark proposed">&lt;b&gt;</span>'
+
+
+def test_an_icon_is_hidden_from_screen_readers_and_an_unknown_one_is_drawn_too() -> None:
+    assert 'aria-hidden="true"' in boucle.icon("eau")
+    assert icons.ICONS["liens"] in boucle.icon("dragon")
+
+
+def test_every_theme_has_its_icon(db: None) -> None:
+    contributions.theme()
+    assert sorted({theme.icon for theme in Theme.objects.all()} - set(icons.ICONS)) == []
+
+
+def test_a_navigation_item_without_routes_is_not_shown(db: None) -> None:
+    place = contributions.commune("Bron")
+    nowhere = navigation.Entry("Nowhere", ("nowhere:list",))
+    assert [str(room.url) for room in navigation.build_links([nowhere, *navigation.MAIN_MENU], place)] == [
+        "/t/bron/plans/",
+        "/t/bron/list/",
+        "/t/bron/lessons/",
+        "/t/bron/consultations/",
+    ]
+    assert navigation.build_links(navigation.MAIN_MENU, None) == []
+
+
+def test_a_navigation_item_is_current_on_the_pages_of_its_package(db: None) -> None:
+    place = contributions.commune("Bron")
+    rooms = navigation.build_links(navigation.MAIN_MENU, place, "boucle.during.initiatives.views.fiche")
+    assert [room.is_current for room in rooms] == [False, True, False, False]
+    rooms = navigation.build_links(navigation.MAIN_MENU, place, "boucle.site.views.pages")
+    assert not any(room.is_current for room in rooms)
+
+
+def test_a_navigation_item_is_current_where_its_contributions_are_followed(db: None, client: Client) -> None:
+    """The page belongs to the foundation, the contribution to the item's package."""
+    made = contributions.proposed(library.place(), kind="sheet")
+    html = client.get(f"/sheet/{made.secret}/", headers={"accept-language": "en"}).content.decode()
+    assert re.findall(r'aria-current="true">([^<]+)', html) == ["Learn"]
+
+
+def list_menu_items(user: User | AnonymousUser) -> list[str]:
+    request = RequestFactory().get("/")
+    request.user = user
+    with translation.override("en"):
+        return [str(duty.label) for duty in staff_menu.build_staff_menu(request)]
+
+
+def test_a_stranger_has_no_staff_menu_item(db: None) -> None:
+    assert list_menu_items(accounts.stranger()) == []
+    assert list_menu_items(AnonymousUser()) == []
+
+
+def test_a_referent_decides(db: None) -> None:
+    found = list_menu_items(accounts.referent(contributions.commune("Bron"), contributions.theme()))
+    assert found == ["To decide", "Reports and claims", "My tasks"]
+
+
+def test_a_coordinator_has_the_full_staff_menu(db: None) -> None:
+    found = list_menu_items(accounts.coordinator(contributions.commune("Bron")))
+    assert {"To decide", "Dashboard", "Situations", "People"} <= set(found)
+
+
+@pytest.mark.parametrize(
+    ("route", "argument", "label"),
+    [
+        ("plans:change", "plan", "Plans"),
+        ("plans:staff_text", "ABC", "Plans"),
+        ("plans:answer", "ABC", "Plans"),
+        ("consultations:groups", "ABC", "Consultations"),
+        ("consultations:reasons", "ABC", "Consultations"),
+        ("lessons:analyse", "ABC", "The loop"),
+        ("dominos:new", "bron", "Dominoes"),
+    ],
+)
+def test_an_entry_is_current_on_every_page_of_its_work(db: None, route: str, argument: str, label: str) -> None:
+    place = contributions.commune("Bron")
+    place.is_open = True
+    place.save()
+    path = reverse(route, args=[argument])
+    request = RequestFactory().get(path)
+    request.user, request.resolver_match = accounts.coordinator(place), resolve(path)
+    with translation.override("en"):
+        assert [str(duty.label) for duty in staff_menu.build_staff_menu(request) if duty.is_current] == [label]
+
+
+def test_no_entry_is_current_on_a_page_that_everybody_reads(db: None) -> None:
+    path = reverse("plans:plan", args=["plan"])
+    request = RequestFactory().get(path)
+    request.user, request.resolver_match = accounts.coordinator(contributions.commune("Bron")), resolve(path)
+    assert not any(duty.is_current for duty in staff_menu.build_staff_menu(request))

@@ -1,0 +1,92 @@
+"""Messages that state a figure, each with the value in the code: both must change together."""
+
+from datetime import timedelta
+from typing import Any
+
+from django.utils import translation
+
+from boucle.after.library.references import views as references_views
+from boucle.before.dominos.files import views as files_views
+from boucle.before.plans.activation.actions.exercises import FIRST_INJECT_MINUTE, INJECT_INTERVAL_MINUTES, MAX_LESSONS
+from boucle.before.plans.law import deadlines
+from boucle.before.plans.law.actions import reminders
+from boucle.commons.moderation.queries import dashboard_searches
+from boucle.commons.opendata import forms as opendata_forms
+from boucle.commons.search import enums as search_enums
+from boucle.during.initiatives.actions.proposals import CONFIRMATION_TIMEOUT
+from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.actors.actions import requests
+from boucle.foundation.core import images
+from boucle.foundation.lifecycle.actions import contact, decide
+from boucle.foundation.lifecycle.actions.claim import CLAIM_DURATION
+from boucle.foundation.messages.actions.subscriptions import UNCONFIRMED_RETENTION
+from boucle.foundation.tasks import views as tasks_views
+from boucle.together.consultations.ballots import codes, validators
+from boucle.together.consultations.ballots.actions import answers
+from boucle.together.consultations.opinions import actions as opinions_actions
+from boucle.together.consultations.panel import views as panel_views
+
+MEGABYTE = 1024 * 1024
+DAY = timedelta(days=1)
+# The message, the figure that it states, and the value that the code uses.
+SAID: dict[str, tuple[Any, Any]] = {
+    "Many forms come from your network at this hour: this is how we know that you are no robot. The link works for two"
+    " days; without it, all that you wrote is deleted.": (2 * DAY, CONFIRMATION_TIMEOUT),
+    "Otherwise do nothing: without this click nothing is sent, and all that was written is deleted in two days.": (
+        2 * DAY,
+        CONFIRMATION_TIMEOUT,
+    ),
+    "Never published. Deleted three months after the end of the situation. One of the two is enough.": (
+        90 * DAY,
+        contact.RETENTION_AFTER_SITUATION,
+    ),
+    "Only the crisis staff reads this, and each reading is noted. It is forgotten 400 days after the last check of the"
+    " line, or with the line.": (400 * DAY, contact.RETENTION_WITHOUT_SITUATION),
+    "Otherwise do nothing: without this click you receive nothing, and we forget this address in a week.": (
+        7 * DAY,
+        UNCONFIRMED_RETENTION,
+    ),
+    "They do not know your address. If you accept, each of you gets the other’s by mail; otherwise nobody is told"
+    " anything. To answer, open this page within a month:": (30 * DAY, requests.REQUEST_LIFETIME),
+    "They receive a link by mail. It works once, for seven days.": (7, accounts_actions.INVITATION_DAYS),
+    "To accept, follow this link. It works once, for seven days:": (7, accounts_actions.INVITATION_DAYS),
+    "Words that five people or more looked for in a fortnight, without any fiche to show. Nobody is followed: rare"
+    " words are not kept, and no search is tied to anybody.": (
+        (5, 14),
+        (search_enums.MIN_SEARCHERS, dashboard_searches.SEARCH_DAYS),
+    ),
+    "Nobody is on it. Claiming it tells your colleagues, for twenty minutes.": (timedelta(minutes=20), CLAIM_DURATION),
+    "Tick what keeps its use afterwards: it goes on without the situation, and its next check is in six months. The"
+    " rest is archived, and stays readable in the archive.": (180 * DAY, decide.DEFAULT_REVIEW_PERIOD),
+    "Ended by me, these two weeks": (14 * DAY, tasks_views.RECENT_PERIOD),
+    "You coordinate these plans, or keep these sections. Each deadline is recalled two months before, two weeks before,"
+    " and once when it is late.": ((60, 14), (reminders.FIRST_REMINDER_DAYS, reminders.SECOND_REMINDER_DAYS)),
+    "Deadlines, reviews and exercises, with a reminder two weeks before.": (14 * DAY, deadlines.ALARM_LEAD_TIME),
+    "What happened is the news that is played: the first after fifteen minutes, then one every twenty.": (
+        (15, 20),
+        (FIRST_INJECT_MINUTE, INJECT_INTERVAL_MINUTES),
+    ),
+    "Choose twelve lessons at most: an exercise lasts four hours, not a day.": (12, MAX_LESSONS),
+    "This picture weighs more than 10 MB: choose a smaller one.": (10 * MEGABYTE, images.MAX_BYTES),
+    "This picture has too many pixels (50 million at most): choose a smaller one.": (50_000_000, images.MAX_PIXELS),
+    "The file weighs more than 50 MB: cut it in several.": (50 * MEGABYTE, opendata_forms.MAX_UPLOAD_BYTES),
+    "These files weigh more than 20 MB: cut them in several.": (20 * MEGABYTE, files_views.MAX_UPLOAD_BYTES),
+    "This file weighs more than 2 MB: cut it in two.": (
+        (2_000_000, 2 * MEGABYTE),
+        (panel_views.MAX_FILE_BYTES, references_views.MAX_FILE_BYTES),
+    ),
+    "A code has twelve letters and digits. It stands on your letter, or at the end of the link in your mail.": (
+        12,
+        codes.CODE_LENGTH,
+    ),
+    "Say one idea in one sentence of 120 signs at most.": (120, opinions_actions.MAX_STATEMENT_LENGTH),
+    "Shorten your reason: it has more than 2,000 signs.": (2000, answers.MAX_REASON_LENGTH),
+    "Shorten your answer: it has more than 4,000 signs.": (4000, validators.MAX_ANSWER_LENGTH),
+}
+
+
+def test_a_stated_figure_matches_the_code() -> None:
+    assert [sentence for sentence, (said, made) in SAID.items() if said != made] == []
+    with translation.override("fr"):
+        unsaid = [sentence for sentence in SAID if translation.gettext(sentence) == sentence]
+    assert unsaid == [], "no page says these: take them off, or write what is said in their place"
