@@ -19,14 +19,16 @@ class WatchConfig(AppConfig):
         from boucle.during.watch.board import debrief
         from boucle.during.watch.log import receivers
         from boucle.during.watch.signals import injects
+        from boucle.during.watch.signals.actions import dispatch
         from boucle.foundation.lifecycle import registry
-        from boucle.foundation.tasks.events import task_ended
+        from boucle.foundation.tasks.events import danger_noted, task_ended
 
         registry.register_kind(_build_observation_kind())
         registry.register_kind(_build_notice_kind())
         registry.register_facts("watch", debrief.list_facts)
         registry.register_news_listener("watch", injects.ingest_inject)
         events.danger_reported.connect(receivers.log_danger)
+        danger_noted.connect(dispatch.ingest_task_note)
         task_ended.connect(receivers.log_task_end)
         _register_background_tasks()
         _register_escalation()

@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
@@ -258,3 +259,15 @@ def _clean_field(name: str, value: str) -> str:
 def _send_task_assigned(task: Task, by: User | None, step: int) -> None:
     if task.owner is not None and task.owner != by:
         events.task_assigned.send(Task, task=task, step=step)
+
+
+def screen_note(*, task: Task, note: str) -> bool:
+    """Pass an alarming note to the crisis room, whether or not the task can still change. Return whether it was one.
+
+    For a team in the field, this is often the only text field at hand.
+    """
+    note = text.clean(note)
+    is_alarming = bool(note) and task.situation is not None and detector.may_be_in_danger(note)
+    if is_alarming:
+        events.danger_noted.send(sender=None, task=task, note=note)
+    return is_alarming

@@ -7,3 +7,6 @@ task_ended = Signal()
 
 # Sent inside the transaction, when somebody else gives a task to its owner, with `task` and `step` (its number).
 task_assigned = Signal()
+
+# Sent when a note about the task of a situation may mean that a life is in danger, with `task` and `note`.
+danger_noted = Signal()

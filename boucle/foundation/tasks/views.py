@@ -73,6 +73,7 @@ def task_detail(request: HttpRequest, uid: UUID) -> HttpResponse:
 def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     """Start, finish, drop, reopen or assign a task, then redirect back."""
     task = _get_visible_task_or_404(request, uid)
+    _screen_note(request, task)
     wanted = request.POST.get("do", "")
     if wanted not in TASK_ACTIONS:
         messages.error(request, _("This button is not known: go back to the task and try again."))
@@ -121,6 +122,7 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     try:
         if task is None:
             raise NotAllowedError(_("This button is not known: go back to the task and try again."))
+        _screen_note(request, task)
         actions.update_status_as_contact(
             task=task, contact=contact, target=target, evidence=request.POST.get("evidence", "")
         )
@@ -135,6 +137,11 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     else:
         messages.success(request, _("Those who coordinate see that you are on it."))
     return redirect(request.path)
+
+
+def _screen_note(request: HttpRequest, task: Task) -> None:
+    if actions.screen_note(task=task, note=request.POST.get("evidence") or request.POST.get("reason", "")):
+        messages.warning(request, _("If anyone is in danger, call 112 now. Your note is passed to the crisis room."))
 
 
 def _parse_id_filter(value: str) -> list[int]:

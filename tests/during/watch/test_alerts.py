@@ -18,6 +18,7 @@ from boucle.during.watch.open_items.actions import escalation
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.situations import actions as situations_actions
 from tests import scenes
 from tests.factories import contributions, watch
 from tests.factories.watch import Crew
@@ -159,4 +160,14 @@ def test_staff_are_emailed_about_an_expiry_until_a_person_decides(crew: Crew, de
     assert "alerte" in OutgoingEmail.objects.latest("pk").context["items"][0]["status"]
     with clock.freeze(alert.expires_at + timedelta(days=4)):
         reminders.process_expiring_alerts()
+        assert escalation.escalate_items() == 1
+
+
+def test_staff_are_emailed_before_and_after_an_alert_kept_at_closing_expires(crew: Crew) -> None:
+    alert = send(crew)
+    situations_actions.close(situation=crew.room.situation, by=crew.mayor, report={})
+    assert escalation.escalate_items() == 0
+    with clock.freeze(alert.expires_at - timedelta(minutes=20)):
+        assert escalation.escalate_emergencies() == 1
+    with clock.freeze(alert.expires_at + timedelta(minutes=1)):
         assert escalation.escalate_items() == 1

@@ -5,6 +5,7 @@ from django.test import Client
 
 from boucle.commons.moderation.queries import situation_facts
 from boucle.during.exchange import actions as exchange_actions
+from boucle.during.watch.enums import VerificationLevel
 from boucle.during.watch.models import Signal
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
@@ -106,3 +107,29 @@ def test_reports_and_requests_are_not_counted_as_fiches(crew):
     exchange.need(situation.territory)
     contributions.proposed(situation.territory, situation=situation)
     assert situation_facts.count_situation(situation).proposed == 1
+
+
+def test_a_report_reaches_the_signal_that_it_repeats_in_an_older_crisis(crew):
+    place, rumour = crew.room.situation.territory, "La digue en amont vient de céder route de Quissac"
+    signal = watch.signal(crew.room, rumour)
+    Signal.objects.update(rung=VerificationLevel.DENIED)
+    newer = situations.situation(place, by=crew.mayor, name="Fuite de chlore")
+    report(place.slug, text=rumour)
+    report(place.slug, text="Forte odeur de chlore à la piscine")
+    signal.refresh_from_db()
+    assert signal.rung == VerificationLevel.REPORTED and Signal.objects.filter(room=newer.pk).count() == 1
+
+
+def test_an_alarming_note_on_a_task_becomes_one_urgent_signal(crew, client):
+    situation, now = crew.room.situation, clock.now()
+    contact = Contact.objects.create(purpose="directory", email="a@example.org", consent_at=now, keep_until=now.date())
+    draft = tasks_actions.TaskDraft(title="Barrer le pont", role="Travaux")
+    task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=crew.mayor, situation=situation)
+    tasks_actions.assign_to_contact(tasks=[task], contact=contact)
+    client.post(build_contact_path(contact), {"task": task.pk, "do": "begin", "evidence": "Barrières posées"})
+    assert not Signal.objects.exists()
+    data = {"task": task.pk, "do": "finish", "evidence": "Deux personnes coincées dans une voiture, elles se noient"}
+    for _attempt in range(2):
+        assert "appelez le 112 maintenant" in client.post(build_contact_path(contact), data, follow=True).text
+    [group] = list_open_items(user=crew.mayor)
+    assert (group.urgent_count, Signal.objects.get().messages_count) == (1, 1)

@@ -1,19 +1,21 @@
-"""Alerts that await approval, reports that await a signature, and notices that a closed situation left in force."""
+"""Alerts that await approval, reports that await a signature, and what a closed situation left in force."""
 
 from datetime import timedelta
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.during.watch.alerts.queries import REMINDER_LEAD, SENT_SUCCESSORS
 from boucle.during.watch.enums import CapMessageType
 from boucle.during.watch.models import Notice, PublicAlert, SituationReport
 from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import clock
-from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 
 # Approvers are emailed at once; escalation starts when they have had this long to respond.
 APPROVAL_DELAY = timedelta(minutes=5)
+EXPIRY_LISTED_FOR = timedelta(hours=12)
 SIGNATURE_DELAY = timedelta(minutes=30)
 
 
@@ -25,6 +27,7 @@ def list_item_sources() -> list[ItemSource]:
     alerts = PublicAlert.objects.filter(is_live, ~is_superseded, sent_at=None)
     reports = SituationReport.objects.filter(signed_at=None, ready_at__isnull=False, room__situation__closed_at=None)
     return [
+        _kept_alert_source(),
         ItemSource(
             kind="alert",
             label=_("Alerts awaiting approval"),
@@ -53,6 +56,43 @@ def list_item_sources() -> list[ItemSource]:
             situation_field="contribution__situation",
         ),
     ]
+
+
+def _kept_alert_source() -> ItemSource:
+    """A closed log takes no renewal question, so the alert itself is listed around its expiry."""
+    now = clock.now()
+    alerts = PublicAlert.objects.filter(
+        ~Exists(SENT_SUCCESSORS),
+        sent_at__isnull=False,
+        expires_at__gt=now - EXPIRY_LISTED_FOR,
+        room__situation__closed_at__lt=F("expires_at"),
+    )
+    return ItemSource(
+        kind="kept_alert",
+        label=_("Alerts kept in force after closing"),
+        rows=alerts.exclude(type=CapMessageType.CANCEL).select_related("room__situation").order_by("expires_at", "pk"),
+        build=_build_kept_alert_item,
+        territory_field="room__situation__territory",
+        situation_field="room__situation",
+        urgent=Q(expires_at__gt=now, expires_at__lte=now + REMINDER_LEAD),
+        unattended=Q(expires_at__lte=now + REMINDER_LEAD),
+    )
+
+
+def _build_kept_alert_item(alert: PublicAlert) -> OpenItem:
+    expired_at, reminder_at = if_past(alert.expires_at), if_past(alert.expires_at - REMINDER_LEAD)
+    return OpenItem(
+        key=f"kept_alert:{alert.pk}",
+        title=alert.texts[0]["headline"],
+        status=_("expired: no longer shown to the public") if expired_at else _("expires unless it is renewed"),
+        url=reverse("watch:alert", args=[alert.room_id, alert.pk]),
+        territory_id=alert.room.situation.territory_id,
+        situation_id=alert.room_id,
+        since=alert.written_at,
+        due_at=alert.expires_at,
+        is_urgent=reminder_at is not None and expired_at is None,
+        unattended_since=expired_at or reminder_at,
+    )
 
 
 def _build_alert_item(alert: PublicAlert) -> OpenItem:

@@ -17,6 +17,7 @@ from boucle.foundation.territories.models import Outline, Territory, Within
 
 FEED_RETENTION = timedelta(days=7)  # how long an expired alert stays in the feed
 MAX_FEED_ENTRIES = 50
+REMINDER_LEAD = timedelta(minutes=30)  # staff are asked this long before an alert expires
 SENT_SUCCESSORS = PublicAlert.objects.filter(follows=OuterRef("pk"), sent_at__isnull=False)
 COMMUNES = PublicAlert.communes.through.objects.filter(publicalert=OuterRef("pk"))
 

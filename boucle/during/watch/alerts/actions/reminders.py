@@ -1,6 +1,5 @@
 """Log a renewal question before an alert expires, and a note once it has."""
 
-from datetime import timedelta
 from uuid import uuid5
 
 from django.db.models import Exists
@@ -15,8 +14,6 @@ from boucle.foundation.core import clock
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.actions import situation
 
-REMINDER_LEAD = timedelta(minutes=30)
-
 
 def process_expiring_alerts() -> int:
     """Log reminders for alerts about to expire and notes for expired ones; return the number of entries."""
@@ -24,7 +21,7 @@ def process_expiring_alerts() -> int:
     alerts = PublicAlert.objects.filter(
         ~Exists(queries.SENT_SUCCESSORS),
         sent_at__isnull=False,
-        expires_at__lte=now + REMINDER_LEAD,
+        expires_at__lte=now + queries.REMINDER_LEAD,
         room__situation__closed_at=None,
     )
     alerts = alerts.exclude(type=CapMessageType.CANCEL).select_related("room__situation__territory").order_by("pk")

@@ -1,13 +1,17 @@
 """Tasks created from a signal: their deadline, who is emailed, and address corrections."""
 
 from datetime import timedelta
+from typing import Any
+from uuid import uuid5
 
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation.recipients import find_role_contacts
-from boucle.during.watch.enums import Priority, Urgency
+from boucle.during.watch import actions as watch_actions
+from boucle.during.watch.enums import Origin, Priority, Urgency
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Signal
+from boucle.during.watch.signals.actions import ingest
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
@@ -48,3 +52,16 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
         task.save(update_fields=["detail"])
         for entrusted in task.entrusted.select_related("contact"):
             messages_actions.notify_task_contact(task=task, contact=entrusted.contact, update=str(entry.number))
+
+
+def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
+    """Receiver of `danger_noted`: the note becomes an urgent signal, even if the situation is closed."""
+    assert task.situation is not None
+    draft = ingest.MessageDraft(
+        text=f"{note}\n({task.title}, {task.owner or task.role})",
+        origin=Origin.FIELD,
+        external_id=f"task:{uuid5(task.uid, note)}",  # a phone on a bad network sends it again
+        place=task.signals.values_list("place", flat=True).first() or "",
+        is_urgent=True,
+    )
+    ingest.ingest_messages(room=watch_actions.get_or_create_room(task.situation), drafts=[draft])

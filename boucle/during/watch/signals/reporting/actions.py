@@ -13,7 +13,7 @@ from boucle.during.watch import actions
 from boucle.during.watch.classification import classifier
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import Message, Observation, Signal
-from boucle.during.watch.signals import queue
+from boucle.during.watch.signals import queue, similarity_index
 from boucle.during.watch.signals.actions import ingest, membership
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Scope, User
@@ -55,6 +55,7 @@ def submit_observation(
     situation = find_receiving_situation(territory, home or territory)
     if situation is None:
         raise rules.NotAllowedError(_("Nobody follows reports here at the moment. In danger, call 112."))
+    situation = _find_matching_situation(territory, content) or situation
     with transaction.atomic():
         proposed = lifecycle_actions.propose(
             kind="observation",
@@ -85,6 +86,21 @@ def find_receiving_situation(territory: Territory, home: Territory) -> Situation
     recent = related.filter(Q(closed_at=None) | Q(closed_at__gt=clock.now() - ACCEPTED_AFTER_CLOSING))
     ordered = recent.filter(nature__in=PUBLIC_NATURES).order_by(F("closed_at").desc(nulls_first=True), "-id")
     return ordered.select_related("territory").first()
+
+
+def _find_matching_situation(territory: Territory, content: dict[str, Any]) -> Situation | None:
+    """When crises overlap, return the one that already has a signal like this report: it may contradict a denial."""
+    running = Situation.objects.filter(territory__inward__inside=territory, closed_at=None, nature__in=PUBLIC_NATURES)
+    if len(running) < 2:
+        return None
+    place, lat, lon = content.get("address", ""), content.get("lat"), content.get("lon")
+    features = similarity_index.extract_features(content["text"], Origin.RESIDENT, place, lat, lon, "")
+    scores = {}
+    for situation in running:
+        candidates = similarity_index.load_candidates(actions.get_or_create_room(situation), [features])
+        if match := candidates.find_match(features):
+            scores[situation] = match.score
+    return max(scores, key=scores.__getitem__, default=None)
 
 
 def belongs_elsewhere(territory: Territory, home: Territory) -> bool:
