@@ -210,7 +210,7 @@ def test_when_a_tick_and_a_drop_race_the_second_gets_an_error(transactional_db: 
         lambda: actions.finish_task(task=task, by=user),
         lambda: actions.drop_task(task=task, by=user, reason="Trop tard."),
     )
-    assert sorted(type(result).__name__ for result in results) == ["NotPossible", "Task"]
+    assert sorted(type(result).__name__ for result in results) == ["NotAllowedError", "Task"]
     assert len(list_history(task)) == 2
 
 
