@@ -29,7 +29,7 @@ TABS = (
     ("ways", gettext_lazy("Ways of planning")),
 )  # each is shown only if its route exists
 STAFF_ONLY_TABS = ("scenarios",)
-MAX_DIGITS = 8
+
 View = Callable[..., HttpResponseBase]
 
 
@@ -142,12 +142,6 @@ def _get_section_and_user(request: HttpRequest, reference: str) -> tuple[Section
         raise Http404
     layout.set_nearest_page_context(request, section.plan.territory)
     return section, current_user.get_member(request)
-
-
-def parse_seen(request: HttpRequest) -> int | None:
-    """Return the last transition number that the submitting page showed."""
-    raw = request.POST.get("seen", "")
-    return int(raw) if raw.isdecimal() and raw.isascii() and len(raw) <= MAX_DIGITS else None
 
 
 def render_form(

@@ -10,6 +10,7 @@ from django.views.decorators.http import require_safe
 from boucle.commons.maps.queries import background
 from boucle.commons.search.lists import clusters, filters, parser
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
@@ -45,9 +46,8 @@ def build_clusters_response(
     query = request.GET.copy()
     query["zone"] = request.GET.get("box") or request.GET.get("zone", "")
     search_filter, notices = parser.parse_filter(query, place, kind)
-    zoom_param = request.GET.get("z", "")
-    zoom = min(int(zoom_param), MAX_ZOOM) if zoom_param.isascii() and zoom_param.isdigit() else None
-    found = clusters.list_clusters(search_filter, zoom)
+    zoom = parse_int(request.GET.get("z"), None)
+    found = clusters.list_clusters(search_filter, zoom and min(zoom, MAX_ZOOM))
     # Reverse twice rather than hundreds of times: this runs at every pan.
     page, card = (reverse(name, args=[REFERENCE_PLACEHOLDER]) for name in (routes.page, routes.card))
     markers = [_serialize_cluster(cluster, page, card) for cluster in found]

@@ -8,6 +8,7 @@ from django.db import DatabaseError, connection
 from boucle.foundation.core import clock
 from boucle.foundation.core.page_cache import Application
 from boucle.foundation.core.page_cache.cache_control import StartResponse
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.live import queries
 
 PREFIX = "/live/"
@@ -41,7 +42,7 @@ def build_poll_body(ticket: queries.Ticket, last: str, query: str) -> bytes:
         return queries.EXPIRED_EVENT
     seen = last or query.removeprefix("after=")
     try:
-        return queries.render_events(ticket.channel, int(seen) if seen.isascii() and seen.isdigit() else 0)
+        return queries.render_events(ticket.channel, parse_int(seen, 0))
     except DatabaseError:
         connection.close()
         return UNAVAILABLE_EVENT

@@ -11,6 +11,7 @@ from boucle.before.dominos.models import Inventory, Schedule
 from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import causes, charts, fairness, losses, results, simulation, snapshot
 from boucle.before.dominos.runs.simulation import Run
+from boucle.foundation.core.params import parse_int
 
 TEMPLATE = "dominos/run.html"
 
@@ -48,8 +49,7 @@ def build_slider(run: Run, requested: str) -> Slider:
     """Clamp the requested minute to the chart; default to the middle of the first cut."""
     first, last = simulation.find_window(run)
     default = run.cuts[0].start + (run.cuts[0].end - run.cuts[0].start) // 2 if run.cuts else first
-    minute = int(requested) if requested.isascii() and requested.isdigit() and len(requested) < 7 else default
-    minute = min(max(minute, first), last)
+    minute = min(max(parse_int(requested, default, max_digits=6), first), last)
     return Slider(first, last, minute - minute % simulation.SLIDER_STEP_MINUTES)
 
 

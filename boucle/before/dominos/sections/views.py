@@ -26,6 +26,7 @@ from boucle.before.plans import rules
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.before.plans.sections import tree
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -160,7 +161,7 @@ def _find_notes(keys: dict[object, str]) -> dict[str, list[Note]]:
 
 
 def _handle_adoption(request: HttpRequest, attachment: Attachment, user: User) -> None:
-    measure = attachment.schedule.inventory.measures.filter(pk=_parse_id(request.POST.get("measure", ""))).first()
+    measure = attachment.schedule.inventory.measures.filter(pk=get_post_int(request, "measure")).first()
     risk = request.POST.get("risk", "")
     try:
         if "note" in request.POST:
@@ -202,7 +203,3 @@ def _format_risk_note(attachment: Attachment, run: AttachedRun, risk: SecondaryR
     )
     values = {"name": risk.name, "kind": risk.kind, "when": risk.when, "title": run.title}
     return template % {**values, "address": settings.ORIGIN.rstrip("/") + path}
-
-
-def _parse_id(text: str) -> int:
-    return int(text) if text.isascii() and text.isdigit() and len(text) < 10 else 0

@@ -14,6 +14,7 @@ from boucle.commons.moderation.forms.decision import BulkForm
 from boucle.commons.moderation.queries import queue as moderation_queue
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.models import Contribution
 
 MAX_ITEMS = 50  # per page and per decision
@@ -58,7 +59,7 @@ def _apply_and_report(request: HttpRequest, form: BulkForm, chosen: list[str]) -
 def _parse_choice(value: str) -> tuple[str, int | None]:
     """Split `7Q4K2ZB:3` into a reference and the last transition number that the page showed."""
     reference, _colon, number = value.partition(":")
-    return reference, int(number) if number.isascii() and number.isdigit() else None
+    return reference, parse_int(number, None)
 
 
 def _list_visible(request: HttpRequest, references: list[str]) -> list[Contribution]:

@@ -14,6 +14,7 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Verb
@@ -38,16 +39,11 @@ def edit_item(request: HttpRequest, reference: str) -> HttpResponse:
     if request.method != "POST" or not form.is_valid():
         return _render_edit_form(request, contribution, form, status=422 if form.errors else 200)
     try:
-        lifecycle_actions.revise(contribution=contribution, content=form.content(), by=by, seen=_parse_seen(request))
+        lifecycle_actions.revise(contribution=contribution, content=form.content(), by=by, seen=get_seen(request))
     except rules.NotAllowedError as error:
         return _render_edit_form(request, contribution, form, error=str(error), status=409)
     messages.success(request, _("Corrected. The correction waits for a decision, like any other."))
     return redirect(workspace.build_item_url(contribution, workspace.get_tab(request)))
-
-
-def _parse_seen(request: HttpRequest) -> int | None:
-    value = request.POST.get("seen", "")
-    return int(value) if value.isascii() and value.isdigit() else None
 
 
 def _build_kind_form(request: HttpRequest, contribution: Contribution) -> Any:

@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.commons.moderation.queries import changes
 from boucle.commons.moderation.views import workspace
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.models import Contribution
@@ -40,13 +41,13 @@ def _apply_merge(
     survivor: Contribution,
     duplicate: Contribution,
 ) -> HttpResponse:
-    seen = request.POST.get(f"seen_{duplicate.reference}", "")
+
     try:
         lifecycle_actions.merge(
             contribution=duplicate,
             into=survivor,
             by=rules.Principal(user=current_user.get_member(request)),
-            seen=int(seen) if seen.isascii() and seen.isdigit() else None,
+            seen=get_seen(request, f"seen_{duplicate.reference}"),
         )
     except rules.NotAllowedError as error:
         return _render_merge(request, contribution, near, error=str(error), chosen=survivor.reference, status=409)

@@ -14,6 +14,7 @@ from boucle.commons.search.lists.conditions import COUNT_LIMIT, MAX_KEY, FilterP
 from boucle.commons.search.lists.filters import Cursor, Filter, encode_cursor
 from boucle.commons.search.lists.parser import QueryParams
 from boucle.commons.search.lists.projection import ListRow
+from boucle.foundation.core.params import parse_int
 
 CHUNK_SIZE = 500
 MAX_OFFSET_DIGITS = 6
@@ -180,8 +181,7 @@ def number_page(page: ListPage, query: QueryParams) -> NumberedPage:
 
 
 def _parse_first_number(query: QueryParams) -> int:
-    raw = str(query.get("rang", ""))
-    return max(1, int(raw)) if raw.isascii() and raw.isdigit() and len(raw) <= MAX_OFFSET_DIGITS else 1
+    return max(1, parse_int(str(query.get("rang", "")), 1, MAX_OFFSET_DIGITS))
 
 
 @dataclass(frozen=True)

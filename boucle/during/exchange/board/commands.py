@@ -16,6 +16,7 @@ from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.needs.forms import SensitivitiesForm
 from boucle.during.exchange.volunteers.actions import set_trust
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 # These record a fact, and do not mean that the dispatcher has read the request.
@@ -50,13 +51,8 @@ def parse_trust(data: QueryDict) -> TrustLevel:
     return TrustLevel(int(str(data["trust"])))
 
 
-def _parse_id(data: QueryDict, name: str) -> int:
-    value = data.get(name, "")
-    return int(value) if value.isdecimal() and len(value) < 16 else 0
-
-
 def _get_offer(data: QueryDict) -> Offer:
-    offer = Offer.objects.filter(pk=_parse_id(data, "offer")).first()
+    offer = Offer.objects.filter(pk=parse_int(data.get("offer"), 0)).first()
     if offer is None:
         raise NotAllowedError(_("This offer was taken back: choose another one."))
     return offer
@@ -64,7 +60,7 @@ def _get_offer(data: QueryDict) -> Offer:
 
 def _get_match(data: QueryDict, need: Need) -> Match:
     """The match that the page showed, so that a late answer is not applied to the next volunteer."""
-    pk = _parse_id(data, "match")
+    pk = parse_int(data.get("match"), 0)
     match = (need.matches.filter(pk=pk) if pk else need.matches.filter(standing__in=ACTIVE_STATUSES)).first()
     if match is None:
         raise NotAllowedError(_("Nobody is asked at the moment."))
@@ -99,7 +95,7 @@ def _cancel(data: QueryDict, need: Need, user: User) -> None:
 
 
 def _record_call(data: QueryDict, need: Need, user: User, *, is_reached: bool) -> None:
-    notification = need.notifications.filter(pk=_parse_id(data, "notification")).first()
+    notification = need.notifications.filter(pk=parse_int(data.get("notification"), 0)).first()
     if notification is not None:
         notifications.record_call(notification=notification, user=user, is_reached=is_reached)
 
@@ -113,7 +109,7 @@ def _change_deadline(data: QueryDict, need: Need, user: User) -> None:
 
 def _review_sensitivities(data: QueryDict, need: Need, user: User) -> None:
     form = SensitivitiesForm(data)
-    if _parse_id(data, "revision") != need.contribution.number:
+    if parse_int(data.get("revision"), 0) != need.contribution.number:
         raise NotAllowedError(_("Nothing was saved: new information has arrived. Read it first."))
     if not form.is_valid() or not form.cleaned_data["cares"]:
         raise NotAllowedError(_("Tick what the help involves, or “none of these”."))

@@ -18,6 +18,7 @@ from boucle.during.exchange.circles import actions
 from boucle.during.exchange.models import Circle, CircleNote, Member
 from boucle.foundation.core import ids, page_cache, tokens
 from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
 from boucle.foundation.guard import rules as guard_rules
@@ -158,10 +159,7 @@ def _get_member_or_404(request: HttpRequest, code: str) -> Member:
 def post_note(request: HttpRequest, code: str) -> HttpResponseBase:
     """Post a note or a reply in a circle."""
     member = _get_member_or_404(request, code)
-    number = request.POST.get("answers", "")
-    answers = (
-        _select_threads(member).filter(pk=int(number)).first() if number.isdecimal() and len(number) < 16 else None
-    )
+    answers = _select_threads(member).filter(pk=get_post_int(request, "answers")).first()
     form_actions.run_with_message(
         request, "", lambda: actions.post_note(member=member, text=request.POST.get("text", ""), answers=answers)
     )

@@ -19,6 +19,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -146,7 +147,10 @@ def score_applications(request: HttpRequest, number: int) -> HttpResponseBase:
     if request.method == "POST" and call.decided_at is None:
         submitted = request.POST
         marks = {
-            each.pk: [_parse_score(submitted.get(f"mark_{each.pk}_{place}", "")) for place in range(len(call.criteria))]
+            each.pk: [
+                parse_int(submitted.get(f"mark_{each.pk}_{place}"), 0, max_digits=1)
+                for place in range(len(call.criteria))
+            ]
             for each in applications
         }
         reasons = {each.pk: submitted.get(f"reason_{each.pk}", "") for each in applications}
@@ -166,7 +170,3 @@ def score_applications(request: HttpRequest, number: int) -> HttpResponseBase:
     rows = [(each, list(zip(call.criteria, each.answers, each.marks, strict=False))) for each in applications]
     context = {"call": call, "lines": rows, "marks": range(actions.MAX_SCORE + 1), "place": call.territory}
     return render(request, "exchange/interest/grid.html", context)
-
-
-def _parse_score(submitted: str) -> int:
-    return int(submitted) if submitted.isdecimal() and len(submitted) == 1 else 0

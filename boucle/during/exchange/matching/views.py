@@ -12,6 +12,7 @@ from django.views.decorators.http import require_POST
 from boucle.during.exchange.matching.actions import notes, reports, workflow
 from boucle.during.exchange.models import Match
 from boucle.during.exchange.policy.queries import find_phone
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries
@@ -40,10 +41,10 @@ COMMANDS: dict[str, Command] = {
 
 def _run_match_command(request: HttpRequest, secret: str, kind: str) -> HttpResponseBase:
     contribution = queries.find_by_secret(secret)
-    number = request.POST.get("match", "")
-    if contribution is None or contribution.kind != kind or not number.isdecimal() or len(number) > 15:
+    number = get_post_int(request, "match")
+    if contribution is None or contribution.kind != kind:
         raise Http404
-    match = Match.objects.filter(pk=int(number), **{kind: contribution.pk}).select_related("need", "offer").first()
+    match = Match.objects.filter(pk=number, **{kind: contribution.pk}).select_related("need", "offer").first()
     command = COMMANDS.get(request.POST.get("do", ""))
     if match is None or command is None:
         raise Http404

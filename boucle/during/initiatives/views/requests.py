@@ -15,6 +15,7 @@ from boucle.during.initiatives.queries import fiche, requests
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.models import Contribution
@@ -71,7 +72,7 @@ def _handle_decision(request: HttpRequest, contribution: Contribution, user: Use
 def _run_command(request: HttpRequest, contribution: Contribution, user: User) -> str:
     """Run the submitted `handle`, `approve` or `refuse` command, and return the success message."""
     verb, _space, number = request.POST.get("do", "").partition(" ")
-    key = int(number) if number.isascii() and number.isdigit() else 0
+    key = parse_int(number, 0)
     if verb == "handle":
         report = Report.objects.filter(pk=key, contribution=contribution).select_related("contribution").first()
         if report is not None:

@@ -15,6 +15,7 @@ from boucle.during.watch.log.forms import EntryForm
 from boucle.during.watch.models import LogEntry, LogFile
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import ids
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -106,7 +107,7 @@ def acknowledge_entry(request: HttpRequest, number: int) -> HttpResponseBase:
     value = request.POST.get("line", "")
     if not value:
         return redirect("watch:log", number)
-    entry = _get_entry_or_404(ctx, int(value) if value.isascii() and value.isdigit() and len(value) < 10 else 0)
+    entry = _get_entry_or_404(ctx, parse_int(value, 0))
     form_actions.run_with_message(
         request, "", lambda: annotations.tick_entry(entry=entry, user=ctx.user, role=ctx.role)
     )

@@ -15,6 +15,7 @@ from boucle.during.watch.views import get_room_context, room_view
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.rules import DENIED_MESSAGES
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
@@ -33,10 +34,8 @@ def open_item_list(request: HttpRequest) -> HttpResponseBase:
     layout.set_page_context(request, places[0], None)
     if "part" in request.GET:
         return render(request, "watch/open_items/summary.html", load_summary(request.user))
-    number = request.GET.get("situation", "")
-    situation = (
-        get_room_context(request, int(number)).room.situation if number.isdecimal() and len(number) < 16 else None
-    )
+    number = parse_int(request.GET.get("situation"), None)
+    situation = None if number is None else get_room_context(request, number).room.situation
     kind, page = request.GET.get("kind", ""), max(1, parse_page_number(request.GET))
     options: dict[str, Any] = {"situation": situation, "user": request.user, "kind": kind, "limit": PAGE_SIZE}
     groups = queries.list_open_items(**options, offset=(page - 1) * PAGE_SIZE if kind else 0)

@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations import rules
@@ -100,7 +101,7 @@ def _parse_quote(data: Mapping[str, str], candidate: QuoteCandidate) -> actions.
         answer=candidate.answer.pk,
         text=data.get(f"text-{key}", ""),
         side=Side(side) if side in Side.values else Side.FOR,
-        count=min(int(count), 10_000) if count.isdecimal() else 1,
+        count=min(parse_int(count, 1), 10_000),
     )
 
 
@@ -186,8 +187,7 @@ def _handle_coder_form(request: HttpRequest, consultation: Consultation, user: U
             request, message, lambda: actions.add_coder(consultation=consultation, user=user, email=email)
         )
         return
-    key = request.POST.get("key", "")
-    coder = consultation.coders.filter(pk=key if key.isdecimal() else 0).first()
+    coder = consultation.coders.filter(pk=get_post_int(request, "key")).first()
     if coder is not None:
         message = _("This person reads no more answers. What they coded stays.")
         form_actions.run_with_message(request, message, lambda: actions.remove_coder(coder=coder, user=user))

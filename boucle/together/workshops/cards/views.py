@@ -16,12 +16,12 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import EmailField
+from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops.cards.actions import cards as cards_actions
 from boucle.together.workshops.cards.actions import conversion, marks, projects
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.formats.projects import MAX_FIELD_LENGTH, PROJECT_FIELDS
-from boucle.together.workshops.forms import get_post_int
 from boucle.together.workshops.models import Card, Workshop
 from boucle.together.workshops.steps.board import load_board
 from boucle.together.workshops.steps.views import (
@@ -33,7 +33,7 @@ from boucle.together.workshops.steps.views import (
 
 
 def _list_cards_by_id(workshop: Workshop, numbers: list[str]) -> list[Card]:
-    card_ids = [int(number) for number in numbers if number.isascii() and number.isdigit() and len(number) < 16]
+    card_ids = [parse_int(number, 0) for number in numbers]
     return list(Card.objects.select_related("step__workshop").filter(step__workshop=workshop, pk__in=card_ids))
 
 

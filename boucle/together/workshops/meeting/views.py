@@ -14,9 +14,9 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import downloads
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops.enums import DateAnswer
-from boucle.together.workshops.forms import get_post_int
 from boucle.together.workshops.meeting import actions, attendance, dates
 from boucle.together.workshops.models import ProposedDate, Workshop
 from boucle.together.workshops.people import cookies, emails

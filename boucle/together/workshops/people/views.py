@@ -14,6 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.core.fields import EmailField
+from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
@@ -22,7 +23,6 @@ from boucle.together.workshops import rules
 from boucle.together.workshops.cards.actions import cards, marks
 from boucle.together.workshops.cards.views import get_form_key
 from boucle.together.workshops.enums import AccessNeed, ConsentAnswer, DateAnswer, Stage
-from boucle.together.workshops.forms import get_post_int
 from boucle.together.workshops.meeting import dates
 from boucle.together.workshops.models import Card, Participant, Step, Workshop
 from boucle.together.workshops.people import actions, cookies
@@ -109,12 +109,8 @@ def take_part(request: HttpRequest, code: str) -> HttpResponseBase:
 def _render_step(request: HttpRequest, workshop: Workshop, participant: Participant) -> HttpResponse:
     """Render the current step or, with `?step=`, another that has begun."""
     workshop_board = board.load_board(workshop)
-    step_param = request.GET.get("step", "")
-    step = (
-        workshop_board.find_step(int(step_param))
-        if step_param.isascii() and step_param.isdigit()
-        else workshop_board.current
-    )
+    number = parse_int(request.GET.get("step"), None)
+    step = workshop_board.current if number is None else workshop_board.find_step(number)
     if step is None or step.began_at is None:
         step = workshop_board.current
     context = {

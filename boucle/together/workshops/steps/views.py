@@ -17,6 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
@@ -28,7 +29,6 @@ from boucle.together.workshops.cards.actions import conversion
 from boucle.together.workshops.enums import Stage
 from boucle.together.workshops.formats.presets import FORMATS
 from boucle.together.workshops.formats.step_kinds import STEP_KINDS
-from boucle.together.workshops.forms import get_post_int
 from boucle.together.workshops.models import Photo, Step, Workshop
 from boucle.together.workshops.people import emails
 from boucle.together.workshops.results import queries as results_queries
@@ -172,12 +172,8 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show the facilitator the current step, with its timer and board. `?step=` selects another."""
     workshop, _user = get_facilitated(request, reference)
     workshop_board = board.load_board(workshop)
-    step_param = request.GET.get("step", "")
-    step = (
-        workshop_board.find_step(int(step_param))
-        if step_param.isascii() and step_param.isdigit()
-        else workshop_board.current
-    )
+    number = parse_int(request.GET.get("step"), None)
+    step = workshop_board.current if number is None else workshop_board.find_step(number)
     in_room, remote = board.count_present(workshop)
     context: dict[str, Any] = {
         "workshop": workshop,
@@ -217,8 +213,7 @@ def facilitator_action(act: Callable[[HttpRequest, Workshop, User], str | None])
             messages.success(request, results[0])
         if not rules.can_facilitate(workshop, request.user):  # they have just handed the workshop over
             return redirect("accounts:space")
-        number = request.POST.get("on", "")
-        shown = f"?step={number}#tableau" if number.isascii() and number.isdigit() else ""
+        shown = f"?step={number}#tableau" if (number := get_post_int(request, "on")) else ""
         return redirect(reverse("workshops:lead", args=[reference]) + shown)
 
     return view

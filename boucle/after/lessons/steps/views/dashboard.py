@@ -24,6 +24,7 @@ from boucle.after.lessons.testimonies.forms import EmbargoForm, StaffTestimonyFo
 from boucle.after.lessons.views import base
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.views import form_actions
@@ -90,10 +91,10 @@ def _get_initial_from_testimonies(chosen: list[Testimony]) -> dict[str, Any]:
 
 
 def _get_requested_review(request: HttpRequest, place: Territory) -> Review | None:
-    number = request.GET.get("review", "")
+    number = parse_int(request.GET.get("review"), 0)
     return (
         reviews_queries.select_reviews().filter(reviews_queries.held_nearby_q(place), pk=number).first()
-        if number.isdecimal()
+        if number
         else None
     )
 
@@ -101,7 +102,7 @@ def _get_requested_review(request: HttpRequest, place: Territory) -> Review | No
 def _get_initial_from_review(review: Review, line: str) -> dict[str, Any]:
     """Prefill from all of a review's changes, or from one line, which also gives the title."""
     lines = review.lines
-    chosen = lines[int(line) - 1] if line.isdecimal() and 0 < int(line) <= len(lines) else ""
+    chosen = lines[int(line) - 1] if 0 < parse_int(line, 0) <= len(lines) else ""
     title = documents_engine.summarize(chosen, MAX_TITLE_LENGTH)
     return {"title": title, "raw": chosen or review.changed, "event": review.event_id, "key": uuid4()}
 

@@ -16,6 +16,7 @@ from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.activation.forms import DebriefForm, EndActivationForm
 from boucle.before.plans.models import Activation, Plan, Scenario
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.enums import Nature
@@ -76,8 +77,7 @@ def mark_reached(request: HttpRequest, number: int) -> HttpResponseBase:
     """Record that a person was notified of the activation by phone, or undo it."""
     activation = _get_activation_or_404(request, number)
     rules.check_staff(activation.scenario.plan, request.user)
-    key = request.GET.get("recipient", "")
-    recipient = get_object_or_404(activation.recipients, pk=int(key[:18]) if key.isdecimal() else 0)
+    recipient = get_object_or_404(activation.recipients, pk=parse_int(request.GET.get("recipient"), 0))
     activations.set_reached(
         recipient=recipient, user=current_user.get_member(request), is_reached="undo" not in request.POST
     )

@@ -18,6 +18,7 @@ from boucle.before.plans.entries.views import detail
 from boucle.before.plans.enums import EntryVerb
 from boucle.before.plans.models import Entry, Section
 from boucle.foundation.core import sms
+from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -160,13 +161,11 @@ def delete_entry(request: HttpRequest, reference: str, number: int) -> HttpRespo
         return _redirect_removed_entry(request, section, number)
     if request.method != "POST":
         return detail.render_entries_page(request, section, "remove", {"entry": entry, "type": type_})
-    seen = request.POST.get("seen", "")
+
     form_actions.run_with_message(
         request,
         _("“%(name)s” is removed.") % {"name": entry},
-        lambda: actions.remove_entry(
-            entry=entry, user=user, seen=int(seen) if seen.isdecimal() and len(seen) < 10 else None
-        ),
+        lambda: actions.remove_entry(entry=entry, user=user, seen=get_seen(request)),
     )
     return detail.redirect_to_entries(section)
 

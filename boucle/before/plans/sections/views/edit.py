@@ -23,6 +23,7 @@ from boucle.before.plans.sections.forms import (
     get_section_initial,
 )
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -152,7 +153,7 @@ def _save_arrangement(section: Section, user: User, form: MoveSectionForm) -> Se
 def publish_section(request: HttpRequest, reference: str) -> HttpResponse:
     """Publish a section's draft."""
     section, user = views.get_managed_section(request, reference)
-    seen = views.parse_seen(request)
+    seen = get_seen(request)
     form_actions.run_with_message(
         request,
         _("Everybody reads it now."),
@@ -166,7 +167,7 @@ def publish_section(request: HttpRequest, reference: str) -> HttpResponse:
 def verify_section(request: HttpRequest, reference: str) -> HttpResponse:
     """Confirm that a section is still accurate."""
     section, user = views.get_writable_section(request, reference)
-    seen = views.parse_seen(request)
+    seen = get_seen(request)
     form_actions.run_with_message(
         request,
         _("Noted: it is true today."),

@@ -7,6 +7,7 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.during.watch.log.handover import actions, queries
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
 
 
@@ -24,8 +25,8 @@ def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _handle_takeover(request: HttpRequest, inside: RoomContext) -> None:
-    role, seat_id = request.POST.get("place", ""), request.POST.get("seat", "")
-    seat = inside.room.seats.filter(pk=seat_id).first() if seat_id.isascii() and seat_id.isdigit() else None
+    role = request.POST.get("place", "")
+    seat = inside.room.seats.filter(pk=get_post_int(request, "seat")).first()
     success_message = _("The place is yours, and the log says so.")
     form_actions.run_with_message(
         request,

@@ -16,6 +16,7 @@ from boucle.during.watch.reports.views import reports
 from boucle.during.watch.views import room_view
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -108,10 +109,7 @@ def _handle_list_action(request: HttpRequest, territory: Territory, user: User, 
         )
         form_actions.run_with_message(request, message % {"count": count}, lambda: None)
         return True
-    reader_id = request.POST.get("reader", "")
-    found = Reader.objects.filter(
-        territory=territory, pk=int(reader_id) if reader_id.isdecimal() and len(reader_id) < 16 else 0
-    ).first()
+    found = Reader.objects.filter(territory=territory, pk=get_post_int(request, "reader")).first()
     if found is not None:
         form_actions.run_with_message(
             request,

@@ -22,6 +22,7 @@ from boucle.during.watch.reports.exports import edxl, pdf
 from boucle.during.watch.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.messages.enums import DeliveryState
@@ -176,8 +177,7 @@ def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
 def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
     """Sign a situation report and, unless unticked, email it to its readers."""
     inside = get_room_context(request, number)
-    report, raw_version = _get_report_or_404(inside, uid), request.POST.get("version", "")
-    version = int(raw_version) if raw_version.isdecimal() and len(raw_version) < 9 else 0
+    report, version = _get_report_or_404(inside, uid), get_post_int(request, "version")
     signed: list[SituationReport] = []
 
     def sign() -> None:

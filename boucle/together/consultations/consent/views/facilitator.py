@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
@@ -86,7 +87,7 @@ def _handle_start(consultation: Consultation, user: User, data: dict[str, Any], 
 
 
 def _handle_answer(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
-    question = Remark.objects.filter(consultation=consultation, pk=key if key.isdecimal() else 0).first()
+    question = Remark.objects.filter(consultation=consultation, pk=parse_int(key, 0)).first()
     if question is None:
         raise NotAllowedError(_("This question is not one of this proposal."))
     actions.answer_question(remark=question, user=user, text=data["text"])
@@ -94,7 +95,7 @@ def _handle_answer(consultation: Consultation, user: User, data: dict[str, Any],
 
 
 def _handle_settle(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
-    objection = Objection.objects.filter(consultation=consultation, pk=key if key.isdecimal() else 0).first()
+    objection = Objection.objects.filter(consultation=consultation, pk=parse_int(key, 0)).first()
     if objection is None:
         raise NotAllowedError(_("This objection is not one of this proposal."))
     actions.settle_objection(

@@ -8,6 +8,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.foundation.core import text
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.ballots.views import participant
@@ -26,8 +27,7 @@ def vote_on_statement(request: HttpRequest, voice: Participant, code: str) -> Ht
     """Show a statement and record a vote on it. An htmx request gets the next statement as a fragment."""
     if request.method != "POST":
         return _render_statement(request, voice, code)
-    number = request.POST.get("item", "")
-    item = Item.objects.filter(consultation=voice.consultation, number=number).first() if number.isdecimal() else None
+    item = Item.objects.filter(consultation=voice.consultation, number=get_post_int(request, "item", -1)).first()
     error_message = _try_vote(voice, item, request.POST.get("value", ""))
     if error_message:
         return _render_statement(request, voice, code, message=error_message, status=HTTP_UNPROCESSABLE)

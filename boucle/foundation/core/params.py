@@ -1,0 +1,24 @@
+"""Parse the numbers that a page sends back (ids, versions, page numbers), where no form field could show an error."""
+
+from typing import TypeVar
+
+from django.http import HttpRequest
+
+MAX_DIGITS = 15  # fits a 64-bit column
+
+T = TypeVar("T")
+
+
+def parse_int(value: str | None, default: T, max_digits: int = MAX_DIGITS) -> int | T:
+    """Return the non-negative integer written in ASCII digits, or the default."""
+    return int(value) if value and value.isascii() and value.isdigit() and len(value) <= max_digits else default
+
+
+def get_post_int(request: HttpRequest, name: str, default: int = 0) -> int:
+    """Return a posted integer. The default, 0, matches no primary key."""
+    return parse_int(request.POST.get(name), default)
+
+
+def get_seen(request: HttpRequest, name: str = "seen") -> int | None:
+    """Return the version that the submitting page showed, to detect a stale form."""
+    return parse_int(request.POST.get(name), None)
