@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
@@ -20,7 +20,7 @@ from boucle.foundation.territories.models import Territory
 class TerritoriesField(forms.CharField):
     """Territories by name or code, one per line."""
 
-    widget = forms.Textarea(attrs={"rows": 3})
+    widget = textarea(3)
 
     def to_python(self, value: Any) -> Any:
         raw = super().to_python(value) or ""
@@ -69,7 +69,7 @@ class PlanForm(forms.Form):
         help_text=gettext_lazy("For whom, against what, since when. Everybody reads it once the plan is open."),
         max_length=4000,
         required=False,
-        widget=forms.Textarea(attrs={"rows": 5}),
+        widget=textarea(5),
     )
     shared_with = TerritoriesField(
         label=gettext_lazy("Shared with"),

@@ -12,7 +12,7 @@ from boucle.foundation.accounts import queries, rules
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock, text
-from boucle.foundation.core.fields import PhoneField
+from boucle.foundation.core.fields import DateField, PhoneField
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
@@ -71,12 +71,11 @@ class JoinForm(ProfileForm):
 
 
 class AbsenceForm(forms.Form):
-    until = forms.DateField(
+    until = DateField(
         label=_("Last day away"),
         help_text=_("Until then, your deputies or the level above are asked. Left empty: you are here."),
         required=False,
         error_messages={"invalid": _("Write a date, for example 2027-01-31.")},
-        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
     )
 
     def clean_until(self) -> Any:

@@ -1,4 +1,4 @@
-"""Form fields that strip NUL, bidi control characters and surrounding whitespace."""
+"""Shared form fields and widgets. Text fields strip NUL, bidi control characters and surrounding whitespace."""
 
 from typing import Any
 
@@ -7,6 +7,18 @@ from django.core.files import File
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import images, text
+
+
+def textarea(rows: int) -> forms.Textarea:
+    return forms.Textarea(attrs={"rows": rows})
+
+
+class DateField(forms.DateField):
+    widget = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
+
+
+class DateTimeField(forms.DateTimeField):
+    widget = forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M")
 
 
 class LineField(forms.CharField):

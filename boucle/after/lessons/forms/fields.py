@@ -12,15 +12,6 @@ from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 
 
-def textarea(rows: int) -> forms.Textarea:
-    return forms.Textarea(attrs={"rows": rows})
-
-
-def date_field(label: Any, **options: Any) -> forms.DateField:
-    widget = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
-    return forms.DateField(label=label, widget=widget, **options)
-
-
 def validate_not_future(day: date) -> None:
     if day > clock.today():
         raise forms.ValidationError(_("This day is still to come: check the date."))

@@ -10,10 +10,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.enums import Degree, Loop, Verdict
-from boucle.after.lessons.forms.fields import EventChoiceForm, date_field, event_field, textarea
+from boucle.after.lessons.forms.fields import EventChoiceForm, event_field
 from boucle.after.lessons.models import Review
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
 from boucle.foundation.situations.models import Theme
 
 
@@ -185,7 +185,7 @@ class DecideForm(forms.Form):
         max_length=120,
         error_messages={"required": gettext_lazy("Say who decides: a council, a service, a function.")},
     )
-    on = date_field(gettext_lazy("Decided on"), required=False)
+    on = DateField(label=gettext_lazy("Decided on"), required=False)
     words = TextField(
         label=gettext_lazy("What is decided"),
         help_text=gettext_lazy("Where it is not what was recommended."),
@@ -220,8 +220,8 @@ class TaskForm(forms.Form):
         ),
         required=False,
     )
-    due = date_field(
-        gettext_lazy("By when"),
+    due = DateField(
+        label=gettext_lazy("By when"),
         error_messages={"required": gettext_lazy("Say by when: an action without a date waits for ever.")},
     )
     means = LineField(

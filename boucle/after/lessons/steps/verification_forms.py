@@ -10,8 +10,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.enums import Method, Target
-from boucle.after.lessons.forms.fields import EventChoiceForm, date_field, event_field, textarea, validate_not_future
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.after.lessons.forms.fields import EventChoiceForm, event_field, validate_not_future
+from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
 from boucle.foundation.lifecycle.models import Contribution, Revision
 
 Versions = Sequence[tuple[Contribution, Sequence[Revision]]]
@@ -42,7 +42,7 @@ class ChangeForm(forms.Form):
         required=False,
         widget=textarea(2),
     )
-    on = date_field(gettext_lazy("Changed on"), required=False)
+    on = DateField(label=gettext_lazy("Changed on"), required=False)
 
     def __init__(self, *args: Any, versions: Versions, since: date, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -120,7 +120,7 @@ class CheckForm(EventChoiceForm):
     )
     before = forms.FloatField(label=gettext_lazy("Before"), required=False)
     after = forms.FloatField(label=gettext_lazy("After"), required=False)
-    on = date_field(gettext_lazy("Checked on"), required=False, validators=[validate_not_future])
+    on = DateField(label=gettext_lazy("Checked on"), required=False, validators=[validate_not_future])
 
     def get_check_fields(self) -> dict[str, Any]:
         data = self.cleaned_data

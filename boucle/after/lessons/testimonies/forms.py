@@ -9,9 +9,9 @@ from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.engine import names
 from boucle.after.lessons.enums import Channel, Speaker
-from boucle.after.lessons.forms.fields import EventChoiceForm, date_field, event_field, textarea, validate_not_future
+from boucle.after.lessons.forms.fields import EventChoiceForm, event_field, validate_not_future
 from boucle.after.lessons.models import Testimony
-from boucle.foundation.core.fields import EmailField, LineField, TextField
+from boucle.foundation.core.fields import DateField, EmailField, LineField, TextField, textarea
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries
@@ -41,7 +41,7 @@ class TestimonyForm(EventChoiceForm):
         required=False,
     )
     event = event_field(gettext_lazy("About which event"))
-    seen_on = date_field(gettext_lazy("Which day"), required=False, validators=[validate_not_future])
+    seen_on = DateField(label=gettext_lazy("Which day"), required=False, validators=[validate_not_future])
     speaker = forms.ChoiceField(
         label=gettext_lazy("You speak as"), choices=Speaker.choices, initial=Speaker.RESIDENT, widget=forms.RadioSelect
     )
@@ -143,4 +143,4 @@ class EmbargoForm(forms.Form):
     is_inquired = forms.BooleanField(
         label=gettext_lazy("A judicial inquiry runs: show nothing until this is taken out."), required=False
     )
-    embargo_until = date_field(gettext_lazy("Or show nothing before"), required=False)
+    embargo_until = DateField(label=gettext_lazy("Or show nothing before"), required=False)

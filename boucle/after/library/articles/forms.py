@@ -10,7 +10,15 @@ from boucle.after.library.engine import items, names
 from boucle.after.library.enums import OPEN_LICENCE_CHOICES, ArticleType, Licence
 from boucle.after.library.models.article import DEFAULT_REVIEW_MONTHS, MAX_REVIEW_MONTHS
 from boucle.foundation.core import images, text
-from boucle.foundation.core.fields import EmailField, ImageField, LineField, TextField, URLField
+from boucle.foundation.core.fields import (
+    DateField,
+    EmailField,
+    ImageField,
+    LineField,
+    TextField,
+    URLField,
+    textarea,
+)
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import RevisionForm
@@ -133,7 +141,7 @@ class ArticleForm(forms.Form):
             " Name nobody without their agreement."
         ),
         max_length=8000,
-        widget=forms.Textarea(attrs={"rows": 9}),
+        widget=textarea(9),
         error_messages={"required": gettext_lazy("Say what is to be known.")},
     )
     redo = TextField(
@@ -141,7 +149,7 @@ class ArticleForm(forms.Form):
         help_text=gettext_lazy("Who it takes, how long, what it costs, what to watch for."),
         required=False,
         max_length=8000,
-        widget=forms.Textarea(attrs={"rows": 5}),
+        widget=textarea(5),
     )
     theme = forms.ChoiceField(label=gettext_lazy("Theme"), required=False)
     themes = ThemesField(
@@ -160,18 +168,15 @@ class ArticleForm(forms.Form):
     keywords = LineField(
         label=gettext_lazy("Keywords"), help_text=gettext_lazy("Separated by commas."), required=False, max_length=300
     )
-    held_on = forms.DateField(
-        label=gettext_lazy("Day"),
-        help_text=gettext_lazy("Of the fieldwork, if it has one."),
-        required=False,
-        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
+    held_on = DateField(
+        label=gettext_lazy("Day"), help_text=gettext_lazy("Of the fieldwork, if it has one."), required=False
     )
     sources = TextField(
         label=gettext_lazy("Sources"),
         help_text=gettext_lazy("What it rests on: a report, a page, a witness who agreed."),
         required=False,
         max_length=4000,
-        widget=forms.Textarea(attrs={"rows": 3}),
+        widget=textarea(3),
     )
     link = URLField(label=gettext_lazy("Where it can be read or taken"), required=False, max_length=1000)
     archived_link = URLField(

@@ -16,7 +16,7 @@ from boucle.after.library.publications import documents
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import downloads
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
@@ -31,7 +31,7 @@ class NewNotebookForm(forms.Form):
         label=gettext_lazy("What it follows, and for whom"),
         required=False,
         max_length=8000,
-        widget=forms.Textarea(attrs={"rows": 5}),
+        widget=textarea(5),
     )
 
 

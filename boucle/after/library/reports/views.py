@@ -21,6 +21,7 @@ from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import text
+from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
@@ -42,7 +43,7 @@ class ReportForm(TextFileForm):
         label=gettext_lazy("Or the text itself, pasted"),
         required=False,
         max_length=MAX_FILE_BYTES,
-        widget=forms.Textarea(attrs={"rows": 14}),
+        widget=textarea(14),
     )
 
 
@@ -50,9 +51,7 @@ class SessionForm(forms.Form):
     """One session of a draft; speakers and pieces are selected by index."""
 
     title = forms.CharField(label=gettext_lazy("Theme"), max_length=120)
-    date = forms.DateField(
-        label=gettext_lazy("Day"), required=False, widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
-    )
+    date = DateField(label=gettext_lazy("Day"), required=False)
     agreed = forms.TypedMultipleChoiceField(coerce=int, required=False, widget=forms.CheckboxSelectMultiple)
     aside = forms.TypedMultipleChoiceField(coerce=int, required=False, widget=forms.CheckboxSelectMultiple)
 
@@ -102,7 +101,7 @@ class DraftForm(forms.Form):
         label=gettext_lazy("Preface"),
         help_text=gettext_lazy("Take out the addresses of people: those of e-mail are removed in any case."),
         required=False,
-        widget=forms.Textarea(attrs={"rows": 8}),
+        widget=textarea(8),
     )
 
     licence = forms.ChoiceField(

@@ -12,6 +12,7 @@ from boucle.before.dominos.enums import HOME_KINDS, VITAL_KINDS, Confidence, Gat
 from boucle.before.dominos.inventory import library
 from boucle.before.dominos.models import Inventory, Service
 from boucle.before.dominos.queries.figures import FigureSource
+from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.forms import GeocodingMixin
@@ -56,7 +57,7 @@ class PercentField(forms.FloatField):
 class InventoryForm(forms.Form):
     name = forms.CharField(label=pgettext_lazy("dominoes", "Name"), max_length=120)
     introduction = forms.CharField(
-        label=gettext_lazy("Introduction"), required=False, max_length=4000, widget=forms.Textarea(attrs={"rows": 5})
+        label=gettext_lazy("Introduction"), required=False, max_length=4000, widget=textarea(5)
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4, required=False)
 
@@ -69,9 +70,7 @@ class SourcedForm(forms.Form):
         help_text=gettext_lazy("A visit, an exercise, who runs it, a plan of the network."),
         max_length=300,
     )
-    dated_on = forms.DateField(
-        label=gettext_lazy("Date of the source"), required=False, widget=forms.DateInput(attrs={"type": "date"})
-    )
+    dated_on = DateField(label=gettext_lazy("Date of the source"), required=False)
     confidence = forms.ChoiceField(
         label=gettext_lazy("How sure"), choices=Confidence.choices, initial=Confidence.DECLARED
     )

@@ -9,13 +9,12 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from boucle.before.dominos.inventory import queries
 from boucle.before.dominos.inventory.forms import HoursField
 from boucle.before.dominos.models import Inventory
-
-DAY_INPUT = forms.DateInput(attrs={"type": "date"})
+from boucle.foundation.core.fields import DateField
 
 
 class ScheduleForm(forms.Form):
     name = forms.CharField(label=pgettext_lazy("dominoes", "Name"), max_length=120)
-    day = forms.DateField(label=gettext_lazy("Day"), widget=DAY_INPUT)
+    day = DateField(label=gettext_lazy("Day"))
     season = forms.CharField(
         label=gettext_lazy("Season"),
         help_text=gettext_lazy("Schedules of one season make one rotation: its fairness is read over all of them."),
@@ -32,7 +31,7 @@ class RotationForm(forms.Form):
             ("FR", gettext_lazy("France: two hours each, from 8:00 to 12:00 and from 18:00 to 20:00")),
         ),
     )
-    first = forms.DateField(label=gettext_lazy("First day"), widget=DAY_INPUT)
+    first = DateField(label=gettext_lazy("First day"))
     days = forms.IntegerField(label=gettext_lazy("Days"), min_value=1, max_value=60, initial=7)
     season = forms.CharField(label=gettext_lazy("Season"), max_length=60)
 

@@ -14,6 +14,7 @@ from boucle.before.plans.activation.actions.activations import ALLOWED_NATURES, 
 from boucle.before.plans.enums import DebriefFormat, Hazard
 from boucle.before.plans.models import Debrief, Inject, Measure, Plan, Scenario, Section
 from boucle.foundation.core import clock
+from boucle.foundation.core.fields import DateField, DateTimeField, textarea
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
 from boucle.foundation.tasks.models import Task
@@ -39,16 +40,14 @@ class ActivateForm(forms.Form):
         help_text=gettext_lazy("As everybody will say it: “Power cut of 19 January”."),
         max_length=120,
     )
-    starts_at = forms.DateTimeField(
+    starts_at = DateTimeField(
         label=gettext_lazy("Beginning"),
         help_text=gettext_lazy("Empty: now. What is due so many minutes after counts from here."),
         required=False,
-        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M"),
     )
-    end_review_on = forms.DateField(
+    end_review_on = DateField(
         label=gettext_lazy("End review"),
         help_text=gettext_lazy("The day on which you decide whether it goes on. You will be reminded."),
-        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
     )
     plays_alone = forms.BooleanField(
         label=gettext_lazy("In an exercise, each inject arrives at its minute by itself"), required=False
@@ -116,15 +115,13 @@ class EndActivationForm(forms.Form):
 
 
 def _build_textarea_field(label: Any, help_text: Any, *, required: bool = False) -> forms.CharField:
-    widget = forms.Textarea(attrs={"rows": 6})
+    widget = textarea(6)
     return forms.CharField(label=label, help_text=help_text, max_length=4000, required=required, widget=widget)
 
 
 class DebriefForm(forms.Form):
     format = forms.ChoiceField(label=gettext_lazy("Format"), choices=DebriefFormat.choices)
-    held_on = forms.DateField(
-        label=gettext_lazy("Held on"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
-    )
+    held_on = DateField(label=gettext_lazy("Held on"))
     people = forms.IntegerField(
         label=gettext_lazy("How many people took part"),
         help_text=gettext_lazy("A number: nobody’s name is kept."),
@@ -181,7 +178,7 @@ class ScenarioForm(forms.Form):
         help_text=gettext_lazy("For the crisis staff: the public does not read it."),
         max_length=4000,
         required=False,
-        widget=forms.Textarea(attrs={"rows": 5}),
+        widget=textarea(5),
     )
     template = forms.ModelChoiceField(
         label=gettext_lazy("What the public reads when it is activated"),
@@ -243,9 +240,7 @@ class InjectForm(forms.Form):
         help_text=gettext_lazy("As the players will hear it: “The care home calls: no heating since noon”."),
         max_length=160,
     )
-    text = forms.CharField(
-        label=gettext_lazy("More about it"), max_length=2000, required=False, widget=forms.Textarea(attrs={"rows": 4})
-    )
+    text = forms.CharField(label=gettext_lazy("More about it"), max_length=2000, required=False, widget=textarea(4))
     role = forms.CharField(
         label=gettext_lazy("For which role"),
         help_text=gettext_lazy("As the measures write it. Empty: for everybody."),

@@ -13,6 +13,7 @@ from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import checklists
 from boucle.before.plans.law.regimes import Checklist
 from boucle.before.plans.models import Plan, Section
+from boucle.foundation.core.fields import DateField
 
 ChecklistKey = tuple[str, date]
 WHOLE, PART, NO = "whole", "part", ""
@@ -63,7 +64,7 @@ def _list_version_choices(plan: Plan) -> Iterator[tuple[str, list[tuple[str, str
 
 class MilestoneForm(forms.Form):
     type = forms.ChoiceField(label=gettext_lazy("What happened"), choices=[("", ""), *MilestoneType.choices])
-    on = forms.DateField(label=gettext_lazy("When"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"))
+    on = DateField(label=gettext_lazy("When"))
     note = forms.CharField(
         label=gettext_lazy("A word about it"),
         help_text=gettext_lazy(

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.plans.enums import NoteFate, NoteType, Speaker
-from boucle.foundation.core.fields import EmailField, LineField, TextField
+from boucle.foundation.core.fields import EmailField, LineField, TextField, textarea
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import VersionedForm
@@ -26,14 +26,14 @@ class NoteForm(forms.Form):
         label=gettext_lazy("The text, as it should be"),
         help_text=gettext_lazy("Change what is wrong, add what is missing. Everybody sees the difference."),
         max_length=8000,
-        widget=forms.Textarea(attrs={"rows": 14}),
+        widget=textarea(14),
         error_messages={"required": gettext_lazy("Write the text as it should be.")},
     )
     text = TextField(
         label=gettext_lazy("What should be known"),
         help_text=gettext_lazy("What you have seen, where, when. No name of a person, no private address."),
         max_length=2000,
-        widget=forms.Textarea(attrs={"rows": 5}),
+        widget=textarea(5),
         error_messages={"required": gettext_lazy("Say in a few words what should be known, or changed.")},
     )
     speaker = forms.ChoiceField(
@@ -95,6 +95,6 @@ class AnswerForm(forms.Form):
         label=gettext_lazy("Your answer"),
         help_text=gettext_lazy("Shown beside the note, and sent to its author if they left an address."),
         max_length=1000,
-        widget=forms.Textarea(attrs={"rows": 5}),
+        widget=textarea(5),
         error_messages={"required": gettext_lazy("Say why, to whoever wrote it.")},
     )

@@ -12,7 +12,7 @@ from boucle.before.plans.forms import MemberField
 from boucle.before.plans.models import Section
 from boucle.before.plans.sections.actions import SECTION_FIELDS
 from boucle.before.plans.sections.tree import PlanTree
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Phase
@@ -35,7 +35,7 @@ class SectionForm(VersionedForm):
         help_text=gettext_lazy("Short sentences: who does what, when, with what. No person’s name, no private number."),
         max_length=8000,
         required=False,
-        widget=forms.Textarea(attrs={"rows": 14}),
+        widget=textarea(14),
     )
     phase = forms.ChoiceField(
         label=gettext_lazy("Phase"), required=False, choices=[("", pgettext_lazy("phase", "all three")), *Phase.choices]
@@ -91,7 +91,7 @@ class AcceptNoteForm(SectionForm):
         help_text=gettext_lazy("Shown beside the note, and sent to them if they left an address."),
         max_length=1000,
         required=False,
-        widget=forms.Textarea(attrs={"rows": 3}),
+        widget=textarea(3),
     )
 
 
@@ -138,7 +138,7 @@ class StaffTextForm(VersionedForm):
         help_text=gettext_lazy("Never shown to the public, never exported. Private numbers go to the directory."),
         max_length=8000,
         required=False,
-        widget=forms.Textarea(attrs={"rows": 12}),
+        widget=textarea(12),
     )
 
 
@@ -173,9 +173,7 @@ class MeasureForm(forms.Form):
         max_value=MINUTES_PER_MONTH,
         required=False,
     )
-    detail = TextField(
-        label=gettext_lazy("How"), max_length=2000, required=False, widget=forms.Textarea(attrs={"rows": 3})
-    )
+    detail = TextField(label=gettext_lazy("How"), max_length=2000, required=False, widget=textarea(3))
 
 
 class EditMeasureForm(MeasureForm):

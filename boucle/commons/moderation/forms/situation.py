@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.commons.moderation.actions.situation import Invitee
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Nature, Phase
 from boucle.foundation.situations.models import Situation, Theme
@@ -69,19 +70,19 @@ class TextsForm(forms.Form):
         help_text=gettext_lazy("Two or three sentences on the home page."),
         max_length=4000,
         required=False,
-        widget=forms.Textarea(attrs={"rows": 4}),
+        widget=textarea(4),
     )
     instructions = LinesField(
         label=gettext_lazy("What to do now"),
         help_text=gettext_lazy("One short instruction per line, the most urgent first. **Bold** is written like this."),
         required=False,
-        widget=forms.Textarea(attrs={"rows": 6}),
+        widget=textarea(6),
     )
     common_searches = LinesField(
         label=gettext_lazy("Often searched"),
         help_text=gettext_lazy("One search per line."),
         required=False,
-        widget=forms.Textarea(attrs={"rows": 4}),
+        widget=textarea(4),
     )
     themes = ThemesField(label=gettext_lazy("Themes"), help_text=gettext_lazy("Those of the form and the home page."))
     asked_fields = forms.MultipleChoiceField(
@@ -102,10 +103,9 @@ class TextsForm(forms.Form):
         min_value=1,
         max_value=MAX_REVIEW_DAYS,
     )
-    end_review_on = forms.DateField(
+    end_review_on = DateField(
         label=gettext_lazy("End review"),
         help_text=gettext_lazy("The day on which you decide whether it goes on. You will be reminded."),
-        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
     )
     seen = forms.CharField(required=False, widget=forms.HiddenInput)
 
@@ -145,7 +145,7 @@ class ActivateForm(TextsForm):
             "One address per line. For one theme only, add a semicolon and the theme: lea@example.org ; Se soigner"
         ),
         required=False,
-        widget=forms.Textarea(attrs={"rows": 4}),
+        widget=textarea(4),
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False)
     field_order = ("name", "nature", "banner", "introduction", "instructions", "common_searches", "themes")
@@ -192,6 +192,4 @@ class PhaseForm(forms.Form):
 
 
 class EndReviewForm(forms.Form):
-    day = forms.DateField(
-        label=gettext_lazy("New end review"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
-    )
+    day = DateField(label=gettext_lazy("New end review"))

@@ -26,7 +26,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
@@ -52,7 +52,7 @@ class CampaignForm(forms.Form):
         label=gettext_lazy("What to say and to ask"),
         required=False,
         max_length=2000,
-        widget=forms.Textarea(attrs={"rows": 5}),
+        widget=textarea(5),
         initial=gettext_lazy(
             "Hello, this is your town hall. How are you? Do you have water, food, light, your medicines?"
             " Is somebody coming by today?"

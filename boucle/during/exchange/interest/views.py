@@ -18,7 +18,14 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, page_cache
-from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField
+from boucle.foundation.core.fields import (
+    DateField,
+    EmailField,
+    LineField,
+    PhoneField,
+    TextField,
+    textarea,
+)
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
@@ -38,18 +45,16 @@ class CallForm(forms.Form):
     text = TextField(
         label=gettext_lazy("For whom, when, and what you give in return"),
         max_length=4000,
-        widget=forms.Textarea(attrs={"rows": 5}),
+        widget=textarea(5),
         error_messages={"required": gettext_lazy("Say for whom and when: people decide by it.")},
     )
     criteria = forms.CharField(
         label=gettext_lazy("By what you choose, one criterion a line"),
-        widget=forms.Textarea(attrs={"rows": 4}),
+        widget=textarea(4),
         error_messages={"required": gettext_lazy("Say by what you choose: one criterion a line.")},
     )
-    closes_on = forms.DateField(
-        label=gettext_lazy("Last day to answer"),
-        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
-        error_messages={"required": gettext_lazy("Choose the last day.")},
+    closes_on = DateField(
+        label=gettext_lazy("Last day to answer"), error_messages={"required": gettext_lazy("Choose the last day.")}
     )
 
 
@@ -71,9 +76,7 @@ class ApplicationForm(GuardedForm):
         super().__init__(*args, **options)
         self.questions = [f"answer_{place}" for place in range(len(criteria))]
         for name, criterion in zip(self.questions, criteria, strict=True):
-            self.fields[name] = TextField(
-                label=criterion, max_length=actions.MAX_ANSWER_LENGTH, widget=forms.Textarea(attrs={"rows": 2})
-            )
+            self.fields[name] = TextField(label=criterion, max_length=actions.MAX_ANSWER_LENGTH, widget=textarea(2))
 
     def list_questions(self) -> list[forms.BoundField]:
         return [self[name] for name in self.questions]

@@ -10,7 +10,14 @@ from django.utils.translation import gettext as _
 from boucle.during.exchange.enums import ANY_TIME_SLOT, NOT_SENSITIVE, Sensitivity, TimeSlot
 from boucle.during.exchange.needs.emergency import EmergencyForm
 from boucle.foundation.core import clock
-from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField
+from boucle.foundation.core.fields import (
+    DateField,
+    EmailField,
+    LineField,
+    PhoneField,
+    TextField,
+    textarea,
+)
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.forms import VersionedForm
@@ -131,18 +138,17 @@ class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
         label=gettext_lazy("What do you need?"),
         help_text=gettext_lazy("In your own words: “Somebody to carry my shopping to the third floor”."),
         max_length=1000,
-        widget=forms.Textarea(attrs={"rows": 3}),
+        widget=textarea(3),
         error_messages={"required": gettext_lazy("Say in a few words what you need.")},
     )
     theme = forms.ChoiceField(
         label=gettext_lazy("Type of help"),
         error_messages={"required": gettext_lazy("Choose what is closest.")},
     )
-    due_on = forms.DateField(
+    due_on = DateField(
         label=gettext_lazy("Before which day?"),
         help_text=gettext_lazy("Without a date here, the deadline is in 24 hours, even if your text gives one."),
         required=False,
-        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
         error_messages={"invalid": gettext_lazy("Write a day, such as 28/11/2026.")},
     )
     due_time = forms.TimeField(

@@ -10,7 +10,7 @@ from boucle.during.exchange.engine import text_rules
 from boucle.during.exchange.enums import DEFAULT_RANGE_KM, TravelMode
 from boucle.during.exchange.needs.forms import HelpForm, TimeSlotsForm, list_theme_choices
 from boucle.foundation.core import text
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.territories.forms import AddressChoiceForm
@@ -29,7 +29,7 @@ class OfferFields(TimeSlotsForm):
         help_text=gettext_lazy("A car with a large boot, a first-aid certificate, a dog that is afraid of lifts."),
         max_length=1000,
         required=False,
-        widget=forms.Textarea(attrs={"rows": 2}),
+        widget=textarea(2),
     )
     means = forms.ChoiceField(
         label=gettext_lazy("I come"), choices=TravelMode.choices, initial=TravelMode.FOOT, widget=forms.RadioSelect

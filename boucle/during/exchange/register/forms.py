@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.during.exchange.register import parser
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import LineField, TextField, textarea
 
 MAX_FILE_BYTES = 5 * 1024 * 1024
 
@@ -36,9 +36,7 @@ class PersonForm(forms.Form):
         max_length=300,
         required=False,
     )
-    remarks = TextField(
-        label=gettext_lazy("Remarks, person to contact"), required=False, widget=forms.Textarea(attrs={"rows": 4})
-    )
+    remarks = TextField(label=gettext_lazy("Remarks, person to contact"), required=False, widget=textarea(4))
 
     def __init__(self, *args: Any, country: str, **options: Any) -> None:
         super().__init__(*args, **options)

@@ -11,7 +11,15 @@ from boucle.during.initiatives import enums
 from boucle.during.initiatives.forms import hours
 from boucle.during.initiatives.forms.fields import ThemeField
 from boucle.during.initiatives.forms.hours import HoursForm
-from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField, URLField
+from boucle.foundation.core.fields import (
+    DateField,
+    EmailField,
+    LineField,
+    PhoneField,
+    TextField,
+    URLField,
+    textarea,
+)
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.forms import PlaceForm
@@ -30,7 +38,6 @@ PLAIN_FIELDS = (
     "is_full",
 )
 PUBLIC_CONTACT_FIELDS = ("public_phone", "public_email", "public_url")
-DATE_ATTRS = {"type": "date"}
 
 
 class InitiativeForm(PlaceForm, HoursForm):
@@ -43,7 +50,7 @@ class InitiativeForm(PlaceForm, HoursForm):
         label=gettext_lazy("What people will find"),
         help_text=gettext_lazy("Keep it simple. Write no name and no telephone here: this text is public."),
         max_length=8000,
-        widget=forms.Textarea(attrs={"rows": 5}),
+        widget=textarea(5),
     )
     theme = ThemeField(label=gettext_lazy("Theme"))
     variety = forms.ChoiceField(
@@ -62,18 +69,14 @@ class InitiativeForm(PlaceForm, HoursForm):
         required=False,
         widget=forms.CheckboxSelectMultiple,
     )
-    starts_on = forms.DateField(
-        label=gettext_lazy("First day"), required=False, widget=forms.DateInput(attrs=DATE_ATTRS, format="%Y-%m-%d")
-    )
-    ends_on = forms.DateField(
-        label=gettext_lazy("Last day"), required=False, widget=forms.DateInput(attrs=DATE_ATTRS, format="%Y-%m-%d")
-    )
+    starts_on = DateField(label=gettext_lazy("First day"), required=False)
+    ends_on = DateField(label=gettext_lazy("Last day"), required=False)
     access = LineField(
         label=gettext_lazy("Coming in"),
         help_text=gettext_lazy("Steps, width of the door, toilets, parking."),
         required=False,
         max_length=500,
-        widget=forms.Textarea(attrs={"rows": 2}),
+        widget=textarea(2),
     )
     organisation = LineField(
         label=gettext_lazy("Organisation"),

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy
 from boucle.during.initiatives.forms.initiative import InitiativeForm
 from boucle.during.initiatives.forms.photos import PhotoForm
 from boucle.during.initiatives.forms.visitors import FreeTextForm
-from boucle.foundation.core.fields import EmailField, PhoneField, TextField
+from boucle.foundation.core.fields import EmailField, PhoneField, TextField, textarea
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.territories.forms import AddressChoiceForm
@@ -61,6 +61,6 @@ class ReviseForm(AddressChoiceForm, VersionedForm, PhotoForm, InitiativeForm):
         help_text=gettext_lazy("Your answer to their question, or why you correct. It stays in the history: no name."),
         required=False,
         max_length=1000,
-        widget=forms.Textarea(attrs={"rows": 3}),
+        widget=textarea(3),
     )
     without_photo = forms.BooleanField(label=gettext_lazy("Take the photo away"), required=False)

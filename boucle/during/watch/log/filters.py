@@ -12,11 +12,11 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
 from boucle.during.watch.log.actions.entries import normalize_roles
-from boucle.during.watch.log.forms import DATETIME_WIDGET, INVALID_DATETIME_ERROR
+from boucle.during.watch.log.forms import INVALID_DATETIME_ERROR
 from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.models import LogEntry, Room, Tick
 from boucle.foundation.core import text
-from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.fields import DateTimeField, LineField
 
 # Accented variants of letters that people often type without their accent.
 ACCENTED = {"a": "aàâä", "c": "cç", "e": "eéèêë", "i": "iîï", "o": "oôö", "u": "uùûü", "y": "yÿ"}
@@ -34,8 +34,8 @@ class LogFilter(forms.Form):
     direction = _build_choice_field(pgettext_lazy("log", "Way"), Direction.choices)
     channel = _build_choice_field(pgettext_lazy("channel", "By"), Channel.choices)
     role = LineField(label=gettext_lazy("Role"), max_length=60, required=False)
-    since = forms.DateTimeField(label=gettext_lazy("From"), required=False, widget=DATETIME_WIDGET)
-    until = forms.DateTimeField(label=gettext_lazy("Until"), required=False, widget=DATETIME_WIDGET)
+    since = DateTimeField(label=gettext_lazy("From"), required=False)
+    until = DateTimeField(label=gettext_lazy("Until"), required=False)
     words = LineField(label=gettext_lazy("Words"), max_length=100, required=False)
     urgent = forms.BooleanField(label=gettext_lazy("urgent"), required=False)
     open = forms.BooleanField(label=pgettext_lazy("lines", "still open"), required=False)

@@ -12,13 +12,11 @@ from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.log.attachments import Attachment
 from boucle.during.watch.models import LogEntry, Room, Signal
 from boucle.foundation.core import ids, text
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import DateTimeField, LineField, TextField
 
 MAX_ROLES = 20
 MAX_LENGTH_ERROR = gettext_lazy("This is too long: %(limit_value)d signs at most.")
 INVALID_DATETIME_ERROR = gettext_lazy("Write a day and an hour, such as 2026-07-15T22:40.")
-
-DATETIME_WIDGET = forms.DateTimeInput({"type": "datetime-local"}, "%Y-%m-%dT%H:%M")
 
 
 class RolesField(forms.Field):
@@ -50,15 +48,11 @@ class EntryForm(forms.Form):
     channel = forms.ChoiceField(choices=[("", ""), *Channel.choices], required=False)
     sender = LineField(max_length=120, required=False)
     recipient = LineField(max_length=120, required=False)
-    happened_at = forms.DateTimeField(
-        required=False, widget=DATETIME_WIDGET, error_messages={"invalid": INVALID_DATETIME_ERROR}
-    )
+    happened_at = DateTimeField(required=False, error_messages={"invalid": INVALID_DATETIME_ERROR})
     priority = forms.TypedChoiceField(choices=Priority.choices, coerce=int, empty_value="0", required=False)
     reason = LineField(max_length=1000, required=False)
     rests_on = LineField(max_length=500, required=False)
-    due_at = forms.DateTimeField(
-        required=False, widget=DATETIME_WIDGET, error_messages={"invalid": INVALID_DATETIME_ERROR}
-    )
+    due_at = DateTimeField(required=False, error_messages={"invalid": INVALID_DATETIME_ERROR})
     asked_roles = RolesField(required=False)
     settles = forms.IntegerField(required=False, min_value=1, max_value=10**9)
     signal = forms.IntegerField(required=False, min_value=1, max_value=10**15)

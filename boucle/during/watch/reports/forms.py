@@ -13,7 +13,14 @@ from boucle.during.watch.models import LogEntry, SituationReport
 from boucle.during.watch.reports import engine, sections
 from boucle.during.watch.reports.actions.drafts import ReportDraft, SectionEdit
 from boucle.during.watch.reports.sections import Section, SectionText
-from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField
+from boucle.foundation.core.fields import (
+    DateTimeField,
+    EmailField,
+    LineField,
+    PhoneField,
+    TextField,
+    textarea,
+)
 
 TOO_LONG = _("This is too long: %(limit_value)d signs at most.")
 SEVERITIES = [
@@ -53,10 +60,9 @@ class ReportForm(forms.Form):
     confidence = forms.ChoiceField(
         label=_("How sure are we of what is written here?"), choices=CONFIDENCES, required=False
     )
-    next_at = forms.DateTimeField(
+    next_at = DateTimeField(
         label=_("When does the next report come?"),
         required=False,
-        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M"),
         error_messages={"invalid": _("Write a day and an hour, such as 2026-07-15T22:40.")},
     )
 
@@ -75,7 +81,7 @@ class ReportForm(forms.Form):
                 required=False,
                 max_length=sections.MAX_TEXT_LENGTH,
                 error_messages={"max_length": TOO_LONG},
-                widget=forms.Textarea(attrs={"rows": 3}),
+                widget=textarea(3),
             )
 
     def list_editors(self, offered: Sequence[LogEntry]) -> Iterator[SectionEditor]:

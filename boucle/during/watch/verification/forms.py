@@ -9,7 +9,7 @@ from boucle.during.watch.enums import FirstHand
 from boucle.during.watch.verification import notifications
 from boucle.during.watch.verification.actions import MAX_NOTE_LENGTH, Evidence
 from boucle.during.watch.verification.queries import MessageOption
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import LineField, TextField, textarea
 
 
 class DecisionForm(forms.Form):
@@ -33,7 +33,7 @@ class DecisionForm(forms.Form):
         help_text=_("It goes into the letter that tells them what became of it."),
         max_length=notifications.MAX_ANSWER_LENGTH,
         required=False,
-        widget=forms.Textarea(attrs={"rows": 2}),
+        widget=textarea(2),
     )
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
 

@@ -6,12 +6,9 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.core.fields import textarea
 from boucle.together.consultations.enums import AGREE, DISAGREE, PASS, ObjectionOutcome
 from boucle.together.consultations.models import Objection
-
-
-def _textarea(rows: int) -> forms.Textarea:
-    return forms.Textarea(attrs={"rows": rows})
 
 
 class QuestionForm(forms.Form):
@@ -19,7 +16,7 @@ class QuestionForm(forms.Form):
         label=_("Your question"),
         help_text=_("To understand, not yet to judge."),
         max_length=1000,
-        widget=_textarea(3),
+        widget=textarea(3),
         error_messages={"required": _("Write your question.")},
     )
 
@@ -29,7 +26,7 @@ class ReactionForm(forms.Form):
         label=_("Your reaction"),
         help_text=_("What you like, what worries you. Nobody will answer: it is heard."),
         max_length=1000,
-        widget=_textarea(3),
+        widget=textarea(3),
         error_messages={"required": _("Write your reaction.")},
     )
 
@@ -39,11 +36,11 @@ class ObjectionForm(forms.Form):
         label=_("What harm would the proposal do, as it stands?"),
         help_text=_("A taste is no objection; a harm to people, to the work or to what was promised is one."),
         max_length=1000,
-        widget=_textarea(4),
+        widget=textarea(4),
         error_messages={"required": _("Say what harm the proposal would do: without a reason, nobody can lift it.")},
     )
     amendment = forms.CharField(
-        label=_("What would make it acceptable?"), required=False, max_length=2000, widget=_textarea(3)
+        label=_("What would make it acceptable?"), required=False, max_length=2000, widget=textarea(3)
     )
 
 
@@ -52,7 +49,7 @@ class LiftForm(forms.Form):
     resolution = forms.CharField(
         label=_("What makes your objection fall?"),
         max_length=1000,
-        widget=_textarea(2),
+        widget=textarea(2),
         error_messages={"required": _("Say in one sentence how the objection was resolved.")},
     )
 
@@ -76,7 +73,7 @@ class ProposalForm(forms.Form):
         label=_("The proposal"),
         help_text=_("One decision, in a few lines that can be said aloud: who does what, from when, until when."),
         max_length=8000,
-        widget=_textarea(8),
+        widget=textarea(8),
         error_messages={"required": _("Write the proposal.")},
     )
 
@@ -89,7 +86,7 @@ class ReplyForm(forms.Form):
     text = forms.CharField(
         label=_("Your answer"),
         max_length=2000,
-        widget=_textarea(3),
+        widget=textarea(3),
         error_messages={"required": _("Write the answer.")},
     )
 
@@ -104,7 +101,7 @@ class SettleForm(forms.Form):
     resolution = forms.CharField(
         label=_("In one sentence"),
         max_length=1000,
-        widget=_textarea(2),
+        widget=textarea(2),
         error_messages={"required": _("Say in one sentence how the objection was resolved.")},
     )
 
@@ -115,7 +112,7 @@ class AmendForm(forms.Form):
     text = forms.CharField(
         label=_("The new text"),
         max_length=8000,
-        widget=_textarea(8),
+        widget=textarea(8),
         error_messages={"required": _("Write the proposal.")},
     )
     note = forms.CharField(

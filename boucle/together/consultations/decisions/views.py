@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.core import clock
+from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.decisions import actions
 from boucle.together.consultations.decisions.actions import ItemOutcome
@@ -28,12 +29,9 @@ class DecisionForm(forms.Form):
         label=gettext_lazy("What is decided"),
         help_text=gettext_lazy("Who does what, from when. Plain words: it is published as it is."),
         max_length=8000,
-        widget=forms.Textarea(attrs={"rows": 8}),
+        widget=textarea(8),
     )
-    review_on = forms.DateField(
-        label=gettext_lazy("Looked at again on"),
-        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
-    )
+    review_on = DateField(label=gettext_lazy("Looked at again on"))
     others = forms.CharField(
         label=gettext_lazy("Why the others are not kept"),
         help_text=gettext_lazy("Used for each line that is not kept and whose own reason is empty."),

@@ -8,7 +8,14 @@ from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
 
 from boucle.foundation.actors.enums import Role, Side
-from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField, URLField
+from boucle.foundation.core.fields import (
+    EmailField,
+    LineField,
+    PhoneField,
+    TextField,
+    URLField,
+    textarea,
+)
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.forms import RevisionForm
@@ -34,9 +41,7 @@ class ThemesField(forms.MultipleChoiceField):
 
 
 def _build_description_field(label: Any, hint: Any) -> LineField:
-    return LineField(
-        label=label, help_text=hint, required=False, max_length=600, widget=forms.Textarea(attrs={"rows": 2})
-    )
+    return LineField(label=label, help_text=hint, required=False, max_length=600, widget=textarea(2))
 
 
 class ProfileForm(PlaceForm):
@@ -63,7 +68,7 @@ class ProfileForm(PlaceForm):
         label=gettext_lazy("In a few lines"),
         help_text=gettext_lazy("What you do, with whom. No telephone and no e-mail here: this text is public."),
         max_length=2000,
-        widget=forms.Textarea(attrs={"rows": 4}),
+        widget=textarea(4),
         error_messages={"required": gettext_lazy("Say in a few words who you are.")},
     )
     knows = _build_description_field(gettext_lazy("What you know"), gettext_lazy("What others may ask you about."))

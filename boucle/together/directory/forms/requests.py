@@ -6,7 +6,7 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Theme
@@ -19,7 +19,7 @@ class MeetingRequestForm(GuardedForm):
             "Who you are, what you would like to talk about. It is deleted once they have answered."
         ),
         max_length=1000,
-        widget=forms.Textarea(attrs={"rows": 6}),
+        widget=textarea(6),
         error_messages={"required": gettext_lazy("Write a few words: they decide by them.")},
     )
 

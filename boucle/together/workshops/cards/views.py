@@ -15,7 +15,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core.fields import EmailField
+from boucle.foundation.core.fields import DateField, EmailField, textarea
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops.cards.actions import cards as cards_actions
@@ -136,9 +136,8 @@ class ProjectForm(forms.Form):
         required=False,
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
-    due_on = forms.DateField(
+    due_on = DateField(
         label=gettext_lazy("Done by"),
-        widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"),
         error_messages={
             "required": gettext_lazy("Give a date, even a rough one."),
             "invalid": gettext_lazy("Write a day, such as 31/03/2027."),
@@ -153,7 +152,7 @@ class ProjectForm(forms.Form):
                 help_text=line.question,
                 required=False,
                 max_length=MAX_FIELD_LENGTH,
-                widget=forms.Textarea(attrs={"rows": 2}),
+                widget=textarea(2),
             )
 
     def clean_owner(self) -> User | None:

@@ -14,6 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import downloads
+from boucle.foundation.core.fields import DateTimeField
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops.enums import DateAnswer
@@ -25,9 +26,8 @@ from boucle.together.workshops.steps.views import get_facilitated, private_login
 
 
 class DateForm(forms.Form):
-    starts_at = forms.DateTimeField(
+    starts_at = DateTimeField(
         label=gettext_lazy("A date to propose"),
-        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M"),
         error_messages={
             "required": gettext_lazy("Choose a day and an hour."),
             "invalid": gettext_lazy("Write a day and an hour, such as 28/11/2026 09:00."),

@@ -17,6 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.fields import DateTimeField, textarea
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -62,12 +63,11 @@ class WorkshopForm(forms.Form):
     text = forms.CharField(
         label=gettext_lazy("Who is invited, and what becomes of what they say"),
         max_length=4000,
-        widget=forms.Textarea(attrs={"rows": 5}),
+        widget=textarea(5),
         error_messages={"required": gettext_lazy("Say what becomes of what people say: they decide by it to come.")},
     )
-    held_at = forms.DateTimeField(
+    held_at = DateTimeField(
         label=gettext_lazy("When people meet"),
-        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M"),
         required=False,
         error_messages={"invalid": gettext_lazy("Write a day and an hour, such as 28/11/2026 09:00.")},
     )
@@ -86,20 +86,16 @@ class StepForm(forms.Form):
         error_messages={"required": gettext_lazy("Give the step a name.")},
     )
     instruction = forms.CharField(
-        label=gettext_lazy("What people do"), max_length=2000, widget=forms.Textarea(attrs={"rows": 4}), required=False
+        label=gettext_lazy("What people do"), max_length=2000, widget=textarea(4), required=False
     )
-    help = forms.CharField(
-        label=gettext_lazy("For you alone"), max_length=2000, widget=forms.Textarea(attrs={"rows": 3}), required=False
-    )
+    help = forms.CharField(label=gettext_lazy("For you alone"), max_length=2000, widget=textarea(3), required=False)
     minutes = forms.IntegerField(label=gettext_lazy("Minutes"), min_value=1, max_value=600)
-    lanes = forms.CharField(
-        label=gettext_lazy("Columns, one a line"), widget=forms.Textarea(attrs={"rows": 4}), required=False
-    )
+    lanes = forms.CharField(label=gettext_lazy("Columns, one a line"), widget=textarea(4), required=False)
 
     events = forms.CharField(
         label=gettext_lazy("Events of a scenario, one a line"),
         help_text=gettext_lazy("You tell them one after the other while people work."),
-        widget=forms.Textarea(attrs={"rows": 4}),
+        widget=textarea(4),
         required=False,
     )
 

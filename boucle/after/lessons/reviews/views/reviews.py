@@ -16,14 +16,14 @@ from boucle.after.lessons import catalogue, rules
 from boucle.after.lessons.catalogue import VALIDITY_QUESTIONS
 from boucle.after.lessons.engine import validity
 from boucle.after.lessons.enums import ReviewFormat
-from boucle.after.lessons.forms.fields import EventChoiceForm, date_field, event_field, textarea
+from boucle.after.lessons.forms.fields import EventChoiceForm, event_field
 from boucle.after.lessons.models import Lesson, Review
 from boucle.after.lessons.queries import lookups
 from boucle.after.lessons.reviews import actions, queries
 from boucle.after.lessons.views import base
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, page_cache
-from boucle.foundation.core.fields import TextField
+from boucle.foundation.core.fields import DateField, TextField, textarea
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
@@ -39,7 +39,7 @@ class ReviewForm(EventChoiceForm):
         error_messages={"required": gettext_lazy("Say which format it had.")},
     )
     event = event_field(gettext_lazy("About which event"))
-    held_on = date_field(gettext_lazy("Day when it was held"), initial=clock.today)
+    held_on = DateField(label=gettext_lazy("Day when it was held"), initial=clock.today)
     people = forms.IntegerField(
         label=gettext_lazy("How many people took part"), min_value=0, max_value=MAX_PEOPLE, initial=0
     )

@@ -21,6 +21,7 @@ from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import text
+from boucle.foundation.core.fields import DateTimeField
 from boucle.foundation.files.cells import dates
 from boucle.foundation.files.engine.layout import normalize_header
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -50,17 +51,12 @@ class ChronologyForm(forms.Form):
         max_value=MAX_EXERCISE_MINUTES,
         initial=DEFAULT_MINUTES,
     )
-    begins_at = forms.DateTimeField(
+    begins_at = DateTimeField(
         label=gettext_lazy("From"),
         help_text=gettext_lazy("Empty: the two days in which most happened."),
         required=False,
-        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M"),
     )
-    ends_at = forms.DateTimeField(
-        label=gettext_lazy("Until"),
-        required=False,
-        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M"),
-    )
+    ends_at = DateTimeField(label=gettext_lazy("Until"), required=False)
 
     def clean_file(self) -> Any:
         file = self.cleaned_data["file"]

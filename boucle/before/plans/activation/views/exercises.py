@@ -24,7 +24,7 @@ from boucle.before.plans.models import Exercise, Plan, Scenario
 from boucle.before.plans.registry import PastLesson
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock
-from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.fields import DateField, LineField
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -40,7 +40,7 @@ class ExerciseForm(forms.Form):
         max_length=120,
         error_messages={"required": gettext_lazy("Give the exercise a title.")},
     )
-    on = forms.DateField(label=gettext_lazy("Day"), widget=forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d"))
+    on = DateField(label=gettext_lazy("Day"))
     scenario = forms.ModelChoiceField(
         label=gettext_lazy("Scenario that it plays"),
         queryset=Scenario.objects.none(),

@@ -12,21 +12,19 @@ from boucle.during.watch.models import Notice, Signal
 from boucle.during.watch.verification.notices import personal_data
 from boucle.during.watch.verification.notices.actions import DECIMALS
 from boucle.foundation.core import clock
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import DateTimeField, LineField, TextField, textarea
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.forms import AddressChoiceForm, PlaceForm
 from boucle.foundation.territories.models import Territory
 
-DATETIME_FORMAT = "%Y-%m-%dT%H:%M"
 PUBLIC_TEXT_FIELDS = ("title", "said", "seen", "text")
 
 
 def _build_datetime_field(label: Any, help_text: Any = "") -> forms.DateTimeField:
-    return forms.DateTimeField(
+    return DateTimeField(
         label=label,
         help_text=help_text,
         required=False,
-        widget=forms.DateTimeInput(attrs={"type": "datetime-local"}, format=DATETIME_FORMAT),
         error_messages={"invalid": gettext_lazy("Write a day and an hour, such as 28/11/2026 18:00.")},
     )
 
@@ -50,7 +48,7 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
         help_text=gettext_lazy("What to do, which way round, whom to ask."),
         max_length=2000,
         required=False,
-        widget=forms.Textarea(attrs={"rows": 3}),
+        widget=textarea(3),
     )
     seen = LineField(
         label=gettext_lazy("Where it was seen"),
