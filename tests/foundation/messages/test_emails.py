@@ -34,6 +34,14 @@ def test_an_email_is_sent_as_plain_text_and_html(somebody: Contact, post: SmtpHa
     assert '<a href="http://testserver/follow/abc/">http://testserver/follow/abc/</a>' in page
 
 
+def test_a_new_email_type_needs_no_migration(somebody: Contact) -> None:
+    email = queue_email(somebody)
+    email.template = "unknown_type"
+    email.full_clean(exclude=["context", "once"])  # no choices
+    email.save()  # no constraint
+    assert max(map(len, Template.values)) <= OutgoingEmail._meta.get_field("template").max_length
+
+
 def test_the_private_link_does_not_stay_in_the_table_once_sent(somebody: Contact, post: SmtpHandler) -> None:
     letter = queue_email(somebody)
     jobs.send_due()
