@@ -238,7 +238,11 @@ LOGGING = {
     "formatters": {"json": {"()": "boucle.foundation.core.logs.JsonFormatter"}},
     "handlers": {"stream": {"class": "logging.StreamHandler", "formatter": "json"}},
     "root": {"handlers": ["stream"], "level": "INFO" if LOG_LEVEL == "DEBUG" else LOG_LEVEL},
-    "loggers": {"boucle": {"level": LOG_LEVEL}, "django.server": {"handlers": [], "propagate": False}},
+    "loggers": {
+        "boucle": {"level": LOG_LEVEL},
+        "django.server": {"handlers": [], "propagate": False},
+        "urllib3": {"level": "ERROR"},  # its warnings contain URLs
+    },
 }
 
 # Boucle

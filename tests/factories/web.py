@@ -1,5 +1,6 @@
 """A scriptable local web server, the only one that tests contact."""
 
+import ssl
 import threading
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -53,7 +54,7 @@ class Web:
 
 
 @contextmanager
-def serve() -> Iterator[Web]:
+def serve(tls: ssl.SSLContext | None = None) -> Iterator[Web]:
     web = Web()
 
     class Handler(BaseHTTPRequestHandler):
@@ -84,6 +85,8 @@ def serve() -> Iterator[Web]:
             """Says nothing."""
 
     made = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+    if tls:
+        made.socket = tls.wrap_socket(made.socket, server_side=True)
     web.port = made.server_port
     thread = threading.Thread(target=made.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True)
     thread.start()

@@ -3,24 +3,26 @@
 The IP address is checked when connecting and at each redirect, because DNS can change in between (rebinding).
 """
 
-import http.client
 import ipaddress
 import socket
 import ssl
 import threading
 import urllib.request
 import zlib
-from base64 import b64encode
 from collections.abc import Callable, Mapping
-from contextlib import closing, suppress
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from typing import Any
 from urllib.parse import quote, unquote, urljoin, urlsplit, urlunsplit
+
+import urllib3
 
 TIMEOUT_SECONDS = 15.0  # for the whole response
 MAX_BYTES = 5_000_000
 CHUNK_BYTES = 64 * 1024
 REDIRECT_STATUSES, PERMANENT_REDIRECT_STATUSES = frozenset({301, 302, 303, 307, 308}), frozenset({301, 308})
 MAX_REDIRECTS = 5
+DEFAULT_PROXY_PORT = 3128
 DEFAULT_PORTS = {"http": 80, "https": 443}
 COMPRESSION_MAGIC = (b"\x1f\x8b", b"\x78")  # gzip and zlib; some servers declare gzip but send plain text
 URL_SAFE_CHARACTERS = "/%:=&?~#+!$,;'@()*[]"
@@ -32,9 +34,9 @@ Headers = Mapping[str, str]
 class FetchError(OSError):
     """`reason`: address, inner, name, silence, slow, heavy, certificate, broken or redirections."""
 
-    def __init__(self, reason: str, said: str = "") -> None:
-        super().__init__(reason, said)
-        self.reason, self.detail = reason, said
+    def __init__(self, reason: str, detail: str = "") -> None:
+        super().__init__(reason, detail)
+        self.reason, self.detail = reason, detail
 
 
 @dataclass(frozen=True)
@@ -48,8 +50,8 @@ class Response:
     is_moved: bool = False
 
 
-def is_public_ip(place: str, _port: int) -> bool:
-    found = ipaddress.ip_address(place.partition("%")[0])
+def is_public_ip(ip: str, _port: int) -> bool:
+    found = ipaddress.ip_address(ip.partition("%")[0])
     return (getattr(found, "ipv4_mapped", None) or found).is_global
 
 
@@ -64,52 +66,49 @@ def normalize_url(value: str) -> str:
         return ""
     if parts.scheme not in DEFAULT_PORTS or not ("." in host or ":" in host or host == "localhost") or " " in host:
         return ""
-    place = (f"[{host}]" if ":" in host else host) + port
+    netloc = (f"[{host}]" if ":" in host else host) + port
     return urlunsplit(
-        (parts.scheme, place, quote(parts.path, URL_SAFE_CHARACTERS), quote(parts.query, URL_SAFE_CHARACTERS), "")
+        (parts.scheme, netloc, quote(parts.path, URL_SAFE_CHARACTERS), quote(parts.query, URL_SAFE_CHARACTERS), "")
     )
 
 
 def fetch(
-    address: str,
+    url: str,
     *,
-    name: str,
+    user_agent: str,
     method: str = "GET",
     headers: Headers | None = None,
     allows: AddressFilter = is_public_ip,
     timeout: float = TIMEOUT_SECONDS,
-    most: int = MAX_BYTES,
+    max_bytes: int = MAX_BYTES,
 ) -> Response:
-    """Send one request and follow its redirects; `name` is the User-Agent.
+    """Send one request and follow its redirects.
 
     `max_bytes` limits the decompressed body; 0 skips it. Any status is returned. Raise FetchError if no complete
     response arrives.
     """
-    request_headers = {
-        "User-Agent": name,
-        "Accept": "*/*",
-        "Accept-Encoding": "gzip",
-        "Connection": "close",
-        **(headers or {}),
-    }
-    fetcher = Fetcher(allows, timeout, most)
+    defaults = {"User-Agent": user_agent, "Accept": "*/*", "Accept-Encoding": "gzip", "Connection": "close"}
+    fetcher = _Fetcher(method, {**defaults, **(headers or {})}, allows, timeout, max_bytes)
     timer = threading.Timer(timeout, fetcher.abort)
     timer.daemon = True
     timer.start()
     try:
-        return fetcher.follow_redirects(address, method, request_headers)
-    except FetchError as error:
-        raise (FetchError("slow") if fetcher.timed_out else error) from error
-    except (OSError, http.client.HTTPException, ValueError, zlib.error) as error:
-        raise fetcher.wrap_error(error) from error
+        response = fetcher.follow_redirects(url)
+    except (OSError, urllib3.exceptions.HTTPError, ValueError, zlib.error) as error:
+        raise (FetchError("slow") if fetcher.timed_out else _convert_error(error)) from error
     finally:
         timer.cancel()
-        for each in fetcher.sockets:
-            each.close()
+        for sock in fetcher.sockets:
+            sock.close()
+    if fetcher.timed_out:  # an aborted body without a declared length looks complete
+        raise FetchError("slow")
+    return response
 
 
 @dataclass
-class Fetcher:
+class _Fetcher:
+    method: str
+    headers: Headers
     allows: AddressFilter
     timeout: float
     max_bytes: int
@@ -117,59 +116,49 @@ class Fetcher:
     timed_out: bool = False
 
     def abort(self) -> None:
-        """Enforce the overall deadline: a server that trickles bytes never trips the socket timeout."""
+        """Enforce the overall deadline: a server that trickles bytes never trips urllib3's timeouts."""
         self.timed_out = True
-        for each in list(self.sockets):
+        for sock in list(self.sockets):
             with suppress(OSError):
-                socket.socket.shutdown(each, socket.SHUT_RDWR)
+                sock.shutdown(socket.SHUT_RDWR)
 
-    def wrap_error(self, error: Exception) -> FetchError:
-        said = str(error) or type(error).__name__
-        if self.timed_out or isinstance(error, TimeoutError):
-            return FetchError("slow")
-        if isinstance(error, ssl.SSLCertVerificationError):
-            return FetchError("certificate", error.verify_message)
-        return FetchError("silence" if isinstance(error, OSError) else "broken", said)
-
-    def follow_redirects(self, address: str, method: str, headers: Headers) -> Response:
+    def follow_redirects(self, url: str) -> Response:
         codes: list[int] = []
         while len(codes) <= MAX_REDIRECTS:
-            response = self.request(address, method, headers)
+            response = self.request(url)
             if response.status not in REDIRECT_STATUSES or "location" not in response.headers:
                 return replace(response, is_moved=bool(codes) and PERMANENT_REDIRECT_STATUSES.issuperset(codes))
             codes.append(response.status)
-            address = normalize_url(urljoin(address, response.headers["location"]))
+            url = normalize_url(urljoin(url, response.headers["location"]))
         raise FetchError("redirections")
 
-    def request(self, address: str, method: str, headers: Headers) -> Response:
-        parts = urlsplit(address)
-        if parts.scheme not in DEFAULT_PORTS or not parts.hostname:
-            raise FetchError("address", address)
-        port = parts.port or DEFAULT_PORTS[parts.scheme]
-        target = urlunsplit(("", "", parts.path or "/", parts.query, ""))
-        proxy = _find_proxy(parts.scheme, parts.hostname)
-        if proxy:
-            connection, said = self.connect_via_proxy(proxy, parts.scheme, parts.hostname, port)
-            target, headers = (target if parts.scheme == "https" else address), {**headers, **said}
-        else:
-            connection = self.connect(parts.scheme, parts.hostname, port)
-        with closing(connection):
-            connection.request(method, target, headers=dict(headers))
-            with connection.getresponse() as response:
-                return self.read_response(response, address)
+    def request(self, url: str) -> Response:
+        with self.build_manager(url) as manager:
+            options: dict[str, Any] = {"redirect": False, "retries": False, "preload_content": False}
+            response = manager.request(self.method, url, headers=self.headers, timeout=self.timeout, **options)
+            with response:
+                headers = {name.lower(): value for name, value in response.headers.items()}
+                return Response(response.status, url, headers, self.read_body(response) if self.max_bytes else b"")
 
-    def connect(self, scheme: str, host: str, port: int) -> http.client.HTTPConnection:
-        sock = self.open_socket(self.resolve_host(host, port), port)
-        if scheme == "http":
-            connection = http.client.HTTPConnection(host, port)
-        else:
-            connection = http.client.HTTPSConnection(host, port)
-            context = ssl.create_default_context()
-            sock = context.wrap_socket(sock, server_hostname=host, do_handshake_on_connect=False)
-            self.sockets.append(sock)
-            sock.do_handshake()
-        connection.sock = sock
-        return connection
+    def build_manager(self, url: str) -> urllib3.PoolManager:
+        """Return a manager that connects only to the URL's checked IP addresses, or to the environment's proxy."""
+        parts = urllib3.util.parse_url(url)
+        if parts.scheme not in DEFAULT_PORTS or not parts.host:
+            raise FetchError("address", url)
+        host, port = parts.host.strip("[]"), parts.port or DEFAULT_PORTS[parts.scheme]
+        manager = _build_proxy_manager(parts.scheme, host) or urllib3.PoolManager()
+        try:
+            hosts = self.resolve_host(host, port)
+        except FetchError as error:
+            if error.reason != "name" or not manager.proxy:  # often only the proxy can resolve public names
+                raise
+        if manager.proxy:
+            hosts, port = [str(manager.proxy.host).strip("[]")], manager.proxy.port or DEFAULT_PROXY_PORT
+        pool = manager.connection_from_url(url)
+        # `_new_conn` is also what urllib3's own SOCKS support overrides.
+        overrides = {"_new_conn": lambda _connection: self.connect(hosts, port)}
+        pool.ConnectionCls = type("GuardedConnection", (pool.ConnectionCls,), overrides)
+        return manager
 
     def resolve_host(self, host: str, port: int) -> list[str]:
         """Return the host's allowed IP addresses; raise FetchError if there are none."""
@@ -182,61 +171,50 @@ class Fetcher:
             raise FetchError("inner", host)
         return allowed
 
-    def open_socket(self, places: list[str], port: int) -> socket.socket:
-        """Connect to the first IP address that accepts."""
-        for place in places[:-1]:
-            with suppress(OSError):
-                return self.track_socket(socket.create_connection((place, port), self.timeout / 2))
-        return self.track_socket(socket.create_connection((places[-1], port), self.timeout))
-
-    def track_socket(self, made: socket.socket) -> socket.socket:
-        self.sockets.append(made)
-        return made
-
-    def connect_via_proxy(
-        self, proxy: str, scheme: str, host: str, port: int
-    ) -> tuple[http.client.HTTPConnection, Headers]:
-        """Return a connection to the proxy and the headers to add to the request."""
-        try:
-            self.resolve_host(host, port)
-        except FetchError as error:
-            if error.reason != "name":  # often only the proxy can resolve public names
-                raise
-        parts = urlsplit(proxy if "://" in proxy else f"http://{proxy}")
-        credentials = b64encode(f"{unquote(parts.username or '')}:{unquote(parts.password or '')}".encode()).decode()
-        said = {"Proxy-Authorization": f"Basic {credentials}"} if parts.username else {}
-        connection_class = http.client.HTTPSConnection if scheme == "https" else http.client.HTTPConnection
-        connection = connection_class(parts.hostname or "", parts.port or 3128, timeout=self.timeout)
-        if scheme == "https":
-            connection.set_tunnel(host, port, said)
-        connection.connect()
-        self.track_socket(connection.sock)
-        return connection, {} if scheme == "https" else said
-
-    def read_response(self, response: http.client.HTTPResponse, address: str) -> Response:
-        headers = {name.lower(): value for name, value in response.getheaders()}
-        if not self.max_bytes:
-            return Response(response.status, address, headers)
-        content = b""
-        while len(content) <= self.max_bytes and (chunk := response.read(CHUNK_BYTES)):
-            content += chunk
+    def connect(self, hosts: list[str], port: int) -> socket.socket:
+        """Connect to the first host that accepts."""
         if self.timed_out:
-            raise FetchError("slow")
-        if len(content) <= self.max_bytes and response.length:
-            raise FetchError("broken", "cut short")
-        is_compressed = headers.get("content-encoding", "identity") != "identity" and content.startswith(
-            COMPRESSION_MAGIC
-        )
-        content = (
-            zlib.decompressobj(32 + zlib.MAX_WBITS).decompress(content, self.max_bytes + 1)
-            if is_compressed
-            else content
-        )
+            raise TimeoutError
+        try:
+            sock = socket.create_connection((hosts[0], port), self.timeout / 2 if hosts[1:] else self.timeout)
+        except OSError:
+            if hosts[1:]:
+                return self.connect(hosts[1:], port)
+            raise
+        self.sockets.append(sock.dup())  # TLS detaches the original
+        if self.timed_out:
+            self.abort()
+        return sock
+
+    def read_body(self, response: urllib3.BaseHTTPResponse) -> bytes:
+        content = b""
+        while len(content) <= self.max_bytes and (chunk := response.read(CHUNK_BYTES, decode_content=False)):
+            content += chunk
+        is_encoded = response.headers.get("content-encoding", "identity") != "identity"
+        if len(content) <= self.max_bytes and is_encoded and content.startswith(COMPRESSION_MAGIC):
+            content = zlib.decompressobj(32 + zlib.MAX_WBITS).decompress(content, self.max_bytes + 1)
         if len(content) > self.max_bytes:
             raise FetchError("heavy")
-        return Response(response.status, address, headers, content)
+        return content
 
 
-def _find_proxy(scheme: str, host: str) -> str:
-    """Return the proxy that the environment sets for this host, or ""."""
-    return "" if urllib.request.proxy_bypass(host) else urllib.request.getproxies().get(scheme, "")
+def _build_proxy_manager(scheme: str, host: str) -> urllib3.ProxyManager | None:
+    """Return a manager for the proxy that the environment sets for this host, if any."""
+    proxy = None if urllib.request.proxy_bypass(host) else urllib.request.getproxies().get(scheme)
+    if not proxy:
+        return None
+    parts = urllib3.util.parse_url(proxy if "://" in proxy else f"http://{proxy}")
+    headers = urllib3.make_headers(proxy_basic_auth=parts.auth and unquote(parts.auth))
+    return urllib3.ProxyManager(parts._replace(port=parts.port or DEFAULT_PROXY_PORT).url, proxy_headers=headers)
+
+
+def _convert_error(error: Exception) -> FetchError:
+    while error.args and isinstance(error.args[-1], Exception):  # urllib3 wraps the original error
+        error = error.args[-1]
+    if isinstance(error, FetchError):
+        return FetchError(error.reason, error.detail)
+    if isinstance(error, TimeoutError | urllib3.exceptions.TimeoutError):
+        return FetchError("slow")
+    if isinstance(error, ssl.SSLCertVerificationError):
+        return FetchError("certificate", error.verify_message)
+    return FetchError("silence" if isinstance(error, OSError) else "broken", str(error) or type(error).__name__)

@@ -2,11 +2,18 @@
 
 import gzip
 import itertools
+import socket
+import ssl
 import time
 from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from typing import Any
 
 import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec
 
 from boucle.foundation.core import http_client
 from tests.factories import web
@@ -20,7 +27,9 @@ def server() -> Iterator[Web]:
 
 
 def fetch(server: Web, path: str, **options: Any) -> http_client.Response:
-    return http_client.fetch(server.address(path), name="Test", **{"allows": server.allows, "timeout": 5, **options})
+    return http_client.fetch(
+        server.address(path), user_agent="Test", **{"allows": server.allows, "timeout": 5, **options}
+    )
 
 
 def get_error_reason(server: Web, path: str, **options: Any) -> str:
@@ -66,15 +75,16 @@ def test_an_oversized_response_is_rejected_even_when_compressed(server: Web) -> 
     server.pages["/a"] = Reply(b"x" * 2000)
     server.pages["/b"] = Reply(gzip.compress(b"x" * 100_000), headers={"Content-Encoding": "gzip"})
     server.pages["/c"] = Reply(itertools.repeat(b"x" * 500))  # without an end
-    assert [get_error_reason(server, path, most=1000) for path in ("/a", "/b", "/c")] == ["heavy"] * 3
+    assert [get_error_reason(server, path, max_bytes=1000) for path in ("/a", "/b", "/c")] == ["heavy"] * 3
+
+
+def drip() -> Iterator[bytes]:
+    for _time in range(40):
+        time.sleep(0.05)
+        yield b"x"
 
 
 def test_a_trickling_response_times_out(server: Web) -> None:
-    def drip() -> Iterator[bytes]:
-        for _time in range(40):
-            time.sleep(0.05)
-            yield b"x"
-
     server.pages["/a"] = lambda _asked: Reply(drip())
     began = time.monotonic()
     assert get_error_reason(server, "/a", timeout=0.3) == "slow"
@@ -100,6 +110,52 @@ def test_a_local_proxy_is_used(server: Web, monkeypatch: pytest.MonkeyPatch) -> 
             monkeypatch.delenv(name, raising=False)
         assert fetch(server, "/a").content == b"by the proxy"
         assert get_error_reason(server, "/a", allows=http_client.is_public_ip) == "inner"
+
+
+def test_the_checked_ip_address_is_used_without_a_second_lookup(server: Web, monkeypatch: pytest.MonkeyPatch) -> None:
+    lookups, resolve = [], socket.getaddrinfo
+
+    def record(host: str, *args: Any, **options: Any) -> Any:
+        lookups.append(host)
+        return resolve("127.0.0.1", *args, **options)
+
+    monkeypatch.setattr(socket, "getaddrinfo", record)
+    http_client.fetch(f"http://localhost:{server.port}/", user_agent="Test", allows=server.allows)
+    assert lookups == ["localhost", "127.0.0.1"]
+    assert server.asked[0].headers["host"] == f"localhost:{server.port}"
+
+
+def write_certificate(path: Path) -> None:
+    """Write a self-signed certificate for localhost, and its key."""
+    key, now = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC)
+    name = x509.Name.from_rfc4514_string("CN=localhost")
+    builder = x509.CertificateBuilder(name, name, key.public_key(), 1, now - timedelta(1), now + timedelta(1))
+    builder = builder.add_extension(x509.SubjectAlternativeName([x509.DNSName("localhost")]), critical=False)
+    pem = serialization.Encoding.PEM
+    private = key.private_bytes(pem, serialization.PrivateFormat.PKCS8, serialization.NoEncryption())
+    path.write_bytes(builder.sign(key, hashes.SHA256()).public_bytes(pem) + private)
+
+
+def test_https_verifies_the_certificate_and_keeps_the_deadline(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    write_certificate(tmp_path / "localhost.pem")
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    tls.load_cert_chain(tmp_path / "localhost.pem")
+
+    def get(host: str, path: str, timeout: float = 5) -> bytes | str:
+        url = f"https://{host}:{server.port}{path}"
+        try:
+            return http_client.fetch(url, user_agent="Test", allows=server.allows, timeout=timeout).content
+        except http_client.FetchError as error:
+            return error.reason
+
+    with web.serve(tls) as server:
+        server.pages = {"/a": Reply(b"ok"), "/slow": Reply(drip())}
+        assert get("localhost", "/a") == "certificate"
+        monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "localhost.pem"))
+        assert (get("localhost", "/a"), get("127.0.0.1", "/a")) == (b"ok", "certificate")
+        began = time.monotonic()
+        assert get("localhost", "/slow", timeout=0.5) == "slow"
+        assert time.monotonic() - began < 1.8
 
 
 @pytest.mark.parametrize(

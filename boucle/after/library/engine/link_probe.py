@@ -32,7 +32,9 @@ def probe_url(
 def _send_probe(url: str, method: str, allows: http_client.AddressFilter, timeout: float) -> ProbeResult:
     try:
         clean_url = http_client.normalize_url(url)
-        response = http_client.fetch(clean_url, name=USER_AGENT, method=method, allows=allows, timeout=timeout, most=0)
+        response = http_client.fetch(
+            clean_url, user_agent=USER_AGENT, method=method, allows=allows, timeout=timeout, max_bytes=0
+        )
     except http_client.FetchError as error:
         return ProbeResult("gone", "inner address" if error.reason == "inner" else (error.detail or error.reason)[:120])
     if response.status >= 400:

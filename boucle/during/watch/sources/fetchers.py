@@ -61,7 +61,12 @@ def fetch_url(
     """Return a 200 or 304 response; raise FetchError for anything else."""
     try:
         response = http_client.fetch(
-            url, name=_build_user_agent(), headers=headers, allows=is_allowed_address, timeout=timeout, most=MAX_BYTES
+            url,
+            user_agent=_build_user_agent(),
+            headers=headers,
+            allows=is_allowed_address,
+            timeout=timeout,
+            max_bytes=MAX_BYTES,
         )
     except http_client.FetchError as error:
         raise FetchError(error.reason) from error
