@@ -9,11 +9,12 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.after.lessons.enums import Degree, Loop, Verdict
+from boucle.after.lessons.enums import Degree, Loop
 from boucle.after.lessons.forms.fields import EventChoiceForm, event_field
-from boucle.after.lessons.models import Review
+from boucle.after.lessons.models import Decision, Review
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
+from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.situations.models import Theme
 
 
@@ -172,34 +173,29 @@ class RecommendForm(forms.Form):
     )
 
 
-class DecideForm(forms.Form):
-    verdict = forms.ChoiceField(
-        label=gettext_lazy("The decision"),
-        choices=Verdict.choices,
-        widget=forms.RadioSelect,
-        error_messages={"required": gettext_lazy("Say what is decided: accepted, amended or refused.")},
-    )
-    body = LineField(
-        label=gettext_lazy("Who decides"),
-        help_text=gettext_lazy("A council, a service: nobody’s name."),
-        max_length=120,
-        error_messages={"required": gettext_lazy("Say who decides: a council, a service, a function.")},
-    )
+class DecideForm(ModelForm):
     on = DateField(label=gettext_lazy("Decided on"), required=False)
-    words = TextField(
-        label=gettext_lazy("What is decided"),
-        help_text=gettext_lazy("Where it is not what was recommended."),
-        max_length=2000,
-        required=False,
-        widget=textarea(3),
-    )
-    reason = TextField(
-        label=gettext_lazy("Why"),
-        help_text=gettext_lazy("Everybody reads it: cost, delay, another way, a risk that is accepted."),
-        max_length=2000,
-        widget=textarea(3),
-        error_messages={"required": gettext_lazy("Say why: a decision without its reason is not published.")},
-    )
+
+    class Meta(ModelForm.Meta):
+        model = Decision
+        fields = ("verdict", "body", "on", "words", "reason")
+        labels = {
+            "verdict": gettext_lazy("The decision"),
+            "body": gettext_lazy("Who decides"),
+            "words": gettext_lazy("What is decided"),
+            "reason": gettext_lazy("Why"),
+        }
+        help_texts = {
+            "body": gettext_lazy("A council, a service: nobody’s name."),
+            "words": gettext_lazy("Where it is not what was recommended."),
+            "reason": gettext_lazy("Everybody reads it: cost, delay, another way, a risk that is accepted."),
+        }
+        widgets = {"verdict": forms.RadioSelect, "words": textarea(3), "reason": textarea(3)}
+        error_messages = {
+            "verdict": {"required": gettext_lazy("Say what is decided: accepted, amended or refused.")},
+            "body": {"required": gettext_lazy("Say who decides: a council, a service, a function.")},
+            "reason": {"required": gettext_lazy("Say why: a decision without its reason is not published.")},
+        }
 
 
 class TaskForm(forms.Form):

@@ -16,27 +16,28 @@ from boucle.after.library.publications import documents
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import downloads
-from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.core.fields import LineField, textarea
+from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 
-class NewNotebookForm(forms.Form):
-    title = LineField(
-        label=gettext_lazy("Title of the notebook"),
-        max_length=120,
-        error_messages={"required": gettext_lazy("Give the notebook a title.")},
-    )
-    introduction = TextField(
-        label=gettext_lazy("What it follows, and for whom"),
-        required=False,
-        max_length=8000,
-        widget=textarea(5),
-    )
+class NewNotebookForm(ModelForm):
+    class Meta(ModelForm.Meta):
+        model = Notebook
+        fields = ["title", "introduction"]
+        labels = {
+            "title": gettext_lazy("Title of the notebook"),
+            "introduction": gettext_lazy("What it follows, and for whom"),
+        }
+        widgets = {"introduction": textarea(5)}
+        error_messages = {"title": {"required": gettext_lazy("Give the notebook a title.")}}
 
 
 class NotebookForm(NewNotebookForm):
-    is_open = forms.BooleanField(label=gettext_lazy("Everybody may read it"), required=False)
+    class Meta(NewNotebookForm.Meta):
+        fields = ["title", "introduction", "is_open"]
+        labels = {**NewNotebookForm.Meta.labels, "is_open": gettext_lazy("Everybody may read it")}
 
 
 class EntryForm(forms.Form):
@@ -129,8 +130,7 @@ def edit_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Edit a notebook's title, introduction and entries."""
     notebook = _get_readable_notebook(request, slug)
     accounts_rules.check_coordinate(request.user, notebook.territory_id)
-    initial = {"title": notebook.title, "introduction": notebook.introduction, "is_open": notebook.is_open}
-    form = NotebookForm(form_actions.get_post_data(request), initial=initial)
+    form = NotebookForm(form_actions.get_post_data(request), instance=notebook)
 
     def save() -> None:
         actions.update_notebook(notebook=notebook, user=current_user.get_member(request), **form.cleaned_data)
@@ -166,8 +166,7 @@ def add_entry(request: HttpRequest, slug: str) -> HttpResponseBase:
         form, lambda: actions.add_entry(notebook=notebook, user=current_user.get_member(request), **form.cleaned_data)
     ):
         return redirect("library:edit_notebook", notebook.slug)
-    initial = {"title": notebook.title, "introduction": notebook.introduction, "is_open": notebook.is_open}
-    return _render_edit_page(request, notebook, NotebookForm(initial=initial), form)
+    return _render_edit_page(request, notebook, NotebookForm(instance=notebook), form)
 
 
 @never_cache

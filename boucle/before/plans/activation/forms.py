@@ -15,6 +15,7 @@ from boucle.before.plans.enums import DebriefFormat, Hazard
 from boucle.before.plans.models import Debrief, Inject, Measure, Plan, Scenario, Section
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, DateTimeField, textarea
+from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
 from boucle.foundation.tasks.models import Task
@@ -228,38 +229,30 @@ def get_scenario_initial(scenario: Scenario | None) -> dict[str, Any]:
     return {name: getattr(scenario, name) for name in names} | {"measures": measure_ids, "seen": scenario.version}
 
 
-class InjectForm(forms.Form):
+class InjectForm(ModelForm):
     minutes = forms.IntegerField(
         label=gettext_lazy("Minute"),
         help_text=gettext_lazy("So many minutes after the beginning of the exercise."),
         min_value=0,
         max_value=MAX_EXERCISE_MINUTES,
     )
-    title = forms.CharField(
-        label=gettext_lazy("What happens"),
-        help_text=gettext_lazy("As the players will hear it: “The care home calls: no heating since noon”."),
-        max_length=160,
-    )
-    text = forms.CharField(label=gettext_lazy("More about it"), max_length=2000, required=False, widget=textarea(4))
-    role = forms.CharField(
-        label=gettext_lazy("For which role"),
-        help_text=gettext_lazy("As the measures write it. Empty: for everybody."),
-        max_length=60,
-        required=False,
-    )
-    expected = forms.CharField(
-        label=gettext_lazy("What should happen then"),
-        help_text=gettext_lazy("For whoever runs the exercise: the players do not read it."),
-        max_length=500,
-        required=False,
-    )
     form_key = forms.UUIDField(required=False, widget=forms.HiddenInput)
+
+    class Meta(ModelForm.Meta):
+        model = Inject
+        fields = ("minutes", "title", "text", "role", "expected")
+        labels = {
+            "title": gettext_lazy("What happens"),
+            "text": gettext_lazy("More about it"),
+            "role": gettext_lazy("For which role"),
+            "expected": gettext_lazy("What should happen then"),
+        }
+        help_texts = {
+            "title": gettext_lazy("As the players will hear it: “The care home calls: no heating since noon”."),
+            "role": gettext_lazy("As the measures write it. Empty: for everybody."),
+            "expected": gettext_lazy("For whoever runs the exercise: the players do not read it."),
+        }
+        widgets = {"text": textarea(4)}
 
     def get_inject_fields(self) -> dict[str, Any]:
         return {name: self.cleaned_data[name] for name in ("minutes", "title", "text", "role", "expected")}
-
-
-def get_inject_initial(inject: Inject | None) -> dict[str, Any]:
-    if inject is None:
-        return {"form_key": uuid4()}
-    return {name: getattr(inject, name) for name in ("minutes", "title", "text", "role", "expected")}

@@ -9,10 +9,11 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.before.plans.enums import Content, Discipline, Hazard
 from boucle.before.plans.forms import MemberField
-from boucle.before.plans.models import Section
+from boucle.before.plans.models import Measure, Section
 from boucle.before.plans.sections.actions import SECTION_FIELDS
 from boucle.before.plans.sections.tree import PlanTree
 from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Phase
@@ -142,29 +143,11 @@ class StaffTextForm(VersionedForm):
     )
 
 
-class MeasureForm(forms.Form):
-    title = LineField(
-        label=gettext_lazy("What is done"),
-        help_text=gettext_lazy("Begin with a verb: “Bring the generator to the pumping station”."),
-        max_length=160,
-        error_messages={"required": gettext_lazy("Say what is done.")},
-    )
-    role = LineField(
-        label=gettext_lazy("Role that does it"),
-        help_text=gettext_lazy("A role, not a name: “Logistics”, “Works team”."),
-        max_length=60,
-        error_messages={"required": gettext_lazy("Say which role does it.")},
-    )
+class MeasureForm(ModelForm):
     discipline = forms.ChoiceField(
         label=gettext_lazy("Discipline"),
         required=False,
         choices=[("", pgettext_lazy("discipline of a measure", "none")), *Discipline.choices],
-    )
-    moment = LineField(
-        label=gettext_lazy("When, as people say it"),
-        help_text=gettext_lazy("“Before 4 p.m.”, “the evening before”."),
-        max_length=60,
-        required=False,
     )
     minutes = forms.IntegerField(
         label=gettext_lazy("Minutes after the activation"),
@@ -173,11 +156,27 @@ class MeasureForm(forms.Form):
         max_value=MINUTES_PER_MONTH,
         required=False,
     )
-    detail = TextField(label=gettext_lazy("How"), max_length=2000, required=False, widget=textarea(3))
+
+    class Meta(ModelForm.Meta):
+        model = Measure
+        fields = ("title", "role", "discipline", "moment", "minutes", "detail")
+        labels = {
+            "title": gettext_lazy("What is done"),
+            "role": gettext_lazy("Role that does it"),
+            "moment": gettext_lazy("When, as people say it"),
+            "detail": gettext_lazy("How"),
+        }
+        help_texts = {
+            "title": gettext_lazy("Begin with a verb: “Bring the generator to the pumping station”."),
+            "role": gettext_lazy("A role, not a name: “Logistics”, “Works team”."),
+            "moment": gettext_lazy("“Before 4 p.m.”, “the evening before”."),
+        }
+        widgets = {"detail": textarea(3)}
+        error_messages = {
+            "title": {"required": gettext_lazy("Say what is done.")},
+            "role": {"required": gettext_lazy("Say which role does it.")},
+        }
 
 
 class EditMeasureForm(MeasureForm):
     position = forms.IntegerField(label=gettext_lazy("Place in the list"), min_value=1, max_value=999)
-
-    def get_measure_fields(self) -> dict[str, Any]:
-        return dict(self.cleaned_data)

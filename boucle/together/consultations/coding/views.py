@@ -15,6 +15,8 @@ from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.fields import textarea
+from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -27,25 +29,21 @@ from boucle.together.consultations.models import Code, Consultation, Item
 from boucle.together.consultations.views.facilitate import layout
 
 
-class CodeForm(forms.Form):
-    label = forms.CharField(
-        label=gettext_lazy("Code"),
-        help_text=gettext_lazy("A few words that say the idea: “visits before a cut”."),
-        max_length=actions.MAX_LABEL_LENGTH,
-    )
-    definition = forms.CharField(
-        label=gettext_lazy("What belongs to it, and what does not"),
-        help_text=gettext_lazy("Two coders who read it put the same answers under it."),
-        max_length=actions.MAX_DEFINITION_LENGTH,
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 3}),
-    )
-    facet = forms.CharField(
-        label=gettext_lazy("Facet"),
-        help_text=gettext_lazy("Under what it is filed: who, what, when, obstacle…"),
-        max_length=actions.MAX_FACET_LENGTH,
-        required=False,
-    )
+class CodeForm(ModelForm):
+    class Meta(ModelForm.Meta):
+        model = Code
+        fields = ("label", "definition", "facet")
+        labels = {
+            "label": gettext_lazy("Code"),
+            "definition": gettext_lazy("What belongs to it, and what does not"),
+            "facet": gettext_lazy("Facet"),
+        }
+        help_texts = {
+            "label": gettext_lazy("A few words that say the idea: “visits before a cut”."),
+            "definition": gettext_lazy("Two coders who read it put the same answers under it."),
+            "facet": gettext_lazy("Under what it is filed: who, what, when, obstacle…"),
+        }
+        widgets = {"definition": textarea(3)}
 
 
 class ItemForm(forms.Form):
@@ -237,8 +235,7 @@ def edit_code(request: HttpRequest, reference: str, number: int) -> HttpResponse
             request, _("The code is removed."), lambda: actions.remove_code(code=code, user=user)
         )
         return layout.redirect_to_route("coding", consultation)
-    initial = {"label": code.label, "definition": code.definition, "facet": code.facet}
-    form = CodeForm(form_actions.get_post_data(request), initial=initial)
+    form = CodeForm(form_actions.get_post_data(request), instance=code)
     if form_actions.run_form_action(form, lambda: actions.update_code(code=code, user=user, **form.cleaned_data)):
         layout.flash_saved(request)
         return layout.redirect_to_route("coding", consultation)

@@ -1,6 +1,7 @@
 """Views to edit scenarios and their injects, and to activate a scenario."""
 
 from typing import Any
+from uuid import uuid4
 
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase
@@ -17,7 +18,6 @@ from boucle.before.plans.activation.forms import (
     ActivateForm,
     InjectForm,
     ScenarioForm,
-    get_inject_initial,
     get_scenario_initial,
 )
 from boucle.before.plans.activation.views import activations
@@ -175,10 +175,8 @@ def edit_inject(request: HttpRequest, slug: str, number: int, inject: int) -> Ht
 def _handle_inject_form(
     request: HttpRequest, plan: Plan, scenario: Scenario, inject: Inject | None
 ) -> HttpResponseBase:
-    form = InjectForm(
-        form_actions.get_post_data(request),
-        initial={**get_inject_initial(inject), **_get_inject_prefill(request, inject)},
-    )
+    initial = {"form_key": None if inject else uuid4(), **_get_inject_prefill(request, inject)}
+    form = InjectForm(form_actions.get_post_data(request), instance=inject, initial=initial)
     if form_actions.run_form_action(form, lambda: _save_inject(request, scenario, inject, form)):
         messages.success(request, _("It is saved."))
         return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")

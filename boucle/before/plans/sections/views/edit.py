@@ -268,12 +268,11 @@ def edit_measure(request: HttpRequest, reference: str, number: int) -> HttpRespo
     """Edit a measure."""
     section, user = views.get_writable_section(request, reference)
     measure = _get_measure_or_404(section, number)
-    names = ("title", "role", "discipline", "moment", "minutes", "detail", "position")
     form = EditMeasureForm(
-        form_actions.get_post_data(request), initial={name: getattr(measure, name) for name in names}
+        form_actions.get_post_data(request), instance=measure, initial={"position": measure.position}
     )
     if form_actions.run_form_action(
-        form, lambda: actions.update_measure(measure=measure, user=user, **form.get_measure_fields())
+        form, lambda: actions.update_measure(measure=measure, user=user, **form.cleaned_data)
     ):
         views.flash_saved(request)
         return redirect("plans:measures", reference)

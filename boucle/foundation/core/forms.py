@@ -1,0 +1,28 @@
+"""Base for forms whose fields repeat a model's."""
+
+from typing import Any
+
+from django import forms
+from django.db import models
+
+from boucle.foundation.core.fields import DateField, LineField, TextField
+
+FIELD_CLASSES = {models.CharField: LineField, models.TextField: TextField, models.DateField: DateField}
+
+
+def _build_field(field: "models.Field[Any, Any]", **options: Any) -> forms.Field | None:
+    if field.choices:
+        options["choices"] = field.get_choices(include_blank=field.blank)
+    elif type(field) in FIELD_CLASSES:
+        options["form_class"] = FIELD_CLASSES[type(field)]
+    return field.formfield(**options)
+
+
+class ModelForm(forms.ModelForm):  # type: ignore[type-arg]  # generic only in the stubs
+    """Takes its fields from a model and its initial values from `instance`. Pass `cleaned_data` to an action."""
+
+    class Meta:
+        formfield_callback = _build_field
+
+    def _post_clean(self) -> None:
+        """Leave the instance unchanged: the action checks permissions, then validates and saves the row."""
