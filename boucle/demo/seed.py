@@ -70,7 +70,7 @@ class SeedContext:
 
 
 def is_seeded() -> bool:
-    return Territory.objects.filter(name=BASIN_NAME, is_open=True).exists()
+    return Territory.objects.open().filter(name=BASIN_NAME).exists()
 
 
 @transaction.atomic

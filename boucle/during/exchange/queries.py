@@ -10,7 +10,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.during.exchange.enums import (
-    ACTIVE_STATUSES,
     OPEN_STAGES,
     OUTCOMES_TO_CALL,
     SAFE_OUTCOMES,
@@ -50,8 +49,8 @@ def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
     matches = Match.objects.filter(need=OuterRef("pk"))
     return needs.annotate(
         is_reported=Exists(matches.filter(is_reported=True)),
-        is_on_hold=Exists(matches.filter(standing__in=ACTIVE_STATUSES, offer__suspended_at__isnull=False)),
-        is_unconfirmed=Exists(matches.filter(standing__in=ACTIVE_STATUSES, helper_says=True)),
+        is_on_hold=Exists(matches.active().filter(offer__suspended_at__isnull=False)),
+        is_unconfirmed=Exists(matches.active().filter(helper_says=True)),
     )
 
 

@@ -4,6 +4,8 @@
 hash-chained history entry. `Delivery` is the outbox row that passes a transition to one job.
 """
 
+from typing import Self
+
 from django.conf import settings
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -216,6 +218,14 @@ class Revision(models.Model):
         return f"{self.contribution_id}.{self.number}"
 
 
+class ContactQuerySet(models.QuerySet["Contact"]):
+    def authors(self) -> Self:
+        return self.filter(purpose=Purpose.AUTHOR)
+
+    def with_email(self) -> Self:
+        return self.exclude(email="")
+
+
 class Contact(models.Model):
     """Never in a public row, an export, an index, a log or a URL. Purged after `keep_until`."""
 
@@ -227,6 +237,8 @@ class Contact(models.Model):
     street = models.CharField(max_length=200, blank=True)  # home address, for whoever comes to help
     consent_at = models.DateTimeField()
     keep_until = models.DateField()
+
+    objects = ContactQuerySet.as_manager()
 
     class Meta:
         ordering = ["id"]

@@ -1,11 +1,13 @@
 """Themes, situations, their templates and their closing archives."""
 
+from typing import Self
+
 from django.conf import settings
 from django.db import models
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.situations.enums import Nature, Phase
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature, Phase
 from boucle.foundation.territories.models import Territory
 
 
@@ -49,6 +51,15 @@ class Template(models.Model):
         return self.name_en if (translation.get_language() or "").startswith("en") else self.name_fr
 
 
+class SituationQuerySet(models.QuerySet["Situation"]):
+    def running(self) -> Self:
+        return self.filter(closed_at=None)
+
+    def public(self) -> Self:
+        """Exclude exercises, which never reach residents."""
+        return self.filter(nature__in=PUBLIC_NATURES)
+
+
 class Situation(models.Model):
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="situations")
     slug = models.SlugField(max_length=60)
@@ -73,6 +84,8 @@ class Situation(models.Model):
     closed_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, null=True, blank=True, related_name="+")
     report = models.JSONField(default=dict, blank=True)  # statistics at closing
     settled_at = models.DateTimeField(null=True, blank=True)  # all its fiches are archived or handed over
+
+    objects = SituationQuerySet.as_manager()
 
     class Meta:
         ordering = ["-activated_at", "-id"]

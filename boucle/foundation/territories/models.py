@@ -4,10 +4,17 @@
 postal codes. `StreetWord` and `StreetWordUse` are an inverted index of street names.
 """
 
+from typing import Self
+
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.territories.enums import Level
+
+
+class TerritoryQuerySet(models.QuerySet["Territory"]):
+    def open(self) -> Self:
+        return self.filter(is_open=True)
 
 
 class Territory(models.Model):
@@ -24,6 +31,8 @@ class Territory(models.Model):
     is_open = models.BooleanField(default=False)  # has coordinators and its own site
     # Bumped by each publication here or in a descendant; ETags, caches and static copies depend on it.
     revision = models.PositiveBigIntegerField(default=0)
+
+    objects = TerritoryQuerySet.as_manager()
 
     class Meta:
         ordering = ["name", "code"]

@@ -13,7 +13,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.actions import record
-from boucle.foundation.lifecycle.enums import Purpose, State
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
@@ -56,7 +56,7 @@ def remind(*, contribution: Contribution, by: User) -> int:
 
 def _remind_author(contribution: Contribution) -> int:
     """Resend the referent's question, in the fiche's language."""
-    contact = contribution.contacts.filter(purpose=Purpose.AUTHOR).exclude(email="").order_by("id").first()
+    contact = contribution.contacts.authors().with_email().order_by("id").first()
     if contact is None and contribution.author is None:
         return 0
     last = queries.get_last_transition(contribution)

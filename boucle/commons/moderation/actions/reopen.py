@@ -50,5 +50,5 @@ def restore_fiches(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
 
 
 def restore_all() -> int:
-    reopened = Situation.objects.filter(closed_at=None, report__has_key="last_id").order_by("pk")
+    reopened = Situation.objects.running().filter(report__has_key="last_id").order_by("pk")
     return sum(restore_fiches(situation=situation) for situation in reopened)

@@ -13,7 +13,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry, rules
-from boucle.foundation.lifecycle.enums import Purpose, Role, State, Verb
+from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
 
 DECISIONS = (Verb.PUBLISH, Verb.RETURN, Verb.REJECT, Verb.VERIFY, Verb.ARCHIVE, Verb.RESTORE, Verb.MERGE, Verb.REVISE)
@@ -92,7 +92,7 @@ def _list_contact_fields(contribution: Contribution) -> list[str]:
 
 def has_phone(contribution: Contribution) -> bool:
     """Return whether the author left a phone number."""
-    return contribution.contacts.filter(purpose=Purpose.AUTHOR).exclude(phone="").exists()
+    return contribution.contacts.authors().exclude(phone="").exists()
 
 
 def _list_similar_items(contribution: Contribution, user: User, *, can_merge: bool) -> list[SimilarItem]:

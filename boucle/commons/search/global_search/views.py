@@ -142,9 +142,7 @@ def _build_filter_choices(search_filter: GlobalFilter) -> dict[str, list[Choice]
 
 def _list_situation_choices(search_filter: GlobalFilter) -> list[tuple[str, str]]:
     """Return the public situations here, newest first, plus the requested one."""
-    found = situations.list_applicable_situations(search_filter.territory).filter(nature__in=PUBLIC_NATURES)[
-        :MAX_SITUATIONS
-    ]
+    found = situations.list_applicable_situations(search_filter.territory).public()[:MAX_SITUATIONS]
     offered = {situation.slug: situation.name for situation in found}
     if search_filter.situation:
         offered.setdefault(search_filter.situation.slug, search_filter.situation.name)

@@ -61,7 +61,7 @@ def _get_offer(data: QueryDict) -> Offer:
 def _get_match(data: QueryDict, need: Need) -> Match:
     """The match that the page showed, so that a late answer is not applied to the next volunteer."""
     pk = parse_int(data.get("match"), 0)
-    match = (need.matches.filter(pk=pk) if pk else need.matches.filter(standing__in=ACTIVE_STATUSES)).first()
+    match = (need.matches.filter(pk=pk) if pk else need.matches.active()).first()
     if match is None:
         raise NotAllowedError(_("Nobody is asked at the moment."))
     return match

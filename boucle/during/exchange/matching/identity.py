@@ -5,7 +5,6 @@ import re
 from django.db.models import Q
 
 from boucle.during.exchange.models import Match, Need, Offer
-from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages.engine import format_e164
 
@@ -14,7 +13,7 @@ MOBILE = re.compile(r"\+(?:33[67]\d{8}|324[5-9]\d{7})")
 
 
 def get_contact(contribution: Contribution) -> Contact | None:
-    return contribution.contacts.filter(purpose=Purpose.AUTHOR).first()
+    return contribution.contacts.authors().first()
 
 
 def is_mobile(phone: str, country: str) -> bool:
@@ -31,7 +30,7 @@ def list_identifiers(contribution: Contribution) -> set[str]:
 def list_ids_by_same_author(contribution: Contribution) -> set[int]:
     """Ids of this need or offer and of the others of its kind that share an email or a phone with it."""
     identifiers = list_identifiers(contribution)
-    contacts = Contact.objects.filter(contribution__kind=contribution.kind, purpose=Purpose.AUTHOR)
+    contacts = Contact.objects.authors().filter(contribution__kind=contribution.kind)
     rows = contacts.values_list("contribution", "email", "phone", "contribution__territory__country")
     return {contribution.pk} | {pk for pk, *details in rows if identifiers & _normalise(*details)}
 

@@ -1,6 +1,7 @@
 """Needs, offers, matches and the rules that apply to them."""
 
 from datetime import datetime, time, timedelta
+from typing import Self
 
 from django.conf import settings
 from django.db import models
@@ -192,6 +193,11 @@ class SuspendedContact(models.Model):
         return str(self.pk)
 
 
+class MatchQuerySet(models.QuerySet["Match"]):
+    def active(self) -> Self:
+        return self.filter(standing__in=ACTIVE_STATUSES)
+
+
 class Match(models.Model):
     need = models.ForeignKey(Need, models.CASCADE, related_name="matches")
     offer = models.ForeignKey(Offer, models.CASCADE, related_name="matches")
@@ -215,6 +221,8 @@ class Match(models.Model):
     keeps_apart = models.BooleanField(default=False)  # this pair is never matched again
 
     helper_name = ""  # set by views that log the access
+
+    objects = MatchQuerySet.as_manager()
 
     class Meta:
         ordering = ["-pk"]

@@ -11,7 +11,6 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange import queries
 from boucle.during.exchange.actions import claim_need, flag_need, lock_need, update_need
-from boucle.during.exchange.enums import ACTIVE_STATUSES
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import Need
@@ -109,7 +108,7 @@ def review_sensitivities(*, need: Need, cares: list[str], user: User) -> None:
     update_need(
         need, reviewed_cares=cares, are_cares_reviewed=True, cares_reviewed_at=clock.now(), cares_reviewed_by=user
     )
-    for match in need.matches.filter(standing__in=ACTIVE_STATUSES):
+    for match in need.matches.active():
         workflow.end_if_untrusted(workflow.lock_match(match))
 
 

@@ -4,7 +4,6 @@ from django.db.models import QuerySet
 
 from boucle.during.exchange.engine import text_rules
 from boucle.during.exchange.enums import (
-    ACTIVE_STATUSES,
     REQUIRED_TRUST,
     THEME_SENSITIVITIES,
     Sensitivity,
@@ -47,7 +46,7 @@ def _infer_cares(need: Need) -> set[str]:
     """Infer cares from every field that the volunteer can read."""
     contact = identity.get_contact(need.contribution)
     name, street = (contact.name, contact.street) if contact else ("", "")
-    summaries = need.matches.filter(standing__in=ACTIVE_STATUSES).values_list("summary", flat=True)
+    summaries = need.matches.active().values_list("summary", flat=True)
     cares = text_rules.infer_cares(core_text.fold(street), is_address=True)
     return cares.union(
         *(text_rules.infer_cares(core_text.fold(text)) for text in (need.contribution.text, name, *summaries))

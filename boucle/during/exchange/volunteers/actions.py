@@ -24,7 +24,7 @@ def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
     is_lowered = trust < offer.trust
     offer.trust, offer.trusted_at, offer.trusted_by = trust, clock.now(), user
     offer.save(update_fields=["trust", "trusted_at", "trusted_by"])
-    for match in offer.matches.filter(standing__in=ACTIVE_STATUSES):
+    for match in offer.matches.active():
         locked = workflow.lock_match(match)
         if workflow.end_if_untrusted(locked) or not is_lowered:
             continue
@@ -116,7 +116,7 @@ def select_offers_by_same_author(offer: Offer) -> QuerySet[Offer]:
 
 
 def _select_running(offers: QuerySet[Offer]) -> QuerySet[Match]:
-    return Match.objects.filter(offer__in=offers, standing__in=ACTIVE_STATUSES).order_by("need")
+    return Match.objects.active().filter(offer__in=offers).order_by("need")
 
 
 def _select_former(offers: QuerySet[Offer]) -> QuerySet[Match]:

@@ -58,7 +58,7 @@ def relay_message(*, contribution: Contribution, text: str, email: str, form_key
 
     The text is cleared once the email is sent; the sender's address is deleted within a week.
     """
-    contact = contribution.contacts.filter(purpose=Purpose.AUTHOR).exclude(email="").first()
+    contact = contribution.contacts.authors().with_email().first()
     if contact is None:
         return False
     sender = save_sender(contribution, email) if email else None
@@ -127,7 +127,7 @@ def approve_claim(*, claim: Claim, user: User) -> str:
     if contact is None:
         raise lifecycle_rules.NotAllowedError(_("The claimant's address is no longer kept: ask them to claim again."))
     contribution, secret = locked.contribution, ids.generate_secret()
-    contribution.contacts.filter(purpose=Purpose.AUTHOR).delete()
+    contribution.contacts.authors().delete()
     contact.purpose = Purpose.AUTHOR
     contact.save(update_fields=["purpose"])
     contribution.secret_hash, contribution.author = ids.hash_secret(secret), None

@@ -19,7 +19,7 @@ from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
-from boucle.foundation.lifecycle.enums import Purpose, State
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.views import layout
 
@@ -137,7 +137,7 @@ def _build_context(request: HttpRequest, contribution: Contribution) -> dict[str
         if contribution.is_public and not layout.is_exercise_or_test(contribution.nature)
         else "",
         "shown_address": url.split("://", 1)[1].rstrip("/"),
-        "can_write": contribution.contacts.filter(purpose=Purpose.AUTHOR).exclude(email="").exists(),
+        "can_write": contribution.contacts.authors().with_email().exists(),
         "archived": lifecycle_queries.get_last_transition(contribution)
         if contribution.state == State.ARCHIVED
         else None,

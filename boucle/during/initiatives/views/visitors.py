@@ -18,7 +18,6 @@ from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.guard.views import accepts_help_requests
-from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.views import layout
@@ -87,7 +86,7 @@ def report_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
 def message_author(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Relay a message to a fiche's author; 404 if the author has no email address."""
     published_fiche = _get_published_fiche_or_404(reference)
-    if not published_fiche.contacts.filter(purpose=Purpose.AUTHOR).exclude(email="").exists():
+    if not published_fiche.contacts.authors().with_email().exists():
         raise Http404
     if "delivery" in request.GET:
         return render(

@@ -3,7 +3,6 @@
 from dataclasses import dataclass
 
 from boucle.before.plans.models import Activation
-from boucle.during.exchange.enums import ACTIVE_STATUSES
 from boucle.during.exchange.models import Match
 from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.models import Notice, PublicAlert, Room
@@ -53,5 +52,5 @@ def get_inventory(room: Room) -> Inventory:
 
 def list_matched_offer_ids(situation: Situation) -> frozenset[int]:
     """Archiving one of these offers would take the helper away from an open request."""
-    matches = Match.objects.filter(standing__in=ACTIVE_STATUSES, offer__contribution__situation=situation)
+    matches = Match.objects.active().filter(offer__contribution__situation=situation)
     return frozenset(matches.values_list("offer", flat=True))

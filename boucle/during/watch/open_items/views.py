@@ -50,7 +50,7 @@ def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
     """Open situations in, or around, any territory of a member; and the open items that they may see."""
     own = list(accounts_queries.list_scopes(user).values_list("territory", flat=True))
     visible = queries.list_visible_territory_ids(user)
-    running = Situation.objects.filter(closed_at=None).select_related("territory")
+    running = Situation.objects.running().select_related("territory")
     related = running.filter(territories_queries.match_within(own)) | running.filter(territory__inward__inside__in=own)
     situations = (
         related.annotate(can_enter=territories_queries.match_within(visible))

@@ -4,14 +4,13 @@ from django.db.models import QuerySet
 
 from boucle.during.watch import actions
 from boucle.during.watch.models import Room
-from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 
 def list_open_situations() -> QuerySet[Situation]:
     """Newest first, without exercises."""
-    return Situation.objects.filter(closed_at__isnull=True, nature__in=PUBLIC_NATURES).order_by("-activated_at", "-id")
+    return Situation.objects.running().public().order_by("-activated_at", "-id")
 
 
 def open_current_room(territory: Territory) -> Room | None:

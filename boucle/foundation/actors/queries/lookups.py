@@ -5,7 +5,7 @@ from django.db.models import QuerySet
 from boucle.foundation.accounts.models import User
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle.enums import Purpose, State
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
@@ -50,7 +50,7 @@ def find_home_territory(contribution: Contribution) -> Territory:
 
 def find_actor_contact(actor: Actor) -> Contact | None:
     """Return the author's Contact that has an email, or None."""
-    contacts = actor.contribution.contacts.filter(purpose=Purpose.AUTHOR).exclude(email="")
+    contacts = actor.contribution.contacts.authors().with_email()
     return contacts.order_by("id").first()
 
 

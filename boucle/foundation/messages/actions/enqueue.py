@@ -92,8 +92,8 @@ def _get_author_recipient(contribution: Contribution, template: str = "") -> tup
 
     For mutual aid, a phone number is enough.
     """
-    contacts = contribution.contacts.filter(purpose=Purpose.AUTHOR).order_by("id")
-    contact = contacts.exclude(email="").first()
+    contacts = contribution.contacts.authors().order_by("id")
+    contact = contacts.with_email().first()
     if contact is None and template == Template.HELP and sms.has_sms_gateway():
         contact = contacts.exclude(phone="").first()
     return contact, contribution.author if contact is None and contribution.origin not in UNNOTIFIED_ORIGINS else None

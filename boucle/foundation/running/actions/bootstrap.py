@@ -33,8 +33,7 @@ def initialize_database() -> None:
 def is_site_configured() -> bool:
     """Return whether there is an open territory and an active coordinator."""
     return (
-        Territory.objects.filter(is_open=True).exists()
-        and Scope.objects.filter(post=Post.COORDINATOR, user__is_active=True).exists()
+        Territory.objects.open().exists() and Scope.objects.filter(post=Post.COORDINATOR, user__is_active=True).exists()
     )
 
 

@@ -261,20 +261,16 @@ def _diagnose_basemap() -> Finding:
 
 
 def diagnose_territories() -> Finding:
-    if not Territory.objects.filter(is_open=True).exists():
+    if not Territory.objects.open().exists():
         return Finding(
             "problem", _("No territory is open"), _("Run: boucle territories load, then boucle territories open CODE")
         )
-    return Finding(
-        "ok", _("%(count)d territories are open") % {"count": Territory.objects.filter(is_open=True).count()}
-    )
+    return Finding("ok", _("%(count)d territories are open") % {"count": Territory.objects.open().count()})
 
 
 def diagnose_addresses() -> Finding:
     """Open territories need an address database for geocoding."""
-    lacking = [
-        territory.name for territory in Territory.objects.filter(is_open=True) if not geocoder.has_addresses(territory)
-    ]
+    lacking = [territory.name for territory in Territory.objects.open() if not geocoder.has_addresses(territory)]
     if not lacking:
         return Finding("ok", _("Addresses that people type become points"))
     return Finding(

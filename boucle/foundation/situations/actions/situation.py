@@ -188,6 +188,6 @@ def lock_situation(situation: Situation) -> Situation:
 
 def invalidate_pages(situation: Situation) -> None:
     """Bump the revision of the territory and its open descendants."""
-    inside = Territory.objects.filter(outward__outside=situation.territory_id, is_open=True)
+    inside = Territory.objects.open().filter(outward__outside=situation.territory_id)
     ids = {situation.territory_id, *inside.values_list("pk", flat=True)}
     territories_actions.bump_revisions(territory_ids=sorted(ids))

@@ -7,7 +7,7 @@ from django.db.models import F, OuterRef, Q, QuerySet, Subquery
 
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
-from boucle.foundation.situations.models import Situation, Theme
+from boucle.foundation.situations.models import Situation, SituationQuerySet, Theme
 from boucle.foundation.situations.queries.themes import Branch, get_theme_tree
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory, Within
@@ -21,7 +21,7 @@ CURRENT_SITUATION_SQL = (
 )
 
 
-def list_applicable_situations(territory: Territory) -> QuerySet[Situation]:
+def list_applicable_situations(territory: Territory) -> SituationQuerySet:
     """Return the situations of a territory and its ancestors, closed ones included, newest first."""
     around = Within.objects.filter(inside=territory).values("outside")
     return Situation.objects.filter(territory__in=around).select_related("territory").order_by("-activated_at", "-id")
@@ -29,14 +29,14 @@ def list_applicable_situations(territory: Territory) -> QuerySet[Situation]:
 
 def list_active_situations(territory: Territory) -> list[Situation]:
     """Return open situations: real, then planned, then exercises and tests, newest first; one query."""
-    situations = list_applicable_situations(territory).filter(closed_at__isnull=True)
+    situations = list_applicable_situations(territory).running()
     return sorted(situations, key=lambda each: (each.nature not in PUBLIC_NATURES, each.nature != Nature.REAL))
 
 
 def list_overlapping(territory: Territory) -> list[Situation]:
     """Open public situations in or around a territory: real ones first, then the newest; one query."""
     overlaps = territories_queries.match_containing(territory.pk) | territories_queries.match_within([territory.pk])
-    found = Situation.objects.filter(overlaps, closed_at=None, nature__in=PUBLIC_NATURES).select_related("territory")
+    found = Situation.objects.running().public().filter(overlaps).select_related("territory")
     return sorted(found.order_by("-activated_at", "-id"), key=lambda each: each.nature != Nature.REAL)
 
 
@@ -76,7 +76,7 @@ def list_own_situations(territory: Territory) -> QuerySet[Situation]:
 def list_due_for_review(on: date | None = None) -> QuerySet[Situation]:
     """Return open situations whose end review is due."""
     day = on or clock.today()
-    return Situation.objects.filter(closed_at__isnull=True, end_review_on__lte=day).select_related("territory")
+    return Situation.objects.running().filter(end_review_on__lte=day).select_related("territory")
 
 
 def list_due_for_reminder(on: date | None = None) -> QuerySet[Situation]:

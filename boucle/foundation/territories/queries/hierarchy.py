@@ -68,7 +68,7 @@ def _is_printable_ascii(text: str) -> bool:
 
 
 def list_open_territories() -> QuerySet[Territory]:
-    return Territory.objects.filter(is_open=True).order_by("name", "code")
+    return Territory.objects.open().order_by("name", "code")
 
 
 def get_postal_codes(territory_ids: Iterable[int]) -> dict[int, list[str]]:
@@ -84,5 +84,5 @@ def find_nearest_open(place: Territory) -> Territory:
     """Return the place or its closest open ancestor; the place itself if there is none."""
     if place.is_open:
         return place
-    territories = Territory.objects.filter(inward__inside=place.pk, is_open=True)
+    territories = Territory.objects.open().filter(inward__inside=place.pk)
     return territories.order_by("inward__distance", "code").first() or place

@@ -11,7 +11,6 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
-from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
@@ -103,7 +102,7 @@ def _build_outcome(decision: Decision, item: Item, choice: ItemOutcome | None) -
 def _notify_participants(consultation: Consultation) -> None:
     """Send one email per address to panellists and statement authors."""
     invited = Contact.objects.filter(panellist__consultation=consultation, panellist__left_on=None)
-    authors = Contact.objects.filter(contribution__statement__consultation=consultation, purpose=Purpose.AUTHOR)
+    authors = Contact.objects.authors().filter(contribution__statement__consultation=consultation)
     notified = set()
     for contact in [*invited.order_by("id"), *authors.order_by("id")]:
         address = contact.email.lower()

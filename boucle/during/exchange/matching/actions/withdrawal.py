@@ -3,7 +3,6 @@
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.enums import ACTIVE_STATUSES
 from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import Match
 from boucle.foundation.lifecycle.enums import State
@@ -19,7 +18,7 @@ def handle_transition(pk: int) -> None:
 @transaction.atomic
 def end_matches(contribution: Contribution) -> None:
     """End the contribution's running matches. Idempotent."""
-    running = Match.objects.filter(standing__in=ACTIVE_STATUSES, **{contribution.kind: contribution.pk})
+    running = Match.objects.active().filter(**{contribution.kind: contribution.pk})
     for match in running.select_related("need", "offer"):
         workflow.end_match(workflow.lock_match(match), _("taken back"))
     if contribution.kind == "need":

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import lock_need, lower_urgency, reset_unanswered, update_need
 from boucle.during.exchange.engine import privacy
-from boucle.during.exchange.enums import ACTIVE_STATUSES, OPEN_STAGES, Event, MatchStatus, Stage
+from boucle.during.exchange.enums import OPEN_STAGES, Event, MatchStatus, Stage
 from boucle.during.exchange.matching import candidates, identity
 from boucle.during.exchange.matching.actions import notifications
 from boucle.during.exchange.models import Match, Need, Offer
@@ -201,7 +201,7 @@ def end_if_untrusted(match: Match) -> bool:
 @transaction.atomic
 def handle_need_change(*, need: Need, has_new_terms: bool) -> None:
     """Check the running match again and notify its volunteer, who must agree again to a new time or place."""
-    match = need.matches.filter(standing__in=ACTIVE_STATUSES).first()
+    match = need.matches.active().first()
     if match is None:
         return
     locked = lock_match(match)
@@ -253,7 +253,7 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
     service = service if stage == Stage.REFERRED else ""
     update_need(locked, stage=stage, ended_at=clock.now(), service=service, outcome=outcome, attention_at=None)
     notifications.dismiss_after_closing(locked)
-    for match in locked.matches.filter(standing__in=ACTIVE_STATUSES):
+    for match in locked.matches.active():
         if stage == Stage.MET and match.helper_says:
             Match.objects.filter(pk=match.pk).update(standing=MatchStatus.DONE, ended_at=clock.now())
         else:

@@ -174,7 +174,7 @@ def expire_alerts() -> int:
 
 def invalidate_pages(territory_ids: Collection[int]) -> None:
     """Invalidate the cached pages of these territories and of those inside them, which show the same alerts."""
-    inside = Territory.objects.filter(is_open=True, outward__outside__in=territory_ids).values_list("pk", flat=True)
+    inside = Territory.objects.open().filter(outward__outside__in=territory_ids).values_list("pk", flat=True)
     territories_actions.bump_revisions(territory_ids={*territory_ids, *inside})
 
 
