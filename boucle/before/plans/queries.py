@@ -7,7 +7,7 @@ from django.urls import NoReverseMatch, reverse
 
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
 
@@ -31,7 +31,7 @@ def list_territory_plans(place: Territory) -> QuerySet[Plan]:
     return _list_plans().filter(Q(territory=place) | Q(shared_with=place)).distinct().order_by("name", "id")
 
 
-def list_sections() -> QuerySet[Section]:
+def list_sections() -> KindQuerySet[Section]:
     return Section.objects.select_related("contribution__territory", "plan__territory", "parent", "keeper")
 
 
@@ -50,7 +50,7 @@ def list_plan_contributions(plan: Plan) -> QuerySet[Contribution]:
     return Contribution.objects.filter(Q(section__plan=plan) | Q(note__section__plan=plan))
 
 
-def list_notes() -> QuerySet[Note]:
+def list_notes() -> KindQuerySet[Note]:
     return Note.objects.select_related(
         "contribution__territory", "section__contribution", "section__plan__territory", "taken_into__contribution"
     )

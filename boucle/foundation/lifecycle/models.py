@@ -4,7 +4,7 @@
 hash-chained history entry. `Delivery` is the outbox row that passes a transition to one job.
 """
 
-from typing import Self
+from typing import Self, TypeVar
 
 from django.conf import settings
 from django.db import models
@@ -17,6 +17,8 @@ from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
+
+KindRow = TypeVar("KindRow", bound=models.Model)
 
 
 class Contribution(models.Model):
@@ -216,6 +218,13 @@ class Revision(models.Model):
 
     def __str__(self) -> str:
         return f"{self.contribution_id}.{self.number}"
+
+
+class KindQuerySet(models.QuerySet[KindRow]):
+    """For the table that a kind adds to `Contribution`."""
+
+    def published(self) -> Self:
+        return self.filter(contribution__state=State.PUBLISHED)
 
 
 class ContactQuerySet(models.QuerySet["Contact"]):

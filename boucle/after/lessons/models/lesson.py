@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.after.lessons.enums import Degree, Loop, Stage
 from boucle.after.lessons.models.review import Review
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.situations.models import Situation
 
 USER = settings.AUTH_USER_MODEL
@@ -44,6 +44,8 @@ class Lesson(models.Model):
     changed_on = models.DateField(null=True, blank=True)
     verified_on = models.DateField(null=True, blank=True)
     refused_on = models.DateField(null=True, blank=True)
+
+    objects = KindQuerySet.as_manager()
 
     class Meta:
         ordering = ["-contribution"]

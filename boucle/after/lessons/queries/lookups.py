@@ -9,7 +9,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import LinkType, State
-from boucle.foundation.lifecycle.models import Contribution, Link
+from boucle.foundation.lifecycle.models import Contribution, KindQuerySet, Link
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -18,7 +18,7 @@ MAX_EVENTS = 30
 OPEN_STATES = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
 
 
-def select_lessons() -> QuerySet[Lesson]:
+def select_lessons() -> KindQuerySet[Lesson]:
     lessons = Lesson.objects.select_related("contribution__territory", "contribution__theme", "event")
     return lessons.defer("raw")
 
@@ -66,7 +66,7 @@ def find_contribution_testimony(contribution: Contribution | None) -> Testimony 
 def list_public_lessons(place: Territory) -> QuerySet[Lesson]:
     """Return published lessons of a territory and its descendants, newest first, with their last decision."""
     last = Decision.objects.filter(lesson=OuterRef("pk")).order_by("-id")
-    lessons = _select_territory_lessons(place).filter(contribution__state=State.PUBLISHED)
+    lessons = _select_territory_lessons(place).published()
     return lessons.annotate(
         last_verdict=Subquery(last.values("verdict")[:1]), last_reason=Subquery(last.values("reason")[:1])
     )
@@ -74,11 +74,11 @@ def list_public_lessons(place: Territory) -> QuerySet[Lesson]:
 
 def count_by_stage(place: Territory) -> dict[str, int]:
     """Count published lessons per stage, in one query."""
-    lessons = _select_territory_lessons(place).filter(contribution__state=State.PUBLISHED).order_by()
+    lessons = _select_territory_lessons(place).published().order_by()
     return dict(lessons.values_list("stage").annotate(n=Count("pk")))
 
 
-def _select_territory_lessons(place: Territory) -> QuerySet[Lesson]:
+def _select_territory_lessons(place: Territory) -> KindQuerySet[Lesson]:
     inside = territories_queries.list_descendant_ids(place)
     return select_lessons().filter(contribution__territory__in=inside).order_by("-observed_on", "-pk")
 

@@ -7,7 +7,7 @@ from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
 from boucle.before.plans.registry import LessonQuery, PastLesson
 from boucle.foundation.documents import engine as documents_engine
-from boucle.foundation.lifecycle.enums import LinkType, State
+from boucle.foundation.lifecycle.enums import LinkType
 from boucle.foundation.lifecycle.models import Link
 
 MAX_SUMMARY_LENGTH = 200
@@ -20,7 +20,7 @@ def list_related_lessons(query: LessonQuery) -> list[PastLesson]:
         source=OuterRef("pk"), type__in=[LinkType.CHANGES, LinkType.SUPPORTS], target__in=query.contributions
     )
     here = Q(event__in=query.situations) | Q(contribution__territory__in=query.places)
-    lessons = Lesson.objects.filter(Q(Exists(links)) | here, contribution__state=State.PUBLISHED)
+    lessons = Lesson.objects.published().filter(Q(Exists(links)) | here)
     return [_build_lesson_summary(lesson) for lesson in _filter_lessons(lessons.exclude(stage=Stage.REFUSED), query)]
 
 

@@ -23,7 +23,7 @@ from boucle.commons.search.lists import projection
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contribution, Link
+from boucle.foundation.lifecycle.models import Contribution, KindQuerySet, Link
 
 COINS_REFERRER = "boucle"
 MAX_REUSES = 50
@@ -140,8 +140,8 @@ def get_article_url(article: Article) -> str:
     return settings.ORIGIN + reverse("library:sheet", args=[article.contribution.reference])
 
 
-def _select_public(articles: QuerySet[Article]) -> QuerySet[Article]:
-    return articles.filter(contribution__state=State.PUBLISHED).select_related("contribution__territory")
+def _select_public(articles: KindQuerySet[Article]) -> QuerySet[Article]:
+    return articles.published().select_related("contribution__territory")
 
 
 def _group_session_articles(session: Article) -> list[ArticleGroup]:

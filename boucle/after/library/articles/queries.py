@@ -10,7 +10,6 @@ from django.utils.translation import gettext as _
 from boucle.after.library.enums import PLURALS, ArticleType
 from boucle.after.library.models import Article, Subject
 from boucle.commons.search.lists import filters, pagination, projection
-from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Hazard, Phase
 from boucle.foundation.situations.models import Theme
@@ -93,7 +92,7 @@ def build_article_rows(rows: list[projection.ListRow]) -> list[ArticleRow]:
 
 def _count_reuses(ids: list[int]) -> dict[int, int]:
     """Count the published reuses of each article."""
-    reuses = Article.objects.filter(reuse_of__in=ids, contribution__state=State.PUBLISHED).order_by()
+    reuses = Article.objects.published().filter(reuse_of__in=ids).order_by()
     return {int(pk): count for pk, count in reuses.values_list("reuse_of").annotate(Count("pk"))} if ids else {}
 
 
@@ -105,10 +104,9 @@ def _get_summary(row: projection.ListRow) -> str:
 
 def count_by_type(place: Territory, search_filter: filters.Filter) -> list[TypeCount]:
     """Count a territory's public articles per type, in one query, omitting empty types."""
-    articles = Article.objects.filter(
+    articles = Article.objects.published().filter(
         territories_queries.match_within([place.pk], "contribution__territory"),
-        contribution__kind="sheet",  # lets the query use the index
-        contribution__state=State.PUBLISHED,
+        contribution__kind="sheet",
         contribution__nature__in=PUBLIC_NATURES,
     )
     counts = dict(articles.order_by().values_list("variety").annotate(n=Count("pk")))

@@ -7,7 +7,7 @@ from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
 from boucle.after.library.enums import ArticleType, Licence
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.situations.enums import Hazard, Phase
 from boucle.foundation.situations.models import Theme
 
@@ -38,6 +38,8 @@ class Article(models.Model):
     part = models.CharField(max_length=160, blank=True)  # sub-theme within the session
     position = models.PositiveIntegerField(default=0)  # in the session
     reuse_of = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="reuses")
+
+    objects = KindQuerySet.as_manager()
 
     class Meta:
         db_table = "library_sheet"

@@ -4,13 +4,12 @@ from django.db.models import QuerySet
 
 from boucle.after.library.models import Article
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 
-def _select_articles() -> QuerySet[Article]:
+def _select_articles() -> KindQuerySet[Article]:
     return Article.objects.select_related(
         "contribution__territory",
         "contribution__theme",
@@ -22,7 +21,7 @@ def _select_articles() -> QuerySet[Article]:
 
 
 def select_public_articles() -> QuerySet[Article]:
-    return _select_articles().filter(contribution__state=State.PUBLISHED)
+    return _select_articles().published()
 
 
 def find_article(reference: str) -> Article | None:

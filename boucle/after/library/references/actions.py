@@ -17,7 +17,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
-from boucle.foundation.lifecycle.enums import Origin, State, Verb
+from boucle.foundation.lifecycle.enums import Origin, Verb
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 
@@ -117,7 +117,7 @@ def _list_due_links(limit: int) -> list[str]:
     """Return due URLs, never-checked ones first, at most one per host."""
     now = clock.now()
     checks = {each.address: each for each in Check.objects.all()}
-    linked = Article.objects.filter(contribution__state=State.PUBLISHED).exclude(link="")
+    linked = Article.objects.published().exclude(link="")
     by_host: dict[str, str] = {}
     rows = sorted(set(linked.values_list("link", flat=True)), key=lambda each: (each in checks, each))
     for url in rows:

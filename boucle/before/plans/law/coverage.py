@@ -125,7 +125,7 @@ def _build_has_content_expression() -> Combinable:
     """True if the section has measures, staff-only text, or a published subsection with text."""
     measures = Measure.objects.filter(section=OuterRef("section"), is_retired=False)
     texts = StaffText.objects.filter(section=OuterRef("section")).exclude(text="")
-    subsections = Section.objects.filter(parent=OuterRef("section"), contribution__state=State.PUBLISHED)
+    subsections = Section.objects.published().filter(parent=OuterRef("section"))
     return Exists(measures) | Exists(texts) | Exists(subsections.exclude(contribution__text=""))
 
 

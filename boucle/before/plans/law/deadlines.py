@@ -17,7 +17,6 @@ from boucle.before.plans.law.engine import ClockState, DatedMilestone, Status
 from boucle.before.plans.law.regimes import Clock
 from boucle.before.plans.models import Milestone, Plan, Regime, Section
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.enums import State
 
 STATUS_ORDER = (Status.LATE, Status.SOON, Status.AHEAD, Status.IDLE, Status.DONE)
 ALARM_LEAD_TIME = timedelta(days=14)
@@ -175,7 +174,7 @@ def _list_exercise_events(plan: Plan, *, is_staff: bool) -> Iterator[Event]:
 
 
 def _list_published_sections(plan: Plan) -> Iterable[Section]:
-    sections = plan.sections.filter(contribution__state=State.PUBLISHED).select_related("contribution")
+    sections = plan.sections.published().select_related("contribution")
     return sections.order_by("contribution__review_on", "contribution")
 
 

@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.enums import NoteFate, NoteType, Speaker
 from boucle.before.plans.models.section import Section
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 
 UNANSWERED = (NoteFate.WAITING,)
 
@@ -27,6 +27,8 @@ class Note(models.Model):
     answered_at = models.DateTimeField(null=True, blank=True)
     answered_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
     taken_into = models.ForeignKey(Section, models.SET_NULL, null=True, blank=True, related_name="notes_taken")
+
+    objects = KindQuerySet.as_manager()
 
     class Meta:
         ordering = ["-contribution"]

@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.enums import Content, Discipline, Hazard
 from boucle.before.plans.models.plan import Plan
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.situations.enums import Phase
 
 USER = settings.AUTH_USER_MODEL
@@ -28,6 +28,8 @@ class Section(models.Model):
     keeper = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")  # gets reminders
     review_months = models.PositiveSmallIntegerField(default=12)  # review interval
     evidence = models.CharField(max_length=500, blank=True)  # sources: a visit, an exercise, a text
+
+    objects = KindQuerySet.as_manager()
 
     class Meta:
         ordering = ["position", "contribution"]

@@ -13,7 +13,6 @@ from boucle.before.plans.enums import NoteFate, NoteType
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.documents import engine as documents_engine
-from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Panel
 
@@ -41,7 +40,7 @@ class NoteDisplay:
 
 def list_public_notes(section: Section) -> list[Note]:
     """Return published notes, newest first, each with a `style` attribute."""
-    notes = queries.list_notes().filter(section=section, contribution__state=State.PUBLISHED)
+    notes = queries.list_notes().published().filter(section=section)
     public_notes = list(notes.order_by("-contribution__published_at", "-contribution"))
     for note in public_notes:
         note.style = STYLES[NoteFate(note.fate)]  # type: ignore[attr-defined]  # read by the template
@@ -50,9 +49,7 @@ def list_public_notes(section: Section) -> list[Note]:
 
 def list_notes_accepted_into(section: Section) -> list[Note]:
     """Return published notes on other sections that were accepted into this one, newest first."""
-    notes = (
-        queries.list_notes().filter(taken_into=section, contribution__state=State.PUBLISHED).exclude(section=section)
-    )
+    notes = queries.list_notes().published().filter(taken_into=section).exclude(section=section)
     return list(notes.order_by("-answered_at", "-contribution"))
 
 
@@ -81,7 +78,7 @@ def _get_base_text(note: Note) -> str:
 
 def list_unanswered_notes(plan: Plan) -> QuerySet[Note]:
     """Return published notes awaiting an answer, oldest first."""
-    notes = queries.list_notes().filter(section__plan=plan, contribution__state=State.PUBLISHED, fate=NoteFate.WAITING)
+    notes = queries.list_notes().published().filter(section__plan=plan, fate=NoteFate.WAITING)
     return notes.order_by("contribution__published_at", "contribution")
 
 

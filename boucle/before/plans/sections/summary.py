@@ -177,7 +177,7 @@ class PendingWork:
 
 def get_pending_work(plan: Plan) -> PendingWork:
     sections = queries.list_sections().filter(plan=plan)
-    published = sections.filter(contribution__state=State.PUBLISHED)
+    published = sections.published()
     return PendingWork(
         plan=plan,
         revisions=list(sections.filter(contribution__has_waiting_revision=True).order_by("contribution")),

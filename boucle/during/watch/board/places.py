@@ -62,7 +62,7 @@ def list_places(room: Room, needs: list[registry.Shortage]) -> list[Place]:
 
 def _list_signals(room: Room) -> list[Place]:
     closed = Q(topic=Topic.ROAD, rung=VerificationLevel.CONFIRMED)
-    is_published = Exists(Notice.objects.filter(signal=OuterRef("pk"), contribution__state=State.PUBLISHED))
+    is_published = Exists(Notice.objects.published().filter(signal=OuterRef("pk")))
     # A closed road stays on the map while its notice is public, even if its signal has ended.
     waiting = room.signals.filter(Q(ended_at=None) | (closed & is_published), merged_into=None, lat__isnull=False)
     shown = waiting.exclude(Q(rung=VerificationLevel.DENIED) | Q(reading=MessageCategory.NOISE, is_sorted=True))

@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import MessageCategory, Origin, SourceType, Topic, Urgency, VerificationLevel
 from boucle.during.watch.models.room import Room
-from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.lifecycle.models import Contact, Contribution, KindQuerySet
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 
@@ -222,6 +222,8 @@ class Notice(models.Model):
     seen = models.CharField(max_length=300, blank=True)  # denials: where the claim was seen
     since = models.DateTimeField(null=True, blank=True)  # valid from
     until = models.DateTimeField(null=True, blank=True)  # e.g. when a road reopens
+
+    objects = KindQuerySet.as_manager()
 
     class Meta:
         ordering = ["-pk"]

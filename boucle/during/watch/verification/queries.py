@@ -6,7 +6,6 @@ from boucle.during.watch.enums import VerificationLevel
 from boucle.during.watch.models import Check, Message, Notice, Signal
 from boucle.during.watch.verification import engine, rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.lifecycle.enums import State
 
 MAX_MESSAGE_OPTIONS = 40
 
@@ -50,7 +49,7 @@ def get_verification_state(signal: Signal, user: User) -> VerificationState:
 
 
 def find_public_notice(signal: Signal) -> Notice | None:
-    return signal.notices.filter(contribution__state=State.PUBLISHED).select_related("contribution").first()
+    return signal.notices.published().select_related("contribution").first()
 
 
 @dataclass(frozen=True)

@@ -21,7 +21,6 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 
@@ -76,7 +75,7 @@ def _list_due_clocks() -> Iterator[DueItem]:
 
 def _list_late_sections() -> Iterator[DueItem]:
     """Yield published sections past their review date, oldest first."""
-    sections = Section.objects.filter(contribution__state=State.PUBLISHED, contribution__review_on__lt=clock.today())
+    sections = Section.objects.published().filter(contribution__review_on__lt=clock.today())
     sections = sections.select_related("contribution", "plan", "keeper").order_by(
         "contribution__review_on", "contribution"
     )

@@ -15,7 +15,6 @@ from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import summary, tree
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
@@ -99,11 +98,7 @@ def open_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Make a plan's published sections public, after confirmation."""
     plan, user = views.get_managed_plan(request, slug)
     if request.method != "POST":
-        published = (
-            queries.list_sections()
-            .filter(plan=plan, contribution__state=State.PUBLISHED)
-            .order_by("contribution__title")
-        )
+        published = queries.list_sections().published().filter(plan=plan).order_by("contribution__title")
         return views.render_plan_page(request, "plans/work/open.html", {"plan": plan, "again": published})
     actions.open_to_public(plan=plan, user=user)
     messages.success(request, _("The plan is open: everybody reads each section that you publish."))

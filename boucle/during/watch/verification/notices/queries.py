@@ -36,10 +36,9 @@ MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
 
 def list_latest(territory: Territory, limit: int) -> list[Notice]:
     """Return the latest published notices, excluding exercises, in one query."""
-    here = Notice.objects.filter(
+    here = Notice.objects.published().filter(
         territories_queries.match_within([territory.pk], "contribution__territory"),
-        contribution__kind="notice",  # uses the index
-        contribution__state=State.PUBLISHED,
+        contribution__kind="notice",
         contribution__nature__in=PUBLIC_NATURES,
     )
     latest = here.select_related("contribution__territory").order_by("-contribution__verified_at", "-pk")
@@ -59,7 +58,7 @@ class Change:
 
 def select_in_force() -> QuerySet[Notice]:
     """Published notices of something that lasts until staff end it, such as a closed road; no denials."""
-    notices = Notice.objects.filter(contribution__state=State.PUBLISHED, is_denial=False, signal__isnull=False)
+    notices = Notice.objects.published().filter(is_denial=False, signal__isnull=False)
     return notices.select_related("contribution__situation__territory").order_by("pk")
 
 
@@ -123,7 +122,7 @@ def find_replacement(notice: Notice) -> Notice | None:
     """Return the published notice of the same signal that replaces this one."""
     if notice.signal_id is None:
         return None
-    later = Notice.objects.filter(signal=notice.signal_id, contribution__state=State.PUBLISHED).exclude(pk=notice.pk)
+    later = Notice.objects.published().filter(signal=notice.signal_id).exclude(pk=notice.pk)
     return later.select_related("contribution").order_by("-pk").first()
 
 
