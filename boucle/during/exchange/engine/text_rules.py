@@ -53,7 +53,7 @@ _FREE = re.compile(r"\b(?:sans|aucune?|pas|non|ni|jamais|no|not|avancer|donner|p
 
 
 def infer_cares(text: str, *, is_address: bool = False) -> set[str]:
-    """Return the values of `Care` that the text implies, whether or not the requester ticked them."""
+    """Return the values of `Sensitivity` that the text implies, whether or not the requester ticked them."""
     searched = _STREET_NAME.sub(" ", text) if is_address else text  # "rue de l'École" involves no child
     cares = {care for care, pattern in CARE_PATTERNS.items() if pattern.search(searched)}
     return cares | {"home"} if find_access_detail(text) else cares

@@ -58,7 +58,7 @@ class Need(models.Model):
     # The visit after the last confirmed one. While it is set, `due_at` is the later visit that must be confirmed.
     next_visit_at = models.DateTimeField(null=True, blank=True)
     moments = models.PositiveSmallIntegerField(default=ANY_TIME_SLOT)  # bitmask of time slots
-    cares = models.JSONField(default=list)  # the requester's answer: values of Care, or NO_CARE
+    cares = models.JSONField(default=list)  # the requester's answer: values of Care, or NOT_SENSITIVE
     reviewed_cares = models.JSONField(default=list)  # a dispatcher's answer
     are_cares_reviewed = models.BooleanField(default=False)  # false again once the request changes
     cares_reviewed_at = models.DateTimeField(null=True, blank=True)
@@ -346,7 +346,7 @@ class Notification(models.Model):
 
 
 class HelpRules(models.Model):
-    """A territory's required verification level for each `Care`, and the themes matched without a dispatcher."""
+    """A territory's required verification level for each `Sensitivity`, and the themes matched without a dispatcher."""
 
     territory = models.OneToOneField(Territory, models.CASCADE, related_name="+")
     phone = models.CharField(max_length=30, blank=True)  # public: where residents reach a dispatcher

@@ -22,7 +22,7 @@ CARE_LABELS = {
 
 
 class RulesForm(forms.Form):
-    """A verification level for each `Care`, the public phone number, and the automatically matched themes."""
+    """A verification level for each `Sensitivity`, the public phone number, and the automatically matched themes."""
 
     phone = PhoneField(
         label=gettext_lazy("Number for residents to call"),

@@ -34,7 +34,7 @@ class ClosingChoices:
 
 @transaction.atomic
 def close_situation(*, situation: Situation, user: User, choices: ClosingChoices | None = None) -> Situation:
-    """Does nothing to a closed situation. The worker then archives its fiches, see `close.finish_situation`."""
+    """Does nothing to a closed situation. The worker then archives its fiches, see `close.process_closing`."""
     accounts_rules.check_coordinate(user, situation.territory_id)
     room, choices = actions.lock_room(actions.get_or_create_room(situation)), choices or ClosingChoices()
     if room.situation.is_closed:

@@ -73,7 +73,7 @@ def mark_read(signal: Signal) -> None:
 
 
 def check_all_seen(signal: Signal) -> None:
-    """Raise NotPossible rather than dismiss a signal on the strength of a stale page."""
+    """Raise NotAllowedError rather than dismiss a signal on the strength of a stale page."""
     if signal.messages.filter(is_unread=True).count() > _select_shown(signal).count():
         raise NotAllowedError(_("This signal has messages that your page did not show. Read them first."))
 
