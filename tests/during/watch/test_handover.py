@@ -79,7 +79,7 @@ def test_a_shift_finds_late_tasks_and_signals_that_somebody_checks(crew: Crew) -
     late = tasks_actions.create_task(territory=situation.territory, situation=situation, draft=draft, by=crew.mayor)
     found = queries.load_handover(crew.room)
     items = {item.key: item.owner for group in found.groups for item in group.items}
-    assert items == {f"signal:{signal.pk}": "Checker", f"task:{late.pk}": ""}
+    assert items == {f"signal:{signal.pk}": "Checker", f"task:{late.pk}": "Logistique"}
 
 
 def test_whoever_takes_over_gets_the_role_and_it_is_logged_once(crew: Crew) -> None:

@@ -52,9 +52,9 @@ def select_descendant_ids(territory: Territory) -> QuerySet[Within, Any]:
 
 
 def match_fiches(path: str = "") -> Q:
-    """Leave out residents' reports, needs and offers: they are private, and nobody moderates them."""
+    """Leave out residents' reports, needs and offers, which are private, and the crisis room's own notices."""
     private = [code for code, kind in registry.KINDS.items() if not kind.is_moderated and not kind.url_name]
-    return ~Q(**{f"{path}kind__in": private})
+    return ~Q(**{f"{path}kind__in": [*private, "notice"]})
 
 
 def match_scope(scope: Scope, path: str = "") -> Q:

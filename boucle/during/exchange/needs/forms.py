@@ -199,7 +199,13 @@ class NeedForm(HelpForm, NeedDetailsForm):
 
 
 class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpRequestForm):
-    """Submitted by the person in need."""
+    """Submitted by the person in need, or for them."""
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.fields["address"].label = _("Address where help is needed")
+        hint = _("If it is for somebody else, give their name and phone here, and pass our messages on to them.")
+        self.fields["text"].help_text = f"{self.fields['text'].help_text} {hint}"
 
 
 class PhoneRequestForm(EmergencyForm, AddressChoiceForm, NeedForm):

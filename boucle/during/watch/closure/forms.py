@@ -1,4 +1,4 @@
-"""The closing form: every box is unticked at first, and an unticked box ends nothing."""
+"""The closing form. Its defaults end nothing."""
 
 from collections.abc import Sequence
 from typing import Any

@@ -42,7 +42,8 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
         "choices": choices,
         "is_exercise": is_exercise(room),
         "lots": lots,
-        "kept_themes": choices.hand_over.theme_ids,
+        # At first everything stays: a shelter that is still open must not be archived by default.
+        "kept_themes": choices.hand_over.theme_ids if form.is_bound else {group.key for group in lots},
         "kept_fiches": choices.hand_over.contribution_ids,
         "can_hand_over": moderation_situation.can_hand_over(situation),
     }

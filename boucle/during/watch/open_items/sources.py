@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
@@ -30,8 +30,10 @@ def list_item_sources() -> list[ItemSource]:
 
 def _signal_source() -> ItemSource:
     is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
+    tasks = Task.objects.filter(signals=OuterRef("pk"), standing__in=OPEN_STATUSES)
     signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
-        has_task=Exists(Task.objects.filter(signals=OuterRef("pk"), standing__in=OPEN_STATUSES)),
+        has_task=Exists(tasks),
+        task_role=Subquery(tasks.values("role")[:1]),
         is_withdrawn=Exists(Message.objects.filter(signal=OuterRef("pk"), contribution__state=State.WITHDRAWN)),
     )
     is_unanswered = (queue.URGENT | Q(reading=MessageCategory.REQUEST)) & Q(has_task=False)
@@ -71,7 +73,7 @@ def _build_signal_item(signal: Any) -> OpenItem:
         since=signal.unread_since or signal.first_at,
         due_at=None if is_urgent else due_at,
         is_urgent=is_urgent,
-        owner=str(signal.holder) if verification_rules.is_held(signal) else "",
+        owner=str(signal.holder) if verification_rules.is_held(signal) else signal.task_role or "",
         unattended_since=if_past(due_at),
     )
 
@@ -103,7 +105,7 @@ def _build_task_item(task: Any) -> OpenItem:
     status = task.get_standing_display() if is_started or task.owner else pgettext("task", "not started")
     return OpenItem(
         key=f"task:{task.pk}",
-        title=f"{task.title} ({task.role})" if task.role else task.title,
+        title=f"{task.title} ({task.role})" if task.role and task.owner else task.title,
         status=pgettext("task", "overdue") if late_since else status,
         url=reverse("tasks:task", args=[task.uid]),
         territory_id=task.territory_id,
@@ -111,7 +113,7 @@ def _build_task_item(task: Any) -> OpenItem:
         since=task.created_at,
         due_at=due_at,
         is_urgent=task.is_urgent,
-        owner=str(task.owner or (task.role if is_started else "")),
+        owner=str(task.owner or task.role),
         # After closing, the daily reminder of late tasks takes over.
         unattended_since=late_since if task.has_signal or not task.situation.is_closed else None,
     )
