@@ -2,7 +2,7 @@
 
 Views set `request.territory` and `request.situation` before rendering; otherwise the only open territory is used, if
 there is just one. Active alerts are loaded once per territory revision. Public pages are cached for everyone, so only
-`duties` (the staff menu) depends on the user, and it is lazy.
+`staff_menu` depends on the user, and it is lazy.
 """
 
 from dataclasses import dataclass
@@ -40,7 +40,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "other_languages": SimpleLazyObject(lambda: _list_other_languages(request)),
         "my_space_url": navigation.reverse_first(navigation.MY_SPACE_ROUTES),
         "page_date": clock.now(),
-        "duties": SimpleLazyObject(lambda: staff_menu.build_staff_menu(request)),
+        "staff_menu": SimpleLazyObject(lambda: staff_menu.build_staff_menu(request)),
     }
 
 

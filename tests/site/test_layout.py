@@ -122,7 +122,7 @@ def list_menu_items(user: User | AnonymousUser) -> list[str]:
     request = RequestFactory().get("/")
     request.user = user
     with translation.override("en"):
-        return [str(duty.label) for duty in staff_menu.build_staff_menu(request)]
+        return [str(item.label) for item in staff_menu.build_staff_menu(request)]
 
 
 def test_a_stranger_has_no_staff_menu_item(db: None) -> None:
@@ -160,11 +160,11 @@ def test_an_entry_is_current_on_every_page_of_its_work(db: None, route: str, arg
     request = RequestFactory().get(path)
     request.user, request.resolver_match = accounts.coordinator(place), resolve(path)
     with translation.override("en"):
-        assert [str(duty.label) for duty in staff_menu.build_staff_menu(request) if duty.is_current] == [label]
+        assert [str(item.label) for item in staff_menu.build_staff_menu(request) if item.is_current] == [label]
 
 
 def test_no_entry_is_current_on_a_page_that_everybody_reads(db: None) -> None:
     path = reverse("plans:plan", args=["plan"])
     request = RequestFactory().get(path)
     request.user, request.resolver_match = accounts.coordinator(contributions.commune("Bron")), resolve(path)
-    assert not any(duty.is_current for duty in staff_menu.build_staff_menu(request))
+    assert not any(item.is_current for item in staff_menu.build_staff_menu(request))

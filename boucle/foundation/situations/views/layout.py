@@ -66,7 +66,7 @@ def is_exercise_or_test(nature: str) -> bool:
 def render_page(request: HttpRequest, template: str, context: dict[str, Any], *, status: int = 200) -> HttpResponse:
     """Render with the staff layout for signed-in users, else the public one."""
     base_template = STAFF_LAYOUT if request.user.is_authenticated else PUBLIC_LAYOUT
-    return render(request, template, {"frame": base_template, **context}, status=status)
+    return render(request, template, {"base_template": base_template, **context}, status=status)
 
 
 def get_request_territory(request: HttpRequest) -> Territory:

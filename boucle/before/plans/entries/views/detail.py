@@ -34,7 +34,7 @@ def entry_list(request: HttpRequest, reference: str) -> HttpResponse:
         "can_export": can_write and access.can_export(section.plan, request.user),
         "can_import": section.content == Content.RISKS or section.content in engine.HEADERS,
         "verify_on": _find_pending_verification(request, section),
-        "frame": "site/work.html" if can_write else "site/base.html",
+        "base_template": "site/work.html" if can_write else "site/base.html",
     }
     response = render_entries_page(request, section, "list", context)
     return page_cache.mark_public_if_anonymous(request, response, section.plan.territory)
@@ -108,7 +108,7 @@ def render_entries_page(
         "plan": section.plan,
         "section_url": reverse_or_empty("section", section.contribution.reference),
         "plan_url": reverse_or_empty("plan", section.plan.slug),
-        "frame": "site/work.html",
+        "base_template": "site/work.html",
         **context,
     }
     return render(request, f"plans/entries/{template}.html", context, status=status)

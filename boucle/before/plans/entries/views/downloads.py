@@ -128,7 +128,7 @@ def neighbour_list(request: HttpRequest, slug: str) -> HttpResponse:
         "plan_url": detail.reverse_or_empty("plan", plan.slug),
         "lenders": queries.list_lenders(plan, is_staff=is_staff),
         "is_staff": is_staff,
-        "frame": "site/work.html" if is_staff else "site/base.html",
+        "base_template": "site/work.html" if is_staff else "site/base.html",
     }
     response = render(request, "plans/entries/neighbours.html", context)
     return page_cache.mark_public_if_anonymous(request, response, plan.territory)

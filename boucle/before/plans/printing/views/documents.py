@@ -35,7 +35,7 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     detail.set_plan_context(request, plan)
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
     context = {
-        "frame": "site/work.html" if request.user.is_authenticated else "site/base.html",
+        "base_template": "site/work.html" if request.user.is_authenticated else "site/base.html",
         "plan": plan,
         "plan_url": queries.build_plan_url(plan),
         "is_staff": is_staff,
