@@ -18,7 +18,6 @@ class PlansConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.before.plans.activation.actions import injects
-        from boucle.before.plans.entries import presets
         from boucle.before.plans.law.actions import reminders
         from boucle.foundation.lifecycle import registry
 
@@ -27,7 +26,6 @@ class PlansConfig(AppConfig):
         registry.register_periodic(
             registry.PeriodicTask("plan reminders", REMINDER_INTERVAL_SECONDS, reminders.send_reminders)
         )
-        registry.register_preset_messages("plans", presets.list_preset_messages)
         registry.register_periodic(registry.PeriodicTask("injects", INJECT_INTERVAL_SECONDS, injects.play_due_injects))
 
 

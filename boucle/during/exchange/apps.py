@@ -16,10 +16,10 @@ class ExchangeConfig(AppConfig):
     label = "exchange"
 
     def ready(self) -> None:
+        from boucle.commons.moderation import registry as moderation_registry
         from boucle.during.exchange.board import facts
         from boucle.during.exchange.board import queries as board_queries
-        from boucle.during.exchange.matching import jobs
-        from boucle.during.exchange.matching.actions import erasure, withdrawal
+        from boucle.during.exchange.matching.actions import erasure, periodic, withdrawal
         from boucle.during.exchange.register.actions import purge_register
         from boucle.foundation.core import recompute_registry
         from boucle.foundation.lifecycle import registry
@@ -32,8 +32,10 @@ class ExchangeConfig(AppConfig):
             registry.Job("neighbours", withdrawal.handle_transition, ended, frozenset({"need", "offer"}))
         )
         registry.register_facts("exchange", facts.list_facts)
-        registry.register_shortages("exchange", board_queries.list_shortages)
-        registry.register_periodic(registry.PeriodicTask("neighbours", CHECK_INTERVAL_SECONDS, jobs.process_matches))
+        moderation_registry.SHORTAGE_PROVIDERS.append(board_queries.list_shortages)
+        registry.register_periodic(
+            registry.PeriodicTask("neighbours", CHECK_INTERVAL_SECONDS, periodic.process_matches)
+        )
         registry.register_periodic(
             registry.PeriodicTask("help erasure", CHECK_INTERVAL_SECONDS, erasure.run_pending_erasures)
         )
@@ -51,6 +53,7 @@ def _build_need_kind() -> "registry.Kind":
     from boucle.during.exchange import exports
     from boucle.during.exchange.matching.actions import erasure
     from boucle.during.exchange.models import Need
+    from boucle.during.exchange.needs import actions as needs_actions
     from boucle.during.exchange.needs import content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
@@ -63,7 +66,7 @@ def _build_need_kind() -> "registry.Kind":
         plural=_("needs"),
         model=Need,
         content=content.get_need_content,
-        apply=content.apply_need_content,
+        apply=needs_actions.apply_need_content,
         before_erase=erasure.prepare_erasure,
         labels=exports.LABELS,
         follow_name="exchange:need",
@@ -81,6 +84,7 @@ def _build_offer_kind() -> "registry.Kind":
     from boucle.during.exchange import exports
     from boucle.during.exchange.matching.actions import erasure
     from boucle.during.exchange.models import Offer
+    from boucle.during.exchange.offers import actions as offers_actions
     from boucle.during.exchange.offers import content as offers_content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
@@ -93,7 +97,7 @@ def _build_offer_kind() -> "registry.Kind":
         plural=_("offers of help"),
         model=Offer,
         content=offers_content.serialize_offer,
-        apply=offers_content.save_offer,
+        apply=offers_actions.save_offer,
         before_erase=erasure.prepare_erasure,
         labels=exports.LABELS,
         follow_name="exchange:offer",

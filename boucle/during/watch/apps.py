@@ -15,6 +15,7 @@ class WatchConfig(AppConfig):
     label = "watch"
 
     def ready(self) -> None:
+        from boucle.before.plans.events import inject_played
         from boucle.during.exchange import events
         from boucle.during.watch.board import debrief
         from boucle.during.watch.log import receivers
@@ -26,7 +27,7 @@ class WatchConfig(AppConfig):
         registry.register_kind(_build_observation_kind())
         registry.register_kind(_build_notice_kind())
         registry.register_facts("watch", debrief.list_facts)
-        registry.register_news_listener("watch", injects.ingest_inject)
+        inject_played.connect(injects.ingest_inject)
         events.danger_reported.connect(receivers.log_danger)
         danger_noted.connect(dispatch.ingest_task_note)
         task_ended.connect(receivers.log_task_end)
@@ -81,6 +82,7 @@ def _build_notice_kind() -> "registry.Kind":
     from django.utils.translation import gettext_lazy as _
 
     from boucle.during.watch.models import Notice
+    from boucle.during.watch.verification.notices import actions as notices_actions
     from boucle.during.watch.verification.notices import columns, content
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.situations.enums import Phase
@@ -93,7 +95,7 @@ def _build_notice_kind() -> "registry.Kind":
         plural=_("pieces of checked information"),
         model=Notice,
         content=content.serialize_notice,
-        apply=content.save_notice,
+        apply=notices_actions.save_notice,
         labels=content.LABELS,
         search_text=content.get_search_text,
         whole=content.build_full_text,
@@ -125,7 +127,7 @@ def _build_observation_kind() -> "registry.Kind":
         plural=_("reports of residents"),
         model=Observation,
         content=reporting_content.get_content,
-        apply=reporting_content.save_content,
+        apply=actions.save_content,
         labels=reporting_content.LABELS,
         follow_name="watch:follow",
         is_moderated=False,

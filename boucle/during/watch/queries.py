@@ -2,9 +2,9 @@
 
 from django.db.models import F
 
+from boucle.during.exchange.board import queries as board_queries
 from boucle.during.watch.models import Room, Seat
 from boucle.foundation.accounts import queries as accounts_queries
-from boucle.foundation.lifecycle import registry
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
@@ -41,6 +41,6 @@ def is_exercise(room: Room) -> bool:
     return room.situation.nature not in PUBLIC_NATURES
 
 
-def list_unmet_needs(room: Room, user: accounts_queries.AnyUser) -> list[registry.Shortage]:
+def list_unmet_needs(room: Room, user: accounts_queries.AnyUser) -> list[board_queries.Shortage]:
     """Return the territory's unmet needs; none in an exercise, which never mixes with real data."""
-    return [] if is_exercise(room) else registry.list_shortages(room.situation.territory, user)
+    return [] if is_exercise(room) else board_queries.list_shortages(room.situation.territory, user)

@@ -3,6 +3,8 @@
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+DEFAULT_DECISION_HOURS = 48  # outside a situation
+
 # Requests for help, residents' reports and notices in force. Closing their situation neither archives nor freezes them.
 KINDS_SURVIVING_CLOSURE = ("need", "observation", "notice")
 

@@ -1,4 +1,4 @@
-"""Registries of kinds, jobs, periodic tasks and cross-package providers.
+"""Registries of kinds, jobs, periodic tasks and facts.
 
 Packages register in `ready()`, so that lower layers can use them without importing them.
 """
@@ -10,7 +10,6 @@ from typing import Any
 
 from django.db import models
 
-from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -114,51 +113,12 @@ class Fact:
     address: str
 
 
-@dataclass(frozen=True)
-class Shortage:
-    """A commune's unmet needs and available offers for one theme."""
-
-    commune: str
-    theme: str
-    needs: int
-    offers: int
-    address: str
-
-
-@dataclass(frozen=True)
-class PresetMessage:
-    """A public message written before the crisis."""
-
-    title: str
-    text: str
-    language: str
-    hazard: str  # a value of situations.Hazard; empty: any
-    channel: Any  # lazy: "text message"
-
-
-@dataclass(frozen=True)
-class ExerciseNews:
-    """An inject delivered to the players of an exercise at its scheduled minute."""
-
-    situation: Situation
-    key: str  # idempotency key
-    title: str
-    text: str
-    role: str  # recipient; empty: everybody
-
-
 FactProvider = Callable[[Situation], list[Fact]]
-PresetMessageProvider = Callable[[Territory], list[PresetMessage]]
-NewsListener = Callable[[ExerciseNews], object]
-ShortageProvider = Callable[[Territory, accounts_queries.AnyUser], list[Shortage]]
 
 KINDS: dict[str, Kind] = {}
 JOBS: dict[str, Job] = {}
 PERIODIC_TASKS: dict[str, PeriodicTask] = {}
 FACT_PROVIDERS: dict[str, FactProvider] = {}
-SHORTAGE_PROVIDERS: dict[str, ShortageProvider] = {}
-PRESET_MESSAGE_PROVIDERS: dict[str, PresetMessageProvider] = {}
-NEWS_LISTENERS: dict[str, NewsListener] = {}
 
 
 def register_kind(kind: Kind) -> None:
@@ -182,34 +142,6 @@ def register_facts(name: str, provider: FactProvider) -> None:
 def list_facts(situation: Situation) -> list[Fact]:
     """Collect a situation's facts, ordered by provider name."""
     return [fact for name in sorted(FACT_PROVIDERS) for fact in FACT_PROVIDERS[name](situation)]
-
-
-def register_shortages(name: str, provider: ShortageProvider) -> None:
-    """Register a provider of the shortages that a user may see, largest first."""
-    SHORTAGE_PROVIDERS[name] = provider
-
-
-def list_shortages(territory: Territory, user: accounts_queries.AnyUser) -> list[Shortage]:
-    return [gap for name in sorted(SHORTAGE_PROVIDERS) for gap in SHORTAGE_PROVIDERS[name](territory, user)]
-
-
-def register_preset_messages(name: str, provider: PresetMessageProvider) -> None:
-    PRESET_MESSAGE_PROVIDERS[name] = provider
-
-
-def list_preset_messages(territory: Territory) -> list[PresetMessage]:
-    return [
-        message for name in sorted(PRESET_MESSAGE_PROVIDERS) for message in PRESET_MESSAGE_PROVIDERS[name](territory)
-    ]
-
-
-def register_news_listener(name: str, listener: NewsListener) -> None:
-    NEWS_LISTENERS[name] = listener
-
-
-def broadcast_news(news: ExerciseNews) -> None:
-    for name in sorted(NEWS_LISTENERS):
-        NEWS_LISTENERS[name](news)
 
 
 def get_kind(code: str) -> Kind:

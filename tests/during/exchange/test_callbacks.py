@@ -7,8 +7,7 @@ from django.test import Client
 
 from boucle.during.exchange import queries
 from boucle.during.exchange.enums import Event, Stage, TrustLevel
-from boucle.during.exchange.matching import jobs
-from boucle.during.exchange.matching.actions import reports, withdrawal, workflow
+from boucle.during.exchange.matching.actions import periodic, reports, withdrawal, workflow
 from boucle.during.exchange.models import Match, Need, Note
 from boucle.during.exchange.volunteers import actions as volunteers_actions
 from boucle.foundation.core import clock
@@ -66,7 +65,7 @@ def test_an_unreachable_requester_stays_urgent_after_the_match(place: Territory,
     call(staff, need, times=3)
     if ending == "expiry":
         with clock.freeze(clock.now() + timedelta(days=3)):
-            jobs.process_matches()
+            periodic.process_matches()
     elif ending == "cancellation":
         press(staff, need, "cancel")
     else:
@@ -150,10 +149,10 @@ def test_a_follow_up_by_phone_expires_once_tried(place: Territory, staff: Client
     need, _ = exchange_factories.need(place, email="", phone=LANDLINE)
     exchange_factories.agreed(need, exchange_factories.offer(place)[0])
     with clock.freeze(clock.now() + timedelta(days=3)):
-        jobs.process_matches()
+        periodic.process_matches()
     call(staff, need, times=calls)
     with clock.freeze(clock.now() + timedelta(days=7)):
-        jobs.process_matches()
+        periodic.process_matches()
     need.refresh_from_db()
     assert need.stage == stage
 

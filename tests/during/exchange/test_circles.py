@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from boucle.during.exchange import actions, queries
-from boucle.during.exchange.matching import jobs
+from boucle.during.exchange.matching.actions import periodic
 from boucle.during.exchange.models import Circle, CircleNote, Member, Need
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
@@ -54,7 +54,7 @@ def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territo
     sami.post(f"{address}leave/")
     assert Member.objects.count() == 1 and CircleNote.objects.count() == 1
     with clock.freeze(clock.now() + timedelta(days=61)):
-        jobs.process_matches()
+        periodic.process_matches()
     assert not CircleNote.objects.exists()
 
 

@@ -11,8 +11,8 @@ from django.utils import timezone
 from boucle.commons.moderation.actions import close
 from boucle.during.exchange.board import queries as board_queries
 from boucle.during.exchange.enums import Event, MatchStatus, Stage
-from boucle.during.exchange.matching import identity, jobs
-from boucle.during.exchange.matching.actions import workflow
+from boucle.during.exchange.matching import identity
+from boucle.during.exchange.matching.actions import periodic, workflow
 from boucle.during.exchange.models import Notification
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs as lifecycle_jobs
@@ -49,7 +49,7 @@ def work_after(**delay: float) -> datetime:
     later = clock.now() + timedelta(**delay)
     with clock.freeze(later):
         messages_jobs.send_due()
-        jobs.process_matches()
+        periodic.process_matches()
         messages_jobs.send_due()
     return later
 
@@ -200,7 +200,7 @@ def test_open_needs_outlive_their_situation_and_the_purge(place: Territory, staf
         purge_contacts()
         assert waiting.contribution.contacts.exists()
     read(staff, f"{staff_path(waiting)}do/", do="met")
-    jobs.process_matches()
+    periodic.process_matches()
     with clock.freeze(clock.now() + timedelta(days=500)):
         purge_contacts()
     assert not waiting.contribution.contacts.exists()

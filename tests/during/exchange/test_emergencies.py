@@ -9,8 +9,7 @@ from django.test import Client
 
 from boucle.during.exchange.engine import text_rules
 from boucle.during.exchange.enums import Stage
-from boucle.during.exchange.matching import jobs
-from boucle.during.exchange.matching.actions import notes, workflow
+from boucle.during.exchange.matching.actions import notes, periodic, workflow
 from boucle.during.exchange.models import HelpRules, Match, Need, Note
 from boucle.foundation.core.text import fold
 from boucle.foundation.guard.forms import sign_timestamp
@@ -105,7 +104,7 @@ def test_emergencies_and_possible_spam_are_never_matched_automatically(place: Te
     helper, _ = exchange_factories.offer(place)
     ask(place, **{**CALM, "text": GRAVE})
     ask(place, **CALM, website="spam")
-    jobs.process_matches()
+    periodic.process_matches()
     assert not Match.objects.exists()
     assert [item.status for item in exchange_factories.items("need")] == ["danger possible", "à vérifier"]
     for need in Need.objects.all():

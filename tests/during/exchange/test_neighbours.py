@@ -12,8 +12,8 @@ from django.core.management import call_command
 from django.test import Client
 
 from boucle.during.exchange.enums import MatchStatus, Stage, TrustLevel
-from boucle.during.exchange.matching import candidates, jobs
-from boucle.during.exchange.matching.actions import notes, reports, workflow
+from boucle.during.exchange.matching import candidates
+from boucle.during.exchange.matching.actions import notes, periodic, reports, workflow
 from boucle.during.exchange.models import Match, Need, Note, Offer
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs as lifecycle_jobs
@@ -138,7 +138,7 @@ def test_silence_puts_the_need_back_on_the_board(place: Territory) -> None:
     with pytest.raises(NotAllowedError, match="entre-temps"):
         workflow.propose_match(need=need, offer=exchange_factories.offer(place)[0], user=None)
     with clock.freeze(clock.now() + timedelta(days=2, hours=1)):
-        jobs.process_matches()
+        periodic.process_matches()
     need.refresh_from_db()
     assert need.stage == Stage.WAITING
     assert helper.pk not in [each.offer.pk for each in candidates.find_candidates(need)]
@@ -148,7 +148,7 @@ def test_silence_puts_the_need_back_on_the_board(place: Territory) -> None:
         workflow.answer_match(match=match, is_helper=is_helper, agrees=True)
     for days in (3, 7):
         with clock.freeze(clock.now() + timedelta(days=days, hours=1)):
-            jobs.process_matches()
+            periodic.process_matches()
             messages_jobs.send_due()
     match.refresh_from_db()
     need.refresh_from_db()
@@ -225,7 +225,7 @@ def test_weekly_help_is_reconfirmed(place: Territory) -> None:
     match.refresh_from_db()
     assert (match.standing, match.needy_says) == (MatchStatus.AGREED, None)
     with clock.freeze(clock.now() + timedelta(days=29)):
-        jobs.process_matches()
+        periodic.process_matches()
     workflow.record_outcome(match=match, is_helper=True, happened=False)
     need.refresh_from_db()
     assert need.stage == Stage.WAITING
@@ -296,7 +296,7 @@ def test_a_territory_sets_trust_levels_and_automatically_matched_themes(place: T
     match = need.matches.get()
     assert (match.offer, match.proposed_by) == (first, None)
     workflow.answer_match(match=match, is_helper=True, agrees=False)
-    jobs.process_matches()
+    periodic.process_matches()
     assert need.matches.get(standing=MatchStatus.ASKED).offer == second
 
 
@@ -312,7 +312,7 @@ def test_where_a_problem_was_reported_nobody_is_asked_without_a_dispatcher(place
     reports.report_match(match=match, is_helper=False)
     workflow.end_match(workflow.lock_match(match), "décliné")
     exchange_factories.offer(place, lat=45.737)
-    jobs.process_matches()
+    periodic.process_matches()
     assert not Match.objects.filter(standing=MatchStatus.ASKED).exists()
 
 

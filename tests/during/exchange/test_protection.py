@@ -7,8 +7,8 @@ from django.core import mail
 from django.test import Client
 
 from boucle.during.exchange.enums import MatchStatus, Stage, TrustLevel
-from boucle.during.exchange.matching import candidates, jobs
-from boucle.during.exchange.matching.actions import erasure, reports, workflow
+from boucle.during.exchange.matching import candidates
+from boucle.during.exchange.matching.actions import erasure, periodic, reports, workflow
 from boucle.during.exchange.models import HelpRules, Match, Need, Notification, Offer
 from boucle.during.exchange.policy.queries import get_required_trust
 from boucle.during.exchange.volunteers import actions as volunteers_actions
@@ -173,11 +173,11 @@ def test_no_answer_is_sensitive_until_somebody_answers(place: Territory, staff: 
     exchange_factories.offer(place)
     HelpRules.objects.create(territory=place).themes.add(Theme.objects.get(slug="manger"))
     need, secret = exchange_factories.need(place, "Apporter son goûter à Zoé", cares=[])
-    jobs.process_matches()
+    periodic.process_matches()
     assert get_required_trust(need) == TrustLevel.CHECKED and not Match.objects.exists()
     assert "question est sans réponse" in read(staff, staff_path(need))
     read(Client(), f"/neighbours/need/{secret}/revise/", text="Du pain", theme="manger", cares="none")
-    jobs.process_matches()
+    periodic.process_matches()
     assert Match.objects.exists()
 
 
@@ -236,8 +236,8 @@ def test_a_confirmation_that_is_still_queued_never_follows_a_warning(place: Terr
 def test_a_requester_is_emailed_once_when_the_deadline_passes_without_a_volunteer(place: Territory) -> None:
     need, _secret = exchange_factories.need(place)
     with clock.freeze(need.due_at + timedelta(minutes=1)):
-        jobs.process_matches()
-        jobs.process_matches()
+        periodic.process_matches()
+        periodic.process_matches()
     [email] = OutgoingEmail.objects.filter(context__event="overdue")
     assert "échéance est passée" in email.once["words"]
 

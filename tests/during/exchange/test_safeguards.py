@@ -7,8 +7,7 @@ from django.test import Client
 
 from boucle.during.exchange.engine import access, scams, text_rules
 from boucle.during.exchange.enums import Event, MatchStatus, Stage, TrustLevel
-from boucle.during.exchange.matching import jobs
-from boucle.during.exchange.matching.actions import reports, workflow
+from boucle.during.exchange.matching.actions import periodic, reports, workflow
 from boucle.during.exchange.models import Match, Need, Note, Notification
 from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.policy.queries import get_required_trust
@@ -123,7 +122,7 @@ def test_a_change_during_a_hold_is_asked_afterwards_and_silence_ends_it(place: T
     reports.decide_report(match=match, keeps_apart=False)
     assert questions.exists()
     with clock.freeze(clock.now() + timedelta(days=3)):
-        jobs.process_matches()
+        periodic.process_matches()
     assert Need.objects.get().stage == Stage.WAITING and Notification.objects.filter(event=Event.ENDED).count() == 2
     assert "aide non confirmée" in read(Client(), f"/neighbours/need/{secret}/")
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from boucle.commons.moderation.actions import close, reopen
 from boucle.during.exchange.matching.actions import workflow
-from boucle.during.exchange.matching.jobs import process_matches
+from boucle.during.exchange.matching.actions.periodic import process_matches
 from boucle.during.exchange.models import Match
 from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.alerts.actions import publication

@@ -16,8 +16,7 @@ from lxml import html
 from boucle.commons.moderation.actions import close
 from boucle.during.exchange import actions as exchange_actions
 from boucle.during.exchange.enums import Stage
-from boucle.during.exchange.matching import jobs as matching_jobs
-from boucle.during.exchange.matching.actions import workflow
+from boucle.during.exchange.matching.actions import periodic, workflow
 from boucle.during.exchange.models import Match, Need
 from boucle.during.watch.closure.actions import situation as closure_situation
 from boucle.during.watch.enums import Origin
@@ -156,7 +155,7 @@ class Night:
         self.now += timedelta(seconds=30)
         with clock.freeze(self.now), override_settings(**self.mail_settings):
             lifecycle_jobs.process_outbox()
-            matching_jobs.process_matches()
+            periodic.process_matches()
             contact.purge_contacts()
             escalation.escalate_items()
             messages_jobs.send_all_due()

@@ -7,9 +7,8 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.during.watch.log.offline import actions as offline_actions
-from boucle.during.watch.log.offline import keys
-from boucle.during.watch.log.offline.actions import import_entries
+from boucle.during.watch.log.offline import importer, keys
+from boucle.during.watch.log.offline.importer import import_entries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
@@ -31,9 +30,9 @@ def crew() -> Crew:
     return watch.crew()
 
 
-def import_file(crew: Crew, text: str = KEPT) -> list[offline_actions.RowResult]:
+def import_file(crew: Crew, text: str = KEPT) -> list[importer.RowResult]:
     file = io.BytesIO(text.encode())
-    return offline_actions.import_entries(room=crew.room, file=file, name="lignes.csv", user=crew.mayor, role="mayor")
+    return importer.import_entries(room=crew.room, file=file, name="lignes.csv", user=crew.mayor, role="mayor")
 
 
 def test_offline_entries_are_imported_once_with_their_time_and_author(crew: Crew) -> None:

@@ -15,7 +15,7 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations import rules
+from boucle.together.consultations.actions import rate_limits
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Attendance, Consultation, Item, Participant, Statement, Vote
 from boucle.together.consultations.opinions import actions as opinions_actions
@@ -276,7 +276,7 @@ def test_a_network_that_submits_too_many_statements_is_throttled(
     client: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     _row, _items, _voice, page = opinions(1, is_open_to_statements=True)
-    monkeypatch.setattr(rules.rate_limits, "MAX_STATEMENTS", 1)
+    monkeypatch.setattr(rate_limits, "MAX_STATEMENTS", 1)
     submit_statement(client, page)
     html = post(client, f"{page}statement/", {"text": "Une autre idée."}, 429)
     assert "in an hour" in html

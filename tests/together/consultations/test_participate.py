@@ -12,7 +12,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from boucle.foundation.core import clock
-from boucle.together.consultations import rules
+from boucle.together.consultations.actions import rate_limits
 from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
@@ -111,7 +111,7 @@ def test_a_consultation_in_preparation_is_not_there_for_a_stranger(client: Clien
 def test_a_network_that_joins_too_often_is_throttled(client: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     row = consultations_factories.consultation()
     consultations_factories.open_round(row)
-    monkeypatch.setattr(rules.rate_limits, "MAX_JOINS", 2)
+    monkeypatch.setattr(rate_limits, "MAX_JOINS", 2)
     address = f"/c/{row.contribution.reference}/join/"
     for _ in range(2):
         post(Client(), address)

@@ -1,16 +1,28 @@
 """Provide the plans' prepared messages to people who write to the public during a crisis."""
 
+from dataclasses import dataclass
 from itertools import chain
+from typing import Any
 
 from django.db.models import Q
 
 from boucle.before.plans.models import Message
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.registry import PresetMessage
 from boucle.foundation.territories.models import Territory, Within
 
 ACTIVE_STATES = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
 IS_PUBLIC = Q(is_open=True, section__contribution__state=State.PUBLISHED, section__plan__opened_at__isnull=False)
+
+
+@dataclass(frozen=True)
+class PresetMessage:
+    """A public message written before the crisis."""
+
+    title: str
+    text: str
+    language: str
+    hazard: str  # a value of situations.Hazard; empty: any
+    channel: Any  # lazy: "text message"
 
 
 def list_preset_messages(territory: Territory) -> list[PresetMessage]:

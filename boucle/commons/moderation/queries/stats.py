@@ -11,8 +11,7 @@ from django.utils import timezone
 
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
-from boucle.foundation.lifecycle.actions.route import DEFAULT_DECISION_HOURS
-from boucle.foundation.lifecycle.enums import State, Verb
+from boucle.foundation.lifecycle.enums import DEFAULT_DECISION_HOURS, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation

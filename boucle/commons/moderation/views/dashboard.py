@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
+from boucle.commons.moderation import registry
 from boucle.commons.moderation.actions import dashboard_unblock
 from boucle.commons.moderation.queries import dashboard as moderation_dashboard
 from boucle.commons.moderation.queries import situation_people
@@ -17,7 +18,7 @@ from boucle.commons.moderation.queries.stats import Scope
 from boucle.commons.moderation.views import dashboard_charts, dashboard_labels, dashboard_tables, situation_context
 from boucle.foundation.core import clock, csv_writer, downloads
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle import registry, rules
+from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries

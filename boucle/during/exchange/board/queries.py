@@ -1,5 +1,7 @@
 """Queries of the dispatcher's board: needs by priority, callbacks and volunteer shortages."""
 
+from dataclasses import dataclass
+
 from django.db.models import Case, Count, F, Q, QuerySet, When
 from django.urls import reverse
 
@@ -10,12 +12,22 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.registry import Shortage
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
 PAGE_SIZE = 50
 ACTIVE_STATES = (State.PROPOSED, State.PUBLISHED)
+
+
+@dataclass(frozen=True)
+class Shortage:
+    """A commune's unmet needs and available offers for one theme."""
+
+    commune: str
+    theme: str
+    needs: int
+    offers: int
+    address: str
 
 
 def _select_needs(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:

@@ -11,10 +11,11 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange import queries
 from boucle.during.exchange.actions import claim_need, flag_need, lock_need, update_need
+from boucle.during.exchange.engine import text_rules
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import Need
-from boucle.during.exchange.needs.content import compute_deadline
+from boucle.during.exchange.needs.content import NEED_FIELDS, compute_deadline
 from boucle.during.exchange.policy.queries import is_auto_matchable
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
@@ -186,3 +187,23 @@ def _find_duplicate_need(content: dict[str, Any], contact: lifecycle_actions.Con
         .exclude(contribution__state=State.WITHDRAWN)
     )
     return (needs.filter(due_on=content["due_on"]) if content.get("due_on") else needs).first()
+
+
+def apply_need_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    need = Need.objects.filter(pk=contribution.pk).first() or Need(contribution=contribution)
+    requested = need.due_on, need.due_time
+    for name in NEED_FIELDS:
+        if name in content:
+            setattr(need, name, content[name])
+    if "due_on" in content:
+        need.due_on = date.fromisoformat(content["due_on"]) if content["due_on"] else None
+    if "due_time" in content:
+        need.due_time = time.fromisoformat(content["due_time"]) if content["due_time"] else None
+    if need._state.adding:
+        need.attention_at = need.text_changed_at = clock.now()
+    if need.next_visit_at and (not need.is_weekly or requested != (need.due_on, need.due_time)):
+        need.due_at, need.next_visit_at = need.next_due_at, None
+    if need._state.adding or requested != (need.due_on, need.due_time):
+        is_for_today = need.due_time is None and text_rules.is_for_today(text.fold(contribution.text))
+        need.due_at = compute_deadline(need.due_on or (clock.today() if is_for_today else None), need.due_time)
+    need.save(force_insert=need._state.adding)

@@ -10,12 +10,15 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange.matching.actions import notifications
 from boucle.during.exchange.models import Offer
+from boucle.during.exchange.offers.content import OFFER_FIELDS
 from boucle.during.exchange.volunteers.actions import inherit_suspension
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
 PAUSE_DURATION = timedelta(days=7)
@@ -64,3 +67,13 @@ def resume_offer(*, offer: Offer) -> str:
     offer.is_enough, offer.rests_until = False, None
     offer.save(update_fields=["is_enough", "rests_until"])
     return _("Welcome back: neighbours may be proposed to you again.")
+
+
+def save_offer(contribution: Contribution, content: dict[str, Any]) -> None:
+    offer = Offer.objects.filter(pk=contribution.pk).first() or Offer(contribution=contribution)
+    for name in OFFER_FIELDS:
+        if name in content:
+            setattr(offer, name, content[name])
+    offer.save(force_insert=offer._state.adding)
+    if "themes" in content:
+        offer.themes.set(Theme.objects.filter(slug__in=content["themes"]))

@@ -9,9 +9,6 @@ from boucle.during.exchange.enums import REQUIRED_TRUST, THEME_SENSITIVITIES, Se
 from boucle.during.exchange.models import HelpRules
 from boucle.during.exchange.needs.forms import list_theme_choices
 from boucle.foundation.core.fields import PhoneField
-from boucle.foundation.situations.models import Theme
-from boucle.foundation.territories.actions import bump_revisions
-from boucle.foundation.territories.models import Territory
 
 CARE_LABELS = {
     Sensitivity.HOME: gettext_lazy("Somebody comes into a home"),
@@ -51,14 +48,6 @@ class RulesForm(forms.Form):
     @property
     def levels(self) -> list[forms.BoundField]:
         return [self[care.value] for care in Sensitivity]
-
-    def save(self, territory: Territory) -> None:
-        values = {name: self.cleaned_data[name] for name in (*Sensitivity.values, "phone")}
-        rules, _is_new = HelpRules.objects.update_or_create(territory=territory, defaults=values)
-        rules.themes.set(Theme.objects.filter(slug__in=self.cleaned_data["themes"]))
-        # The cached public pages of every commune inside show the number.
-        inside = Territory.objects.filter(outward__outside=territory)
-        bump_revisions(territory_ids=list(inside.values_list("pk", flat=True)))
 
 
 def _describe_themes(care: Sensitivity, names: dict[str, str]) -> str:

@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from boucle.during.exchange.board.views import get_board_territory, login_required_no_cache
+from boucle.during.exchange.policy.actions import save_rules
 from boucle.during.exchange.policy.forms import RulesForm
 from boucle.during.exchange.policy.queries import find_rules
 from boucle.foundation.accounts import rules as accounts_rules
@@ -21,7 +22,7 @@ def edit_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
     territory = get_board_territory(request, slug)
     accounts_rules.check_right(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
     form = RulesForm(form_actions.get_post_data(request), rules=find_rules(territory))
-    if form_actions.run_form_action(form, lambda: form.save(territory)):
+    if form_actions.run_form_action(form, lambda: save_rules(territory=territory, form_data=form.cleaned_data)):
         messages.success(request, _("It is saved."))
         return redirect("exchange:board", territory.slug)
     context = {"place": territory, "form": form}

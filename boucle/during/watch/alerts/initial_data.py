@@ -6,13 +6,13 @@ from typing import Any
 
 from django.utils import translation
 
+from boucle.before.plans.entries import presets
+from boucle.before.plans.entries.presets import PresetMessage
 from boucle.during.watch.alerts.engine import areas, phrases
 from boucle.during.watch.enums import CapCertainty, CapSeverity, CapUrgency
 from boucle.during.watch.models import PublicAlert, Room
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.page_cache import cache_control
-from boucle.foundation.lifecycle import registry
-from boucle.foundation.lifecycle.registry import PresetMessage
 
 DEFAULT_HOURS, ALL_CLEAR_HOURS = 6, 2
 SENTENCE_BREAK = re.compile(r"(?<=[.!?…])\s+")
@@ -46,7 +46,7 @@ def build_blank_initial(room: Room) -> dict[str, Any]:
 
 def list_preset_messages(room: Room) -> list[tuple[str, PresetMessage]]:
     """Return the plans' preset messages, each with the key that selects it in the form's URL."""
-    return [(_build_message_key(each), each) for each in registry.list_preset_messages(room.situation.territory)]
+    return [(_build_message_key(each), each) for each in presets.list_preset_messages(room.situation.territory)]
 
 
 def _build_message_key(message: PresetMessage) -> str:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.maps.queries import background
 from boucle.commons.maps.queries.background import Background, Point
+from boucle.during.exchange.board import queries as board_queries
 from boucle.during.watch.enums import MessageCategory, Topic, VerificationLevel
 from boucle.during.watch.models import Notice, Room
 from boucle.during.watch.signals import queue
@@ -55,7 +56,7 @@ class Map:
     help: list[Point]
 
 
-def list_places(room: Room, needs: list[registry.Shortage]) -> list[Place]:
+def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
     """Closed roads first, then signals by urgency, then tasks, then needs."""
     return [*_list_signals(room), *_list_tasks(room), *_list_needs(room, needs)]
 
@@ -90,7 +91,7 @@ def _list_tasks(room: Room) -> list[Place]:
     ]
 
 
-def _list_needs(room: Room, shortages: list[registry.Shortage]) -> list[Place]:
+def _list_needs(room: Room, shortages: list[board_queries.Shortage]) -> list[Place]:
     """Return the waiting needs by commune: exact locations must not appear on a wall display."""
     names = {shortage.commune for shortage in shortages}
     commune_by_name = {

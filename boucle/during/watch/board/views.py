@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.translation import get_language
 from django.views.decorators.http import require_safe
 
+from boucle.during.exchange.board.queries import Shortage
 from boucle.during.watch import queries
 from boucle.during.watch.board import overview, places
 from boucle.during.watch.models import Room
@@ -17,7 +18,6 @@ from boucle.during.watch.open_items.views import load_real_crisis
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.registry import Shortage
 
 FRAGMENT_CACHE_SECONDS = 2  # a dashboard that got an event this recently asks again
 

@@ -1,6 +1,6 @@
 """Attachments of log entries. Images are re-encoded; any other file is served only as a download."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import PurePath
 from typing import Any
@@ -8,7 +8,7 @@ from typing import Any
 from django.http import HttpResponse
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.models import LogEntry, LogFile
+from boucle.during.watch.models import LogFile
 from boucle.foundation.core import downloads, images, text
 from boucle.foundation.core.fields import format_image_error
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -48,15 +48,6 @@ def _clean_upload(upload: Any) -> Attachment:
         except images.ImageError as error:
             raise NotAllowedError(f"{name}: {format_image_error(error.code)}") from error
     return Attachment(f"{stem}{extension[:20]}", DOWNLOAD_CONTENT_TYPE, content)
-
-
-def save_attachments(entry: LogEntry, attachments: Iterable[Attachment]) -> list[LogFile]:
-    """Call within the transaction that writes the entry."""
-    rows = [
-        LogFile(entry=entry, name=each.name, type=each.type, content=each.content, size=len(each.content))
-        for each in attachments
-    ]
-    return LogFile.objects.bulk_create(rows)
 
 
 def build_file_response(file: LogFile) -> HttpResponse:

@@ -12,7 +12,7 @@ from django.utils.translation import pgettext
 from boucle.during.watch.enums import OPEN_ENTRY_KINDS, EntryKind, MessageCategory, Priority, Urgency
 from boucle.during.watch.models import LogEntry, Message, Signal
 from boucle.during.watch.signals import queue
-from boucle.during.watch.verification import rules as verification_rules
+from boucle.during.watch.verification import queries as verification_queries
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.lifecycle.enums import State
@@ -73,7 +73,7 @@ def _build_signal_item(signal: Any) -> OpenItem:
         since=signal.unread_since or signal.first_at,
         due_at=None if is_urgent else due_at,
         is_urgent=is_urgent,
-        owner=str(signal.holder) if verification_rules.is_held(signal) else signal.task_role or "",
+        owner=str(signal.holder) if verification_queries.is_held(signal) else signal.task_role or "",
         unattended_since=if_past(due_at),
     )
 

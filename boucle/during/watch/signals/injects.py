@@ -1,13 +1,15 @@
 """Ingest an exercise's injects like any other message."""
 
+from typing import Any
+
+from boucle.before.plans.models import Played
 from boucle.during.watch import actions
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
-from boucle.foundation.lifecycle.registry import ExerciseNews
 
 
-def ingest_inject(news: ExerciseNews) -> None:
-    """Registered with the lifecycle, and called when an exercise plays an inject."""
-    text = f"{news.title}\n\n{news.text}" if news.text else news.title
-    draft = MessageDraft(text=text, origin=Origin.INJECT, external_id=news.key)
-    ingest_messages(room=actions.get_or_create_room(news.situation), drafts=[draft])
+def ingest_inject(*, played: Played, **kwargs: Any) -> None:
+    inject = played.inject
+    text = f"{inject.title}\n\n{inject.text}" if inject.text else inject.title
+    draft = MessageDraft(text=text, origin=Origin.INJECT, external_id=f"inject:{played.pk}")
+    ingest_messages(room=actions.get_or_create_room(played.activation.situation), drafts=[draft])

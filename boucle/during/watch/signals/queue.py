@@ -10,10 +10,12 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
 from boucle.during.watch.models import Message, Observation, Room, Signal
-from boucle.during.watch.signals.actions import attention
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
+
+MAX_SHOWN = 50  # messages on the page of a signal
+UNREAD_ORDER = ("-is_urgent", "-id")
 
 PAGE_SIZE = 50
 MAX_UNREAD_IN_ROW = 4
@@ -107,7 +109,7 @@ def load_queue_page(room: Room, user: User, filters: Filters, page: int = 1) -> 
 
 def prefetch_unread(limit: int) -> "Prefetch[Any]":
     """Sets `unread` on each signal: its most pressing unread messages."""
-    unread = Message.objects.filter(is_unread=True).defer("photo").order_by(*attention.UNREAD_ORDER)
+    unread = Message.objects.filter(is_unread=True).defer("photo").order_by(*UNREAD_ORDER)
     return Prefetch("messages", unread[:limit], to_attr="unread")
 
 
@@ -162,7 +164,7 @@ def list_message_rows(signal: Signal) -> list[MessageRow]:
         .annotate(is_copy=Q(copies__isnull=False), own_photo=Q(photo__isnull=False), observed=Exists(observed))
         .defer("photo")
         .order_by("-is_unread", Case(When(is_unread=True, is_urgent=True, then=0), default=1), "is_copy", "-id")
-    )[: attention.MAX_SHOWN]
+    )[:MAX_SHOWN]
     return [MessageRow(message, message.own_photo or message.observed, _list_contacts(message)) for message in rows]
 
 

@@ -1,4 +1,4 @@
-"""The stored token index of a room's signals: load candidates for the grouping engine, and index new messages."""
+"""The stored token index of a room's signals: extract features, and load candidates for the grouping engine."""
 
 import re
 from collections import defaultdict
@@ -9,7 +9,7 @@ from django.db.models import Count, F, Window
 from django.db.models.functions import RowNumber
 
 from boucle.during.watch.enums import MessageCategory, Origin, VerificationLevel
-from boucle.during.watch.models import Message, Room, Signal, SimilarityKey
+from boucle.during.watch.models import Message, Room, SimilarityKey
 from boucle.during.watch.signals.engine import grouping, tokenizer
 from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 from boucle.foundation.core import text as core_text
@@ -70,12 +70,3 @@ def build_title(text: str) -> str:
         for line in tokenizer.MENTIONS_AND_LINKS.sub(" ", LINK_LINE.sub("", text)).splitlines()
     )
     return (" · ".join(filter(None, lines)) or core_text.clean_line(text))[:160]
-
-
-def index_signals(room: Room, all_features: Iterable[tuple[Signal, TextFeatures]]) -> None:
-    """Add the signals' token keys; existing ones are left as they are."""
-    pairs = {(tokenizer.hash_token(word), signal.pk) for signal, features in all_features for word in features.tokens}
-    SimilarityKey.objects.bulk_create(
-        [SimilarityKey(room=room, value=value, signal_id=signal) for value, signal in sorted(pairs)],
-        ignore_conflicts=True,
-    )

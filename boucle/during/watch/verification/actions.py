@@ -15,7 +15,7 @@ from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import Check, Room, Signal
 from boucle.during.watch.signals.actions import attention, source_counts
-from boucle.during.watch.verification import locks, notifications, rules
+from boucle.during.watch.verification import locks, notifications, queries, rules
 from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -54,8 +54,8 @@ def claim_signal(*, signal: Signal, user: User, role: str = "", is_taking_over: 
     if not is_taking_over:
         rules.check_not_held_by_other(locked, user)
     attention.mark_read(locked)
-    was_mine = rules.is_held(locked) and locked.holder_id == user.pk
-    previous_holder = rules.get_holder_name(locked) if rules.is_held(locked) and not was_mine else ""
+    was_mine = queries.is_held(locked) and locked.holder_id == user.pk
+    previous_holder = rules.get_holder_name(locked) if queries.is_held(locked) and not was_mine else ""
     locked.holder, locked.held_until = user, clock.now() + CLAIM_DURATION
     if was_mine:
         locked.save(update_fields=["held_until"])
@@ -146,7 +146,7 @@ def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "")
     Raise NotAllowedError without a reason, or if nothing was decided.
     """
     locked = locks.lock_signal(signal, user)
-    if locked.rung not in rules.DECIDED_LEVELS:
+    if locked.rung not in queries.DECIDED_LEVELS:
         raise NotAllowedError(_("Nothing was decided about this signal: there is nothing to take back."))
     clean_reason = core_text.clean_line(reason)[:MAX_NOTE_LENGTH]
     if not clean_reason:
@@ -171,7 +171,7 @@ def _release_if_expired(pk: int, room_id: int) -> bool:
     room = actions.lock_room(Room(pk=room_id))
     locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=pk)
     locked.room = room
-    if locked.rung != VerificationLevel.CHECKING or rules.is_held(locked):
+    if locked.rung != VerificationLevel.CHECKING or queries.is_held(locked):
         return False
     note = _("%(name)s did not end the check in time.") % {"name": rules.get_holder_name(locked)}
     locked.holder = locked.held_until = None

@@ -1,11 +1,18 @@
-"""Verification data for a signal's pages."""
+"""A signal's verification state and independent sources."""
 
+from collections.abc import Iterator
 from dataclasses import dataclass
+
+from django.db.models import QuerySet
 
 from boucle.during.watch.enums import VerificationLevel
 from boucle.during.watch.models import Check, Message, Notice, Signal
-from boucle.during.watch.verification import engine, rules
+from boucle.during.watch.verification import engine
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+
+MIN_INDEPENDENT_SOURCES = 2
+DECIDED_LEVELS = (VerificationLevel.CONFIRMED, VerificationLevel.DENIED)
 
 MAX_MESSAGE_OPTIONS = 40
 
@@ -29,12 +36,12 @@ class VerificationState:
 
 def get_verification_state(signal: Signal, user: User) -> VerificationState:
     """Runs two queries."""
-    is_held = rules.is_held(signal)
+    held = is_held(signal)
     return VerificationState(
-        is_held=is_held,
-        is_mine=is_held and signal.holder_id == user.pk,
-        is_decided=signal.rung in rules.DECIDED_LEVELS,
-        has_enough_sources=signal.voices >= rules.MIN_INDEPENDENT_SOURCES,
+        is_held=held,
+        is_mine=held and signal.holder_id == user.pk,
+        is_decided=signal.rung in DECIDED_LEVELS,
+        has_enough_sources=signal.voices >= MIN_INDEPENDENT_SOURCES,
         levels=[
             (level, signal.rung == level)
             for level in (
@@ -63,7 +70,7 @@ class MessageOption:
 
 def list_message_options(signal: Signal) -> list[MessageOption]:
     """Return the first message of each source, then the repeats."""
-    sources = rules.get_sources(signal)
+    sources = get_sources(signal)
     repeats = engine.count_messages_by_source(sources)
     chosen = sorted(sources, key=lambda id_: (sources[id_] != id_, id_))[:MAX_MESSAGE_OPTIONS]
     found = Message.objects.filter(signal=signal).select_related("source").defer("photo").in_bulk(chosen)
@@ -72,3 +79,20 @@ def list_message_options(signal: Signal) -> list[MessageOption]:
         for id_ in chosen
         if id_ in found
     ]
+
+
+def is_held(signal: Signal) -> bool:
+    """Return whether somebody holds an unexpired claim on the signal."""
+    return signal.holder_id is not None and signal.held_until is not None and signal.held_until > clock.now()
+
+
+def get_sources(signal: Signal) -> dict[int, int]:
+    """Map each message to its independent source, see `engine`. The articles of one feed are one source."""
+    return engine.group_by_source(ref for _signal, ref in iter_message_refs(signal.messages.all()))
+
+
+def iter_message_refs(messages: QuerySet[Message]) -> Iterator[tuple[int, engine.MessageRef]]:
+    """Yield (signal id, message) in order of arrival."""
+    rows = messages.order_by("id").values_list("signal_id", "id", "author", "copies_id", "source_id")
+    for signal, id_, author, copies, source in rows.iterator():
+        yield signal, engine.MessageRef(id_, author or (f"source {source}" if source else ""), copies)

@@ -1,25 +1,15 @@
 """Preconditions for claiming and deciding a signal."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection
 
-from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.enums import VerificationLevel
-from boucle.during.watch.models import Message, Signal
+from boucle.during.watch.models import Signal
 from boucle.during.watch.verification import engine
+from boucle.during.watch.verification.queries import DECIDED_LEVELS, MIN_INDEPENDENT_SOURCES, get_sources, is_held
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
-
-MIN_INDEPENDENT_SOURCES = 2
-DECIDED_LEVELS = (VerificationLevel.CONFIRMED, VerificationLevel.DENIED)
-
-
-def is_held(signal: Signal) -> bool:
-    """Return whether somebody holds an unexpired claim on the signal."""
-    return signal.holder_id is not None and signal.held_until is not None and signal.held_until > clock.now()
 
 
 def _format_claim(signal: Signal) -> str:
@@ -57,18 +47,6 @@ def check_undecided(signal: Signal) -> None:
 
 def get_unverified_error() -> str:
     return _("Only what was checked becomes public: confirm or deny the signal first.")
-
-
-def get_sources(signal: Signal) -> dict[int, int]:
-    """Map each message to its independent source, see `engine`. The articles of one feed are one source."""
-    return engine.group_by_source(ref for _signal, ref in iter_message_refs(signal.messages.all()))
-
-
-def iter_message_refs(messages: QuerySet[Message]) -> Iterator[tuple[int, engine.MessageRef]]:
-    """Yield (signal id, message) in order of arrival."""
-    rows = messages.order_by("id").values_list("signal_id", "id", "author", "copies_id", "source_id")
-    for signal, id_, author, copies, source in rows.iterator():
-        yield signal, engine.MessageRef(id_, author or (f"source {source}" if source else ""), copies)
 
 
 def _format_missing_evidence(source_count: int, *, has_witness: bool) -> str:

@@ -97,7 +97,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
         "said": message_options,
         "last_message": last_message,
         "is_true": rung == VerificationLevel.CONFIRMED,
-        "is_held": rules.is_held(found) and found.holder_id != ctx.user.pk,
+        "is_held": queries.is_held(found) and found.holder_id != ctx.user.pk,
         "ticked": set(form["messages"].value() or ()),
     }
     return render_room(request, ctx, "watch/checking/decide.html", context, status=form_actions.get_form_status(form))
@@ -110,7 +110,7 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
     ctx = get_room_context(request, number)
     watch_rules.check_publish(ctx.room, ctx.user)
     found = get_signal_or_404(request, ctx, signal)
-    if found.rung not in rules.DECIDED_LEVELS:
+    if found.rung not in queries.DECIDED_LEVELS:
         messages.error(request, rules.get_unverified_error())
         return redirect("watch:signal", number, signal)
     notice = notices_actions.find_current(found)

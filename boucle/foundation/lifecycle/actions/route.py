@@ -5,9 +5,9 @@ from datetime import timedelta
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.enums import DEFAULT_DECISION_HOURS
 from boucle.foundation.lifecycle.models import Contribution
 
-DEFAULT_DECISION_HOURS = 48  # outside a situation
 URGENT_DECISION_HOURS = 1
 
 

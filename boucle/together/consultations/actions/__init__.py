@@ -1,4 +1,4 @@
-"""Content hooks for consultations and statements, and the demo data. Other writes are in the subject folders."""
+"""Content hooks for consultations and statements, and rate limits. Other writes are in the subject folders."""
 
 from boucle.together.consultations.actions.content import apply_consultation, apply_statement
 

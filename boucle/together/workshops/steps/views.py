@@ -17,7 +17,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core.fields import DateTimeField, textarea
+from boucle.foundation.core.fields import DateTimeField, ImageField, LineField, textarea
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -180,7 +180,7 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
         "step_kinds": STEP_KINDS,
         "futures": conversion.list_targets(),
         "next_number": workshop.step + 1 if workshop.step < len(workshop_board.steps) else 0,
-        "photo_form": photos.BoardPhotoForm(),
+        "photo_form": BoardPhotoForm(),
         "form_key": uuid4(),
         **steps_context.build_step_context(workshop_board, step or workshop_board.find_step(1), None),
     }
@@ -240,7 +240,7 @@ def reveal_event(request: HttpRequest, workshop: Workshop, user: User) -> str:
 @facilitator_action
 def add_photo(request: HttpRequest, workshop: Workshop, user: User) -> str:
     """Add a photo of a paper board to a step."""
-    form = photos.BoardPhotoForm(request.POST, request.FILES)
+    form = BoardPhotoForm(request.POST, request.FILES)
     if not form.is_valid():
         for errors in form.errors.values():
             messages.error(request, " ".join(map(str, errors)))
@@ -338,3 +338,17 @@ def _save_step(step: Step, user: User, form: StepForm) -> None:
     fields = {name: data[name] for name in ("title", "instruction", "help", "minutes")}
     settings = {**step.settings, "events": form.list_events()} if "events" in form.data else step.settings
     steps_workshop.update_step(step=step, user=user, lanes=lanes, settings=settings, **fields)
+
+
+class BoardPhotoForm(forms.Form):
+    photo = ImageField(
+        label=gettext_lazy("A photo of the board"),
+        help_text=gettext_lazy("Of the paper alone, without faces: it stands in the public report."),
+        error_messages={"required": gettext_lazy("Choose a photo.")},
+    )
+    description = LineField(
+        label=gettext_lazy("What is on it"),
+        help_text=gettext_lazy("For those who do not see it: the forces and brakes of table 2."),
+        max_length=200,
+        error_messages={"required": gettext_lazy("Say in a few words what is on it.")},
+    )

@@ -5,6 +5,7 @@ from datetime import timedelta
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.before.plans import events
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.activation import engine, queries, rules
 from boucle.before.plans.activation.actions import activations
@@ -12,7 +13,6 @@ from boucle.before.plans.activation.actions.activations import lock_activation
 from boucle.before.plans.models import Activation, Inject, Played, Scenario
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
-from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 
@@ -40,10 +40,7 @@ def _deliver_inject(activation: Activation, inject: Inject, by: User | None, see
     defaults = {"at": clock.now(), "by": by, "seen": text.clean_line(seen)[:MAX_OBSERVATION_LENGTH]}
     played, is_new = Played.objects.get_or_create(activation=activation, inject=inject, defaults=defaults)
     if is_new:
-        key = f"inject:{played.pk}"
-        registry.broadcast_news(
-            registry.ExerciseNews(activation.situation, key, inject.title, inject.text, inject.role)
-        )
+        events.inject_played.send(Played, played=played)
     return played
 
 

@@ -7,7 +7,6 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions, rules
-from boucle.during.watch.log import attachments as log_attachments
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.log.attachments import Attachment
@@ -74,7 +73,7 @@ def attach_files(*, entry: LogEntry, user: User, attachments: Sequence[Attachmen
     room = _lock_open_room(entry.room, user)
     if not attachments:
         raise NotAllowedError(_("Choose a file."))
-    saved = log_attachments.save_attachments(entry, attachments)
+    saved = entries.save_attachments(entry, attachments)
     live_actions.broadcast(room.channel, what="file", number=entry.number)
     return saved
 

@@ -1,6 +1,6 @@
 """Create log entries. Other subjects call this to log what was confirmed, signed or sent."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -11,9 +11,8 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions, rules
 from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
-from boucle.during.watch.log import attachments
 from boucle.during.watch.log.attachments import Attachment
-from boucle.during.watch.models import LogEntry, Room, Signal
+from boucle.during.watch.models import LogEntry, LogFile, Room, Signal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -70,7 +69,7 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
     locked.roles = list(dict.fromkeys([*locked.roles, *entry.asked_roles]))
     locked.save(update_fields=["last_line", "roles"])
     entry.save(force_insert=True)
-    saved_files = attachments.save_attachments(entry, draft.files)
+    saved_files = save_attachments(entry, draft.files)
     live_actions.broadcast(
         locked.channel, what="line", line=serialize_entry(entry, [file.name for file in saved_files])
     )
@@ -146,3 +145,12 @@ def serialize_entry(entry: LogEntry, files: Sequence[str] = ()) -> dict[str, Any
         "role": entry.role,
         "files": list(files),
     }
+
+
+def save_attachments(entry: LogEntry, attachments: Iterable[Attachment]) -> list[LogFile]:
+    """Call within the transaction that writes the entry."""
+    rows = [
+        LogFile(entry=entry, name=each.name, type=each.type, content=each.content, size=len(each.content))
+        for each in attachments
+    ]
+    return LogFile.objects.bulk_create(rows)

@@ -12,8 +12,8 @@ from django.utils.translation import ngettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.during.watch.log.offline import actions, keys
-from boucle.during.watch.log.offline.actions import RowResult
+from boucle.during.watch.log.offline import importer, keys
+from boucle.during.watch.log.offline.importer import RowResult
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -73,7 +73,7 @@ def _import_upload(request: HttpRequest, inside: RoomContext) -> list[RowResult]
     if upload is None:
         raise NotAllowedError(_("Choose a file first."))
     content = io.BytesIO(upload.read())
-    return actions.import_entries(
+    return importer.import_entries(
         room=inside.room, file=content, name=upload.name or "", user=inside.user, role=inside.role
     )
 

@@ -12,6 +12,7 @@ from boucle.during.watch.classification.classifier import Classification
 from boucle.during.watch.enums import CLAIM_DURATION, MessageCategory, Origin, Urgency, VerificationLevel
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Check, Message, Signal
+from boucle.during.watch.signals.queue import MAX_SHOWN, UNREAD_ORDER
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
@@ -19,8 +20,6 @@ from boucle.foundation.live import actions as live_actions
 # The detector misses some emergencies, so every message has a time by which somebody must have read it.
 READ_WITHIN, READ_WATCHED_WITHIN = timedelta(minutes=15), timedelta(hours=1)
 ANSWER_WITHIN = timedelta(hours=4)  # a request that was read and is not urgent
-MAX_SHOWN = 50  # messages on the page of a signal
-UNREAD_ORDER = ("-is_urgent", "-id")
 FIELDS = ("urgency", "reading", "is_sorted", "ended_at", "rung", "unread_since", "attention_at")
 
 

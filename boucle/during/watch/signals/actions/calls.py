@@ -4,10 +4,8 @@ from datetime import timedelta
 from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
-from django import forms
 from django.db import transaction
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
 
 from boucle.during.watch import rules
 from boucle.during.watch.enums import Channel, Direction, Origin, Priority
@@ -17,31 +15,10 @@ from boucle.during.watch.models import Message, Room
 from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
-from boucle.foundation.core.fields import LineField, PhoneField, TextField
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 
 CONTACT_RETENTION = timedelta(days=90)  # after the situation's expected end
-
-
-class CallForm(forms.Form):
-    text = TextField(
-        label=gettext_lazy("What do they say?"),
-        max_length=2000,
-        widget=forms.Textarea(attrs={"rows": 2, "autofocus": True}),
-        error_messages={"required": gettext_lazy("Write what they say, in a few words.")},
-    )
-    place = LineField(label=gettext_lazy("Where is it?"), max_length=200, required=False)
-    phone = PhoneField(label=gettext_lazy("Their number"), required=False)
-    name = LineField(label=gettext_lazy("Their name"), max_length=80, required=False)
-    origin = forms.ChoiceField(
-        label=gettext_lazy("Who speaks?"),
-        choices=[(Origin.PHONE, Origin.PHONE.label), (Origin.FIELD, Origin.FIELD.label)],
-        widget=forms.RadioSelect,
-        initial=Origin.PHONE,
-    )
-    is_urgent = forms.BooleanField(label=gettext_lazy("Somebody is, or may be, in danger"), required=False)
-    key = forms.UUIDField(widget=forms.HiddenInput, initial=ids.uuid7, required=False)
 
 
 @transaction.atomic

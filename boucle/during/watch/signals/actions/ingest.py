@@ -14,7 +14,7 @@ from boucle.during.watch.classification.classifier import GeocodedPlace
 from boucle.during.watch.enums import Origin, Urgency
 from boucle.during.watch.models import Message, Room, Signal, Source
 from boucle.during.watch.signals import similarity_index
-from boucle.during.watch.signals.actions import attention, source_counts
+from boucle.during.watch.signals.actions import attention, indexing, source_counts
 from boucle.during.watch.signals.engine.grouping import SignalIndex
 from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 from boucle.foundation.core import clock
@@ -137,7 +137,7 @@ def _create_messages(room: Room, items: list[AnalysedDraft]) -> list[Message]:
             message.copies = messages[-place.duplicate_of - 1]
             duplicates.append(message)
     Message.objects.bulk_update(duplicates, ["copies"])
-    similarity_index.index_signals(
+    indexing.index_signals(
         room, ((message.signal, item.features) for message, item in zip(messages, items, strict=True))
     )
     source_counts.recount_sources({signal.pk: signal for signal in signals.values()})

@@ -11,6 +11,8 @@ from boucle.during.watch.enums import MessageCategory, Urgency, VerificationLeve
 from boucle.during.watch.models import Message, Notice, Room, Signal, SimilarityKey
 from boucle.during.watch.signals import similarity_index
 from boucle.during.watch.signals.actions import attention, dispatch, source_counts
+from boucle.during.watch.signals.actions.indexing import index_signals
+from boucle.during.watch.verification import queries as verification_queries
 from boucle.during.watch.verification import rules as verification_rules
 from boucle.during.watch.verification.locks import lock_signal
 from boucle.foundation.accounts.models import User
@@ -30,9 +32,9 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     target, absorbed = lock_signal(signal, user), lock_signal(other, user)
     if target.pk == absorbed.pk or target.room_id != absorbed.room_id:
         raise NotAllowedError(_("Choose another signal of this room."))
-    if absorbed.rung in verification_rules.DECIDED_LEVELS and target.rung not in verification_rules.DECIDED_LEVELS:
+    if absorbed.rung in verification_queries.DECIDED_LEVELS and target.rung not in verification_queries.DECIDED_LEVELS:
         target, absorbed = absorbed, target
-    if absorbed.rung in verification_rules.DECIDED_LEVELS and absorbed.rung != target.rung:
+    if absorbed.rung in verification_queries.DECIDED_LEVELS and absorbed.rung != target.rung:
         raise NotAllowedError(_("One is confirmed and the other denied: take one of these decisions back first."))
     verification_rules.check_not_held_by_other(absorbed, user)
     _carry_attention(target, absorbed)
@@ -155,6 +157,6 @@ def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
         attention.refresh_unread(signal)
         SimilarityKey.objects.filter(signal=signal).delete()
         all_features = [similarity_index.extract_message_features(message) for message in originals]
-        similarity_index.index_signals(signal.room, ((signal, features) for features in all_features))
+        index_signals(signal.room, ((signal, features) for features in all_features))
         live_actions.broadcast(signal.room.channel, what="signal", id=signal.pk, count=0)
     source_counts.recount_sources({signal.pk: signal for signal in signals})

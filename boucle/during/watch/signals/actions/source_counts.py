@@ -8,7 +8,7 @@ from boucle.during.watch.models import Message, Signal
 from boucle.during.watch.signals import similarity_index
 from boucle.during.watch.signals.engine.similarity import is_duplicate
 from boucle.during.watch.verification import engine
-from boucle.during.watch.verification.rules import iter_message_refs
+from boucle.during.watch.verification.queries import iter_message_refs
 
 MAX_COMPARED = 200  # messages, compared pairwise
 

@@ -211,3 +211,9 @@ def purge_photos() -> int:
     is_old = Q(contribution__situation__closed_at__lt=cutoff)
     is_old |= Q(contribution__situation=None, contribution__created_at__lt=cutoff)
     return Observation.objects.filter(is_old, photo__isnull=False).update(photo=None)
+
+
+def save_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    observation = Observation.objects.filter(pk=contribution.pk).first() or Observation(contribution=contribution)
+    observation.topic = content.get("topic", observation.topic)
+    observation.save(force_insert=observation._state.adding)

@@ -12,7 +12,7 @@ from boucle.during.watch.enums import SHORT_CATEGORY_LABELS, MessageCategory, Or
 from boucle.during.watch.models import Message, Signal
 from boucle.during.watch.signals import queue, suggestions
 from boucle.during.watch.signals.actions import calls, triage
-from boucle.during.watch.signals.actions.calls import CallForm
+from boucle.during.watch.signals.forms import CallForm
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions

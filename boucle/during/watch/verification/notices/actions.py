@@ -1,5 +1,6 @@
 """Publish, correct, retract and end notices."""
 
+from datetime import datetime
 from typing import Any
 
 from django.db import transaction
@@ -11,8 +12,10 @@ from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import Notice, Room, Signal
 from boucle.during.watch.verification import locks
+from boucle.during.watch.verification import queries as verification_queries
 from boucle.during.watch.verification import rules as verification_rules
 from boucle.during.watch.verification.notices import personal_data
+from boucle.during.watch.verification.notices.content import DATETIME_FIELDS, PLAIN_FIELDS
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
@@ -35,7 +38,7 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
     """
     locked = locks.lock_signal(signal, user)
     rules.check_publish(locked.room, user)
-    if locked.rung not in verification_rules.DECIDED_LEVELS:
+    if locked.rung not in verification_queries.DECIDED_LEVELS:
         raise NotAllowedError(verification_rules.get_unverified_error())
     cleaned = _clean_content(locked, content)
     current = find_current(locked)
@@ -164,3 +167,17 @@ def _log_and_broadcast(room: Room, signal: Signal, text: str, user: User, role: 
     draft = EntryDraft(text, signal=signal, direction=direction, channel=Channel.WEB, recipient=_("everybody"))
     entries.create_entry(room=room, draft=draft, user=user, role=role)
     live_actions.broadcast(room.channel, what="notice", id=signal.pk)
+
+
+def save_notice(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Save the fields in `content`. The signal is set at creation and never changes."""
+    notice = Notice.objects.filter(pk=contribution.pk).first() or Notice(contribution=contribution)
+    for name in PLAIN_FIELDS:
+        if name in content:
+            setattr(notice, name, content[name])
+    for name in DATETIME_FIELDS:
+        if name in content:
+            setattr(notice, name, datetime.fromisoformat(content[name]) if content[name] else None)
+    if notice._state.adding:
+        notice.signal_id = content.get("signal") or None
+    notice.save(force_insert=notice._state.adding)

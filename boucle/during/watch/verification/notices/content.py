@@ -1,7 +1,6 @@
-"""Serialize and save a notice's own fields; its search text, labels and filters."""
+"""Serialize a notice's own fields; its search text, labels and filters."""
 
 from collections.abc import Callable
-from datetime import datetime
 from typing import Any
 
 from django.db.models import QuerySet
@@ -42,20 +41,6 @@ def serialize_notice(contribution: Contribution) -> dict[str, Any]:
         **{name: value.isoformat() if value else "" for name, value in datetimes.items()},
         "signal": notice.signal_id or 0,
     }
-
-
-def save_notice(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Save the fields in `content`. The signal is set at creation and never changes."""
-    notice = Notice.objects.filter(pk=contribution.pk).first() or Notice(contribution=contribution)
-    for name in PLAIN_FIELDS:
-        if name in content:
-            setattr(notice, name, content[name])
-    for name in DATETIME_FIELDS:
-        if name in content:
-            setattr(notice, name, datetime.fromisoformat(content[name]) if content[name] else None)
-    if notice._state.adding:
-        notice.signal_id = content.get("signal") or None
-    notice.save(force_insert=notice._state.adding)
 
 
 def get_search_text(contribution: Contribution) -> str:

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.core import page_cache, tokens
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations import rules
+from boucle.together.consultations.actions import rate_limits
 from boucle.together.consultations.ballots import codes, cookies, queries
 from boucle.together.consultations.ballots.actions import answers, participants
 from boucle.together.consultations.ballots.views import participant
@@ -151,7 +151,7 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
         return _render_join_form(request, consultation, form)
     if not form.is_valid():
         return _render_join_form(request, consultation, form, status=HTTP_UNPROCESSABLE)
-    if not rules.can_join(request):
+    if not rate_limits.can_join(request):
         form.add_error(None, _("A great many people joined from your network this hour. Try again in an hour."))
         return _render_join_form(request, consultation, form, status=HTTP_TOO_MANY_REQUESTS)
     try:
@@ -191,7 +191,7 @@ def request_new_link(request: HttpRequest) -> HttpResponseBase:
     form = LostLinkForm(request.POST if request.method == "POST" else None)
     status = 200
     if form.is_valid():
-        if rules.can_join(request):
+        if rate_limits.can_join(request):
             emails.resend_links(email=form.cleaned_data["email"])
             return page_cache.mark_private(render(request, "consultations/participate/mailed.html", {"row": None}))
         form.add_error(None, _("A great many links were asked for from your network this hour. Try again in an hour."))

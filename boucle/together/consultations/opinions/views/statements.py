@@ -14,7 +14,7 @@ from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations import rules
+from boucle.together.consultations.actions import rate_limits
 from boucle.together.consultations.ballots.views import participant
 from boucle.together.consultations.models import Participant, Statement
 from boucle.together.consultations.opinions import actions
@@ -42,7 +42,7 @@ def submit_statement(request: HttpRequest, voice: Participant, code: str) -> Htt
     if request.method != "POST":
         return render(request, "consultations/participate/bring.html", context | {"key": uuid.uuid4()})
     key = _parse_form_key(request.POST.get("key", ""))
-    if not rules.can_submit_statement(request):
+    if not rate_limits.can_submit_statement(request):
         message = _("A great many statements came from your network this hour. Try again in an hour.")
         return render(
             request, "consultations/participate/bring.html", context | {"said": message, "key": key}, status=429

@@ -1,0 +1,28 @@
+"""Form for a phone call or a field report entered by an agent."""
+
+from django import forms
+from django.utils.translation import gettext_lazy
+
+from boucle.during.watch.enums import Origin
+from boucle.foundation.core import ids
+from boucle.foundation.core.fields import LineField, PhoneField, TextField
+
+
+class CallForm(forms.Form):
+    text = TextField(
+        label=gettext_lazy("What do they say?"),
+        max_length=2000,
+        widget=forms.Textarea(attrs={"rows": 2, "autofocus": True}),
+        error_messages={"required": gettext_lazy("Write what they say, in a few words.")},
+    )
+    place = LineField(label=gettext_lazy("Where is it?"), max_length=200, required=False)
+    phone = PhoneField(label=gettext_lazy("Their number"), required=False)
+    name = LineField(label=gettext_lazy("Their name"), max_length=80, required=False)
+    origin = forms.ChoiceField(
+        label=gettext_lazy("Who speaks?"),
+        choices=[(Origin.PHONE, Origin.PHONE.label), (Origin.FIELD, Origin.FIELD.label)],
+        widget=forms.RadioSelect,
+        initial=Origin.PHONE,
+    )
+    is_urgent = forms.BooleanField(label=gettext_lazy("Somebody is, or may be, in danger"), required=False)
+    key = forms.UUIDField(widget=forms.HiddenInput, initial=ids.uuid7, required=False)
