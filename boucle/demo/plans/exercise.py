@@ -14,7 +14,6 @@ from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
 from boucle.foundation.tasks import actions as tasks_actions
-from boucle.foundation.tasks.enums import OPEN_STATUSES
 from boucle.foundation.tasks.models import Task
 
 CREATED_DAYS_AGO, DEBRIEFED_DAYS_AGO = 40, 10
@@ -108,9 +107,7 @@ def _play_inject(cast: SeedContext, number: int, seen: str, kept: list[Activatio
 
 def _end_activation(cast: SeedContext, reason: str, kept: list[Activation]) -> None:
     activation = kept[0]
-    open_ids = Task.objects.filter(situation=activation.situation, standing__in=OPEN_STATUSES).values_list(
-        "pk", flat=True
-    )
+    open_ids = Task.objects.open().filter(situation=activation.situation).values_list("pk", flat=True)
     activations.end_activation(activation=activation, user=cast.coordinator, dropped=list(open_ids), reason=reason)
     close.close_situation(situation=activation.situation, by=cast.coordinator)
 

@@ -1,5 +1,7 @@
 """Tasks, their history and their assignments to contacts."""
 
+from typing import Self
+
 from django.conf import settings
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -11,6 +13,11 @@ from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
+
+
+class TaskQuerySet(models.QuerySet["Task"]):
+    def open(self) -> Self:
+        return self.filter(standing__in=OPEN_STATUSES)
 
 
 class Task(models.Model):
@@ -33,6 +40,8 @@ class Task(models.Model):
     created_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     ended_at = models.DateTimeField(null=True, blank=True)
     ended_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+
+    objects = TaskQuerySet.as_manager()
 
     class Meta:
         ordering = [models.F("due_at").asc(nulls_last=True), "id"]

@@ -17,8 +17,7 @@ from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine
-from boucle.foundation.tasks.enums import OPEN_STATUSES
-from boucle.foundation.tasks.models import Step, Task
+from boucle.foundation.tasks.models import Step, Task, TaskQuerySet
 
 SIGNER = tokens.TokenSigner("boucle.tasks.entrusted")
 IS_EXERCISE = Case(When(Q(situation=None) | Q(situation__nature__in=PUBLIC_NATURES), then=0), default=1)
@@ -34,7 +33,7 @@ class RoleGroup:
     tally: engine.TaskCounts
 
 
-def list_tasks() -> QuerySet[Task]:
+def list_tasks() -> TaskQuerySet:
     """Return all tasks by deadline, with their related rows."""
     return Task.objects.select_related("territory", "situation__territory", "origin", "owner", "ended_by").order_by(
         *DEADLINE_ORDER
@@ -45,7 +44,7 @@ def find_by_uid(uid: UUID) -> Task | None:
     return list_tasks().filter(uid=uid).first()
 
 
-def list_situation_tasks(situation: Situation) -> QuerySet[Task]:
+def list_situation_tasks(situation: Situation) -> TaskQuerySet:
     return list_tasks().filter(situation=situation)
 
 
@@ -66,7 +65,7 @@ def group_by_role(tasks: Iterable[Task], now: datetime | None = None) -> list[Ro
 
 def list_user_tasks(user: User) -> QuerySet[Task]:
     """Return a user's open tasks."""
-    return list_tasks().filter(owner=user, standing__in=OPEN_STATUSES)
+    return list_tasks().open().filter(owner=user)
 
 
 def list_ended_by(user: User, since: datetime) -> QuerySet[Task]:
@@ -78,13 +77,13 @@ def list_unclaimed_tasks(user: User) -> QuerySet[Task]:
     """Return open role tasks without an owner, in territories where the user sees every theme."""
     held = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.SEE), theme__isnull=True)
     places = accounts_queries.list_covered_territories(held).order_by().values("pk")
-    return list_tasks().filter(territory__in=places, owner__isnull=True, standing__in=OPEN_STATUSES).exclude(role="")
+    return list_tasks().open().filter(territory__in=places, owner__isnull=True).exclude(role="")
 
 
 def list_overdue_tasks(now: datetime | None = None) -> QuerySet[Task]:
     """Include tasks that outlive their situation, but not immediate ones still in their grace period."""
     as_of = now or clock.now()
-    tasks = list_tasks().filter(standing__in=OPEN_STATUSES, due_at__lt=as_of)
+    tasks = list_tasks().open().filter(due_at__lt=as_of)
     return tasks.exclude(
         created_at__gt=as_of - engine.IMMEDIATE_GRACE, due_at__gt=F("created_at") - engine.IMMEDIATE_GRACE
     )

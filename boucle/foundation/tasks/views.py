@@ -18,6 +18,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -116,7 +117,7 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
 
 
 def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
-    task = queries.list_contact_tasks(contact).filter(pk__in=_parse_id_filter(request.POST.get("task", ""))).first()
+    task = queries.list_contact_tasks(contact).filter(pk=get_post_int(request, "task")).first()
     target = TaskStatus.DONE if request.POST.get("do") == "finish" else TaskStatus.UNDER_WAY
     error = ""
     try:
@@ -142,10 +143,6 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
 def _screen_note(request: HttpRequest, task: Task) -> None:
     if actions.screen_note(task=task, note=request.POST.get("evidence") or request.POST.get("reason", "")):
         messages.warning(request, _("If anyone is in danger, call 112 now. Your note is passed to the crisis room."))
-
-
-def _parse_id_filter(value: str) -> list[int]:
-    return [int(value)] if value.isdecimal() and len(value) < 16 else []
 
 
 def _build_action_form(wanted: str, task: Task, data: Any = None) -> Any:

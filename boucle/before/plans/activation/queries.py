@@ -17,7 +17,6 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.tasks import queries as tasks_queries
-from boucle.foundation.tasks.enums import OPEN_STATUSES
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -142,7 +141,7 @@ def list_leftover_tasks(scenario: Scenario, before: Activation | None = None) ->
     used = Activation.objects.filter(scenario=scenario)
     if before is not None:
         used = used.filter(pk__lt=before.pk)
-    return list(tasks_queries.list_tasks().filter(situation__in=used.values("situation"), standing__in=OPEN_STATUSES))
+    return list(tasks_queries.list_tasks().open().filter(situation__in=used.values("situation")))
 
 
 def _list_lessons(scenario: Scenario) -> list[PastLesson]:

@@ -14,7 +14,7 @@ from boucle.during.watch.alerts.actions.publication import AlertDraft
 from boucle.during.watch.alerts.engine import areas, phrases
 from boucle.during.watch.enums import CapCertainty, CapSeverity, CapUrgency
 from boucle.foundation.core import clock, ids, text
-from boucle.foundation.core.fields import LineField, TextField
+from boucle.foundation.core.fields import DateTimeField, LineField, TextField
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
@@ -23,13 +23,6 @@ MAX_STEPS = 8
 MAX_COMMUNE_CHECKBOXES = 80  # beyond this, names are entered as text
 MAX_RADIUS_KM = 100
 BULLET = re.compile(r"^(?:[-–•*]|\d{1,2}[.)])\s*")
-
-
-class DateTimeLocalInput(forms.DateTimeInput):
-    input_type = "datetime-local"
-
-    def __init__(self) -> None:
-        super().__init__(format="%Y-%m-%dT%H:%M")
 
 
 class PresetStepsField(forms.MultipleChoiceField):
@@ -72,18 +65,16 @@ class AlertForm(forms.Form):
     languages = forms.MultipleChoiceField(
         label=gettext_lazy("Also in"), widget=forms.CheckboxSelectMultiple, required=False
     )
-    expires_at = forms.DateTimeField(
+    expires_at = DateTimeField(
         label=gettext_lazy("Until when"),
-        widget=DateTimeLocalInput,
         error_messages={
             "required": gettext_lazy("Say until when it holds: it can be renewed."),
             "invalid": gettext_lazy("Write a day and an hour, such as 28/11/2026 22:00."),
         },
     )
-    begins_at = forms.DateTimeField(
+    begins_at = DateTimeField(
         label=gettext_lazy("From when"),
         help_text=gettext_lazy("Empty: from now on."),
-        widget=DateTimeLocalInput,
         required=False,
         error_messages={"invalid": gettext_lazy("Write a day and an hour, such as 28/11/2026 22:00.")},
     )

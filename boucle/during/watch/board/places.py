@@ -16,7 +16,6 @@ from boucle.during.watch.signals import queue
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.tasks.enums import OPEN_STATUSES
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.engine import outlines
@@ -80,9 +79,7 @@ def _list_signals(room: Room) -> list[Place]:
 
 def _list_tasks(room: Room) -> list[Place]:
     """Return the open tasks, located at their signals."""
-    placed = Task.objects.filter(
-        situation=room.situation, standing__in=OPEN_STATUSES, signals__merged_into=None, signals__lat__isnull=False
-    )
+    placed = Task.objects.open().filter(situation=room.situation, signals__merged_into=None, signals__lat__isnull=False)
     rows = placed.values_list("uid", "title", "signals__lat", "signals__lon")[:MAX_SIGNALS]
     return [
         Place("task", _("open task"), title, reverse("tasks:task", args=[uid]), lat, lon)

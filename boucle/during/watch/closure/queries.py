@@ -10,7 +10,6 @@ from boucle.during.watch.open_items.queries import ItemGroup, list_open_items
 from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import queries as tasks_queries
-from boucle.foundation.tasks.enums import OPEN_STATUSES
 from boucle.foundation.tasks.models import Task
 
 # They need a writable log, or an open situation. Any other kind, including a future one, stays open.
@@ -43,7 +42,7 @@ def get_inventory(room: Room) -> Inventory:
         staying=[group for group in groups if group.kind not in (*FROZEN_KINDS, "task")],
         frozen=[group for group in groups if group.kind in FROZEN_KINDS],
         task_groups=[group for group in groups if group.kind == "task"],
-        tasks=list(tasks_queries.list_situation_tasks(situation).filter(standing__in=OPEN_STATUSES)),
+        tasks=list(tasks_queries.list_situation_tasks(situation).open()),
         alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_in_force(alert)],
         notices=list(notices_queries.select_in_force().filter(signal__room=room)),
         activation=Activation.objects.filter(situation=situation, ended_at=None).first(),

@@ -17,7 +17,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.tasks import engine as tasks_engine
-from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
+from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 MAX_TITLE = 200
@@ -30,7 +30,7 @@ def list_item_sources() -> list[ItemSource]:
 
 def _signal_source() -> ItemSource:
     is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
-    tasks = Task.objects.filter(signals=OuterRef("pk"), standing__in=OPEN_STATUSES)
+    tasks = Task.objects.open().filter(signals=OuterRef("pk"))
     signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
         has_task=Exists(tasks),
         task_role=Subquery(tasks.values("role")[:1]),
@@ -82,8 +82,8 @@ def _task_source() -> ItemSource:
     now = clock.now()
     emergencies = Signal.objects.filter(queue.URGENT, tasks=OuterRef("pk"))
     answered = Signal.objects.filter(tasks=OuterRef("pk"))
-    rows = Task.objects.filter(standing__in=OPEN_STATUSES, situation__isnull=False)
-    rows = rows.annotate(is_urgent=Exists(emergencies), has_signal=Exists(answered))
+    tasks = Task.objects.open().filter(situation__isnull=False)
+    rows = tasks.annotate(is_urgent=Exists(emergencies), has_signal=Exists(answered))
     return ItemSource(
         kind="task",
         label=_("Tasks"),

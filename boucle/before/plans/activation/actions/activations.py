@@ -25,7 +25,6 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
-from boucle.foundation.tasks.enums import OPEN_STATUSES
 
 INJECT_FIELD_LENGTHS = {"title": 160, "role": 60, "expected": 500}
 MAX_TEXT_LENGTH = 2000
@@ -208,9 +207,7 @@ def end_activation(
     locked = lock_activation(activation)
     if locked.ended_at is not None:
         return locked
-    for task in tasks_queries.list_situation_tasks(locked.situation).filter(
-        standing__in=OPEN_STATUSES, pk__in=list(dropped)
-    ):
+    for task in tasks_queries.list_situation_tasks(locked.situation).open().filter(pk__in=list(dropped)):
         tasks_actions.drop_task(task=task, by=user, reason=reason)
     # If cancelled before its start, it ends at its start time.
     locked.ended_at, locked.ended_by = max(clock.now(), locked.started_at), user

@@ -22,7 +22,6 @@ from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.views import layout
 from boucle.foundation.tasks import queries as tasks_queries
-from boucle.foundation.tasks.enums import OPEN_STATUSES
 from boucle.foundation.territories import queries as territories_queries
 
 
@@ -108,7 +107,7 @@ def end_activation(request: HttpRequest, number: int) -> HttpResponseBase:
     activation = get_managed_activation(request, number)
     if activation.ended_at is not None:
         return redirect("plans:debrief", activation.pk)
-    open_tasks = list(tasks_queries.list_situation_tasks(activation.situation).filter(standing__in=OPEN_STATUSES))
+    open_tasks = list(tasks_queries.list_situation_tasks(activation.situation).open())
     is_exercise = activation.situation.nature == Nature.EXERCISE
     form = EndActivationForm(form_actions.get_post_data(request), tasks=open_tasks, is_exercise=is_exercise)
     if form_actions.run_form_action(form, lambda: _finish_activation(request, activation, form.cleaned_data)):
@@ -142,11 +141,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         "figure": charts.build_outcome_chart(activation_figures) if activation_figures.tally.total else None,
         "runs": activation_rules.can_run(activation, request.user),
         "is_staff": is_staff,
-        "open_count": tasks_queries.list_situation_tasks(activation.situation)
-        .filter(standing__in=OPEN_STATUSES)
-        .count()
-        if is_staff
-        else 0,
+        "open_count": tasks_queries.list_situation_tasks(activation.situation).open().count() if is_staff else 0,
         "heard": list(reversed(board.list_played(activation))) if is_staff else [],
     }
     return render_activation_page(request, "debrief", context)

@@ -15,6 +15,7 @@ from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import downloads
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
@@ -145,11 +146,7 @@ def _get_alert_or_404(ctx: RoomContext, number: int) -> PublicAlert:
 
 def _get_followed_alert(request: HttpRequest, ctx: RoomContext) -> PublicAlert | None:
     number = request.GET.get("after", "")
-    if not number:
-        return None
-    if not number.isascii() or not number.isdigit() or len(number) > 15:
-        raise Http404
-    return _get_alert_or_404(ctx, int(number))
+    return _get_alert_or_404(ctx, parse_int(number, 0)) if number else None
 
 
 def _build_initial(

@@ -16,7 +16,6 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.tasks import actions as tasks_actions
-from boucle.foundation.tasks.enums import OPEN_STATUSES
 from boucle.foundation.tasks.models import Task
 
 URGENT_DELAY, DELAY = timedelta(minutes=30), timedelta(hours=4)
@@ -41,7 +40,7 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
     if not signal.place or signal.place == former:
         return
     text = _("Address corrected: %(new)s (before: %(old)s).") % {"new": signal.place, "old": former or "?"}
-    for task in signal.tasks.filter(standing__in=OPEN_STATUSES):
+    for task in signal.tasks.open():
         entry = entries.create_entry(
             room=signal.room,
             draft=entries.EntryDraft(

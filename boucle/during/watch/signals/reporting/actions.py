@@ -26,7 +26,6 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations import queries as situations_queries
-from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -84,13 +83,13 @@ def find_receiving_situation(territory: Territory, home: Territory) -> Situation
         return current
     related = Situation.objects.filter(Q(territory__outward__outside=home) | Q(territory__inward__inside=territory))
     recent = related.filter(Q(closed_at=None) | Q(closed_at__gt=clock.now() - ACCEPTED_AFTER_CLOSING))
-    ordered = recent.filter(nature__in=PUBLIC_NATURES).order_by(F("closed_at").desc(nulls_first=True), "-id")
+    ordered = recent.public().order_by(F("closed_at").desc(nulls_first=True), "-id")
     return ordered.select_related("territory").first()
 
 
 def _find_matching_situation(territory: Territory, content: dict[str, Any]) -> Situation | None:
     """When crises overlap, return the one that already has a signal like this report: it may contradict a denial."""
-    running = Situation.objects.filter(territory__inward__inside=territory, closed_at=None, nature__in=PUBLIC_NATURES)
+    running = Situation.objects.running().public().filter(territory__inward__inside=territory)
     if len(running) < 2:
         return None
     place, lat, lon = content.get("address", ""), content.get("lat"), content.get("lon")

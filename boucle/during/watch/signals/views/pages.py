@@ -15,6 +15,7 @@ from boucle.during.watch.signals.actions import calls, triage
 from boucle.during.watch.signals.forms import CallForm
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock
+from boucle.foundation.core.params import get_seen, parse_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.tasks import rules as tasks_rules
@@ -56,8 +57,7 @@ def _build_queue_context(request: HttpRequest, inside: RoomContext) -> dict[str,
 
 
 def parse_page_number(query: QueryDict) -> int:
-    value = query.get("page", "")
-    return int(value) if value.isdecimal() and len(value) < 6 else 1
+    return parse_int(query.get("page"), 1, max_digits=5)
 
 
 def _build_filter_fields(filters: queue.Filters) -> list[tuple[str, str, list[tuple[Any, Any]], str]]:
@@ -77,8 +77,7 @@ def get_signal_or_404(request: HttpRequest, inside: RoomContext, signal: int) ->
     if found is None:
         raise Http404
     found.room = inside.room
-    seen = request.POST.get("last_message", "")
-    found.last_seen_message = int(seen) if seen.isdecimal() and len(seen) < 16 else None
+    found.last_seen_message = get_seen(request, "last_message")
     return found
 
 

@@ -13,6 +13,7 @@ from boucle.during.watch.signals.actions import calls, membership, triage
 from boucle.during.watch.signals.queue import parse_filters
 from boucle.during.watch.signals.views.pages import get_signal_or_404, parse_page_number
 from boucle.during.watch.views import RoomContext, get_room_context, room_view
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -61,13 +62,8 @@ def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
     return redirect("watch:signal", number, shown[-1].pk)
 
 
-def _parse_id(request: HttpRequest, name: str) -> int:
-    submitted = request.POST.get(name, "")
-    return int(submitted) if submitted.isdecimal() and len(submitted) < 16 else 0
-
-
 def _get_posted_message(request: HttpRequest, signal: Signal) -> Message:
-    message = signal.messages.filter(pk=_parse_id(request, "message")).first()
+    message = signal.messages.filter(pk=get_post_int(request, "message")).first()
     if message is None:
         raise NotAllowedError(_("This message is not in this signal any more."))
     message.signal, message.room = signal, signal.room
@@ -75,7 +71,7 @@ def _get_posted_message(request: HttpRequest, signal: Signal) -> Message:
 
 
 def _handle_merge(request: HttpRequest, inside: RoomContext, signal: Signal) -> Signal:
-    other = inside.room.signals.filter(pk=_parse_id(request, "other")).first()
+    other = inside.room.signals.filter(pk=get_post_int(request, "other")).first()
     if other is None:
         raise NotAllowedError(_("Choose another signal of this room."))
     return membership.merge_signals(signal=signal, other=other, user=inside.user)
