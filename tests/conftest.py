@@ -21,7 +21,7 @@ from playwright.sync_api import Browser, ConsoleMessage, Page, Request, Response
 from pytest_django import DjangoDbBlocker
 from pytest_django.live_server_helper import LiveServer
 
-from tests import engines, scenes, statements
+from tests import engines, scenes, statements, whitespace
 
 # Playwright runs an event loop in the test's thread, where Django would reject database calls.
 os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "true"
@@ -182,6 +182,12 @@ def emptied_tables() -> Iterator[None]:
     TransactionTestCase._fixture_teardown = lambda self: databases.empty_tables()
     yield
     TransactionTestCase._fixture_teardown = teardown
+
+
+@pytest.fixture(scope="session", autouse=True)
+def normalized_html() -> Iterator[None]:
+    with whitespace.normalizing_client():
+        yield
 
 
 @pytest.fixture(scope="session")

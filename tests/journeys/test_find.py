@@ -37,7 +37,7 @@ def lyon() -> Territory:
 
 def weigh(client: Client, address: str) -> int:
     """Return the compressed size of a first view: the page and its assets."""
-    html = client.get(address, headers={"accept-language": "fr"}).content
+    html = client.get(address, headers={"accept-language": "fr"}).sent_content
     files = set(re.findall(r'(?:href|src)="/static/([^"]+)"', html.decode()))
     found = [Path(str(finders.find(file))).read_bytes() for file in files]
     return sum(len(gzip.compress(content)) for content in [html, *found])

@@ -169,7 +169,10 @@ def test_the_first_view_weighs_less_than_fifty_kilobytes(db: None, client: Clien
     files = re.findall(r'(?:href|src)="/static/([^"]+)"', page)
     assert len(files) >= 4
     found = [Path(str(finders.find(file))).read_bytes() for file in files]
-    weights = [len(gzip.compress(content)) for content in [page.encode(), *found]]
+    weights = [
+        len(gzip.compress(content))
+        for content in [client.get("/", follow=True, headers={"accept-language": "fr"}).sent_content, *found]
+    ]
     assert sum(weights) < FIRST_VIEW_BYTES
 
 

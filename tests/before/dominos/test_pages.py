@@ -140,7 +140,7 @@ def test_a_minute_outside_the_chart_is_clamped_to_its_edge(client: Client, made:
 
 
 def test_a_run_page_is_light(client: Client, made: Inventory, schedule: Schedule) -> None:
-    assert len(gzip.compress(client.get(url("run", made.slug, schedule.slug)).content)) < 50_000
+    assert len(gzip.compress(client.get(url("run", made.slug, schedule.slug)).sent_content)) < 50_000
 
 
 # Contest

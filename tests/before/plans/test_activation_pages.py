@@ -283,7 +283,7 @@ def test_forty_tasks_are_read_in_as_many_queries_as_four() -> None:
 
 def test_the_board_of_four_tasks_is_light(activation: Activation) -> None:
     row = activation
-    assert len(manager_client(row).get(plan_url("board", row.pk)).content) < WEIGHT
+    assert len(manager_client(row).get(plan_url("board", row.pk)).sent_content) < WEIGHT
 
 
 def test_an_inject_is_written_changed_and_removed_by_page(row: Scenario) -> None:

@@ -124,7 +124,7 @@ def test_an_open_page_is_the_same_for_everybody_and_the_staff_has_its_own(plan: 
     public = Client().get(plan_url(plan))
     assert public.headers["Cache-Control"] == "public, max-age=0, must-revalidate" and public.headers["ETag"]
     assert "no-store" in client_for(plans_factories.manager(plan)).get(plan_url(plan)).headers["Cache-Control"]
-    assert len(public.content) < 50_000
+    assert len(public.sent_content) < 50_000
 
 
 def test_an_unknown_checklist_is_reported_and_the_others_are_shown(plan: Plan) -> None:

@@ -150,7 +150,7 @@ def test_the_page_makes_the_same_number_of_queries_with_many_fiches(place: Terri
     with CaptureQueriesContext(connection) as many:
         page = client.get(moderation_url(place))
     assert len(many) == len(few)
-    assert len(page.content) < PUBLIC_WEIGHT
+    assert len(page.sent_content) < PUBLIC_WEIGHT
 
 
 def test_a_search_without_results_becomes_a_call(place: Territory, signed_in: SignedIn) -> None:

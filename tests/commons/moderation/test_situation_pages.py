@@ -192,7 +192,7 @@ def test_the_public_page_shows_instructions_and_available_fiches(place: Territor
     assert row.title in text
     assert hidden.title not in text
     assert 'class="ribbon"' not in text
-    assert len(page.content) < PUBLIC_WEIGHT
+    assert len(page.sent_content) < PUBLIC_WEIGHT
 
 
 def test_the_public_page_takes_the_same_queries_with_many_fiches(place: Territory, signed_in: SignedIn) -> None:

@@ -96,7 +96,7 @@ def test_an_alert_goes_from_its_writer_to_the_public_and_ends(crew: Crew, client
     client.post(deciding, seen)
     page = Client().get(public).content.decode()
     assert all(words in page for words in ("Montez à l’étage.", "Coupez le gaz", "Go to an upper floor."))
-    assert len(page) < 50_000
+    assert len(Client().get(public).sent_content) < 50_000
     shown = client.get(reverse("watch:alert", args=[crew.room.pk, alert.pk])).content.decode()
     assert "FR-Alert" in shown and "Prêt à coller" in shown
     over = f"{writing}?after={alert.pk}&end"
