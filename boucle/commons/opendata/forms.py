@@ -10,6 +10,7 @@ from boucle.commons.opendata import queries
 from boucle.commons.opendata.actions import ImportChoices
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRun
+from boucle.foundation.files import forms as files_forms
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -24,12 +25,15 @@ LICENCES = (
 
 
 class UploadForm(forms.Form):
-    file = forms.FileField(
+    file = files_forms.SpreadsheetField(
+        max_bytes=MAX_UPLOAD_BYTES,
         label=gettext_lazy("The file"),
         help_text=gettext_lazy("A spreadsheet (xlsx, xls, ods), CSV, GeoJSON, KML or a JSON list. At most 50 MB."),
-        widget=forms.ClearableFileInput(
-            attrs={"accept": ".xlsx,.xls,.ods,.csv,.tsv,.txt,.json,.geojson,.kml,.kmz,.zip"}
-        ),
+        widget=forms.FileInput(attrs={"accept": f"{files_forms.SPREADSHEET_EXTENSIONS},.json,.geojson,.kml,.kmz,.zip"}),
+        error_messages={
+            "required": gettext_lazy("Choose the file to import."),
+            "too_large": gettext_lazy("The file weighs more than 50 MB: cut it in several."),
+        },
     )
     situation = forms.ModelChoiceField(
         label=gettext_lazy("For which situation"),
@@ -54,16 +58,9 @@ class UploadForm(forms.Form):
         situation.queryset = Situation.objects.filter(pk__in=[each.pk for each in active])
         situation.initial = active[0].pk if active else None
         kind.choices = [(each.code, each.plural) for each in queries.list_importable_kinds()]
-        self.fields["file"].error_messages["required"] = _("Choose the file to import.")
-
-    def clean_file(self) -> Any:
-        file = self.cleaned_data["file"]
-        if file.size > MAX_UPLOAD_BYTES:
-            raise forms.ValidationError(_("The file weighs more than 50 MB: cut it in several."))
-        return file
 
 
-class MappingForm(forms.Form):
+class MappingForm(files_forms.ColumnMappingForm):
     """One field per column, category and unknown place, prefilled with the guesses."""
 
     source = forms.CharField(
@@ -87,7 +84,9 @@ class MappingForm(forms.Form):
     )
 
     def __init__(self, *args: Any, run: ImportRun, **options: Any) -> None:
-        super().__init__(*args, **options)
+        mapping = {column: run.mapping.get(column, "") for column in run.columns}
+        targets = {"": _("left out, never shown"), **queries.get_targets(run.kind)}
+        super().__init__(*args, mapping=mapping, targets=targets, **options)
         self.run = run
         if run.stage != Stage.DRY_RUN_DONE or not run.rows.filter(has_personal_data=True).exists():
             del self.fields["publishes_personal_data"]  # offered only below its preview
@@ -95,14 +94,12 @@ class MappingForm(forms.Form):
             self.fields[name].initial = getattr(run, name)
         self.categories = list(run.themes)
         themes = _list_theme_choices(run.situation)
-        targets = [("", _("left out, never shown"))] + [
-            (name, str(label)) for name, label in queries.get_targets(run.kind).items()
-        ]
-        for index, column in enumerate(run.columns):
-            self.fields[f"column_{index}"] = _build_choice_field(column, targets, run.mapping.get(column, ""))
         for index, category in enumerate(self.categories):
-            self.fields[f"theme_{index}"] = _build_choice_field(
-                category or _("Rows whose theme nothing tells"), themes, run.themes[category]
+            self.fields[f"theme_{index}"] = forms.ChoiceField(
+                label=category or _("Rows whose theme nothing tells"),
+                choices=themes,
+                required=False,
+                initial=run.themes[category],
             )
         self.places = list(run.places)
         for index, place_name in enumerate(self.places):
@@ -113,9 +110,6 @@ class MappingForm(forms.Form):
         assert isinstance(default, forms.ChoiceField)
         default.choices = [("", _("None: set them aside")), *themes[1:]]
 
-    def column_fields(self) -> list[tuple[str, forms.BoundField]]:
-        return [(column, self[f"column_{index}"]) for index, column in enumerate(self.run.columns)]
-
     def theme_fields(self) -> list[forms.BoundField]:
         return [self[f"theme_{index}"] for index, _category in enumerate(self.categories)]
 
@@ -124,22 +118,17 @@ class MappingForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         cleaned: dict[str, Any] = super().clean() or self.cleaned_data
-        if "title" not in self.chosen(cleaned).values():
+        if "title" not in self.get_mapping().values():
             raise forms.ValidationError(_("Say which column holds the title."))
-        is_previewed = all(
-            self.run.mapping.get(column, "") == target for column, target in self.chosen(cleaned).items()
-        )
+        is_previewed = all(self.run.mapping.get(column, "") == target for column, target in self.get_mapping().items())
         if cleaned.get("publishes_personal_data") and "go" in self.data and not is_previewed:
             self.add_error("publishes_personal_data", _("The columns have changed: run the trial again first."))
         return cleaned
 
-    def chosen(self, cleaned: dict[str, Any]) -> dict[str, str]:
-        return {column: cleaned.get(f"column_{index}", "") for index, column in enumerate(self.run.columns)}
-
     def choices(self) -> ImportChoices:
         cleaned = self.cleaned_data
         return ImportChoices(
-            columns=self.chosen(cleaned),
+            columns=self.get_mapping(),
             themes={category: cleaned[f"theme_{index}"] for index, category in enumerate(self.categories)},
             places={place_name: cleaned[f"place_{index}"].strip() for index, place_name in enumerate(self.places)},
             default_theme=cleaned["default_theme"],
@@ -148,10 +137,6 @@ class MappingForm(forms.Form):
             publishes=cleaned["publishes"],
             publishes_personal_data=cleaned.get("publishes_personal_data", False),
         )
-
-
-def _build_choice_field(label: str, choices: list[tuple[str, str]], initial: str) -> forms.ChoiceField:
-    return forms.ChoiceField(label=label, choices=choices, required=False, initial=initial)
 
 
 def _list_theme_choices(situation: Situation | None) -> list[tuple[str, str]]:

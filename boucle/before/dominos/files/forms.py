@@ -6,7 +6,8 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-ACCEPTED_EXTENSIONS = ".xlsx,.xls,.ods,.csv,.tsv,.txt"
+from boucle.foundation.files.forms import SPREADSHEET_EXTENSIONS
+
 MAX_UPLOAD_BYTES = 20 * 1024 * 1024
 
 
@@ -14,17 +15,17 @@ class UploadForm(forms.Form):
     services = forms.FileField(
         label=gettext_lazy("Services: spreadsheet, CSV or GeoJSON"),
         required=False,
-        widget=forms.ClearableFileInput(attrs={"accept": f"{ACCEPTED_EXTENSIONS},.json,.geojson"}),
+        widget=forms.ClearableFileInput(attrs={"accept": f"{SPREADSHEET_EXTENSIONS},.json,.geojson"}),
     )
     needs = forms.FileField(
         label=gettext_lazy("Dependencies: spreadsheet or CSV"),
         required=False,
-        widget=forms.ClearableFileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
+        widget=forms.ClearableFileInput(attrs={"accept": SPREADSHEET_EXTENSIONS}),
     )
     cuts = forms.FileField(
         label=gettext_lazy("Schedules of cuts: spreadsheet or CSV"),
         required=False,
-        widget=forms.ClearableFileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
+        widget=forms.ClearableFileInput(attrs={"accept": SPREADSHEET_EXTENSIONS}),
     )
 
     def clean(self) -> dict[str, Any]:

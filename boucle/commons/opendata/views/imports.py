@@ -73,7 +73,7 @@ def run_detail(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
             return _save_and_start(request, run, form)
         except rules.ImportRefusedError as error:
             form.add_error(None, str(error))
-    context = {**_build_report_context(run), "form": form, "columns": _list_column_choices(form, run)}
+    context = {**_build_report_context(run), "form": form, "columns": form.list_columns(_list_samples(run))}
     return render(request, "opendata/import_columns.html", context, status=422 if form.errors else 200)
 
 
@@ -83,13 +83,9 @@ def _save_and_start(request: HttpRequest, run: ImportRun, form: MappingForm) -> 
     return redirect("opendata:import_run", slug=run.territory.slug, uid=run.uid)
 
 
-def _list_column_choices(form: MappingForm, run: ImportRun) -> list[dict[str, Any]]:
-    """Return each column with its form field and sample values."""
+def _list_samples(run: ImportRun) -> dict[str, list[str]]:
     rows = queries.list_sample_rows(run)
-    return [
-        {"name": name, "field": field, "samples": [row.cells[name][:60] for row in rows if row.cells.get(name)][:3]}
-        for name, field in form.column_fields()
-    ]
+    return {name: [row.cells[name][:60] for row in rows if row.cells.get(name)][:3] for name in run.columns}
 
 
 @login_required
@@ -110,13 +106,13 @@ def _build_progress_context(run: ImportRun) -> dict[str, Any]:
 
 def _build_report_context(run: ImportRun) -> dict[str, Any]:
     counts = queries.count_outcomes(run)
-    rows = run.rows.exclude(sentence="").select_related("contribution").order_by("-has_personal_data", "number")
+    rows = run.rows.exclude(sentence="").order_by("-has_personal_data", "number")
     return {
         "run": run,
         "outcomes": [(outcome, counts[outcome.value]) for outcome in Outcome],
         "is_tried": run.stage == Stage.DRY_RUN_DONE,
-        "told": list(rows[:MAX_ROWS_SHOWN]),
-        "told_total": rows.count(),
+        "rows": [(row.number, row.title, row.get_outcome_display(), row.sentence) for row in rows[:MAX_ROWS_SHOWN]],
+        "row_count": rows.count(),
         "notes": queries.format_notes(run),
     }
 

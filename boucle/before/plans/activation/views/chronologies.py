@@ -22,6 +22,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import DateTimeField
+from boucle.foundation.files import forms as files_forms
 from boucle.foundation.files.cells import dates
 from boucle.foundation.files.engine.layout import normalize_header
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -39,10 +40,10 @@ MAX_UPLOAD_BYTES = 5_000_000
 
 
 class ChronologyForm(forms.Form):
-    file = forms.FileField(
+    file = files_forms.SpreadsheetField(
+        max_bytes=MAX_UPLOAD_BYTES,
         label=gettext_lazy("The file"),
         help_text=gettext_lazy("A line for each event: its day, its hour, what happened; where, and who says so."),
-        widget=forms.FileInput(attrs={"accept": ".xlsx,.xls,.ods,.csv,.tsv,.txt"}),
         error_messages={"required": gettext_lazy("Choose a file.")},
     )
     minutes = forms.IntegerField(
@@ -57,13 +58,6 @@ class ChronologyForm(forms.Form):
         required=False,
     )
     ends_at = DateTimeField(label=gettext_lazy("Until"), required=False)
-
-    def clean_file(self) -> Any:
-        file = self.cleaned_data["file"]
-        if file.size > MAX_UPLOAD_BYTES:
-            message = _("The file weighs more than %(most)s MB: cut it in several.")
-            raise forms.ValidationError(message % {"most": MAX_UPLOAD_BYTES // 1_000_000})
-        return file
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -1,12 +1,10 @@
 """Import wizard: upload or paste a list, preview it, then save. The data is reposted at each step, not stored."""
 
 import io
-from collections.abc import Mapping
 from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
@@ -22,6 +20,7 @@ from boucle.before.plans.models import Section
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
+from boucle.foundation.files import forms as files_forms
 from boucle.foundation.files.engine import csv_text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -36,29 +35,22 @@ CONTACT_LABELS = {
 MAX_PREVIEW_ROWS = 100
 
 
-class UploadForm(forms.Form):
-    """Accept a list as an uploaded file or as pasted text."""
-
-    file = forms.FileField(
+def _build_file_field(max_bytes: int) -> forms.FileField:
+    return files_forms.SpreadsheetField(
+        max_bytes=max_bytes,
         label=gettext_lazy("The file"),
         help_text=gettext_lazy("A spreadsheet (xlsx, xls, ods) or CSV. A line names the columns."),
         required=False,
-        widget=forms.FileInput(attrs={"accept": ".xlsx,.xls,.ods,.csv,.tsv,.txt"}),
     )
+
+
+class UploadForm(forms.Form):
+    """Accept a list as an uploaded file or as pasted text."""
+
+    file = _build_file_field(MAX_LIST_BYTES)
     pasted = forms.CharField(
         label=gettext_lazy("or paste the list"), required=False, strip=False, widget=forms.Textarea(attrs={"rows": 7})
     )
-
-    def __init__(self, *args: Any, largest: int = MAX_LIST_BYTES, **options: Any) -> None:
-        self.largest = largest
-        super().__init__(*args, **options)
-
-    def clean_file(self) -> Any:
-        file = self.cleaned_data["file"]
-        if file and file.size > self.largest:
-            megabytes = self.largest // 1_000_000
-            raise ValidationError(_("The file weighs more than %(most)s MB: cut it in several.") % {"most": megabytes})
-        return file
 
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
@@ -76,27 +68,12 @@ class UploadForm(forms.Form):
             raise NotAllowedError(_(error.message) % error.values) from error
 
 
-class ColumnMappingForm(forms.Form):
-    """One choice field per column of the file, preset to the guessed entry field."""
-
-    def __init__(self, *args: Any, type: EntryType, columns: Mapping[str, str], **options: Any) -> None:  # noqa: A002  # same name as EntryForm.type
-        super().__init__(*args, **options)
-        targets = [("", _("left out")), *((name, str(label)) for name, label in _get_field_labels(type).items())]
-        self.columns = list(columns)
-        for index, column in enumerate(columns):
-            self.fields[f"column_{index}"] = forms.ChoiceField(
-                label=column, choices=targets, required=False, initial=columns[column]
-            )
-
-    def column_fields(self) -> list[tuple[str, forms.BoundField]]:
-        return [(column, self[f"column_{index}"]) for index, column in enumerate(self.columns)]
-
-    def chosen(self) -> dict[str, str]:
-        return {column: self.cleaned_data[f"column_{index}"] for index, column in enumerate(self.columns)}
+class NationalUploadForm(UploadForm):
+    file = _build_file_field(MAX_NATIONAL_FILE_BYTES)
 
 
-def _get_field_labels(type_: EntryType) -> dict[str, Any]:
-    return {**type_.labels, **(CONTACT_LABELS if type_.has_contact else {})}
+def _get_column_targets(type_: EntryType) -> dict[str, Any]:
+    return {"": _("left out"), **type_.labels, **(CONTACT_LABELS if type_.has_contact else {})}
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -111,19 +88,19 @@ def import_list(request: HttpRequest, reference: str) -> HttpResponseBase:
         raise Http404
     form = _build_upload_form(request, section)
     if "text" in request.POST:
-        return _handle_import_step(request, section, user, type_, request.POST["text"], form)
+        return _handle_import_step(request, section, user, type_, request.POST["text"])
     if form.is_bound and form.is_valid():
         try:
-            return _handle_import_step(request, section, user, type_, form.text(), form)
+            return _handle_import_step(request, section, user, type_, form.text())
         except NotAllowedError as error:
             form.add_error("file", str(error))
     return _render_upload_page(request, section, type_, form)
 
 
 def _build_upload_form(request: HttpRequest, section: Section) -> UploadForm:
-    largest = MAX_NATIONAL_FILE_BYTES if section.content == Content.RISKS else MAX_LIST_BYTES
     is_first = request.method == "POST" and "text" not in request.POST
-    return UploadForm(request.POST if is_first else None, request.FILES or None, largest=largest)
+    form_class = NationalUploadForm if section.content == Content.RISKS else UploadForm
+    return form_class(request.POST if is_first else None, request.FILES or None)
 
 
 def _render_upload_page(request: HttpRequest, section: Section, type_: EntryType, form: UploadForm) -> HttpResponse:
@@ -134,14 +111,14 @@ def _render_upload_page(request: HttpRequest, section: Section, type_: EntryType
 
 
 def _handle_import_step(
-    request: HttpRequest, section: Section, user: User, type_: EntryType, text: str, form: UploadForm
+    request: HttpRequest, section: Section, user: User, type_: EntryType, text: str
 ) -> HttpResponse:
     """Run a dry run or the real import; on error, redisplay the upload page with the text."""
     is_trial = "go" not in request.POST
     try:
         report = _run_import(request, section, user, type_, text, is_trial)
     except NotAllowedError as error:
-        error_form = UploadForm({"pasted": text[:MAX_LIST_BYTES]}, largest=form.largest)
+        error_form = UploadForm({"pasted": text[:MAX_LIST_BYTES]})
         error_form.is_valid()
         error_form.add_error(None, str(error))
         return _render_upload_page(request, section, type_, error_form)
@@ -184,8 +161,10 @@ def _get_posted_mapping(request: HttpRequest, type_: EntryType, file: io.BytesIO
         return None
     header = importer.parse_file(file, type_.content)[1]
     file.seek(0)
-    form = ColumnMappingForm(request.POST, type=type_, columns=dict.fromkeys(header, ""))
-    return form.chosen() if form.is_valid() else None
+    form = files_forms.ColumnMappingForm(
+        request.POST, mapping=dict.fromkeys(header, ""), targets=_get_column_targets(type_)
+    )
+    return form.get_mapping() if form.is_valid() else None
 
 
 def _render_preview(
@@ -193,18 +172,18 @@ def _render_preview(
 ) -> HttpResponse:
     is_national = section.content == Content.RISKS
     rows = [row for row in report.rows if row.sentence and not row.is_outside_plan]
-    form = ColumnMappingForm(type=type_, columns=report.columns)
+    form = files_forms.ColumnMappingForm(mapping=report.columns, targets=_get_column_targets(type_))
     context: dict[str, Any] = {
         "type": type_,
         "report": report,
         "taken": report.count(Outcome.IMPORTED),
-        "told": rows[:MAX_PREVIEW_ROWS],
-        "told_total": len(rows),
+        "rows": [(row.line, row.title, row.outcome.label, row.sentence) for row in rows[:MAX_PREVIEW_ROWS]],
+        "row_count": len(rows),
         "elsewhere": sum(row.is_outside_plan for row in report.rows),
         "is_national": is_national,
         "form": form,
         "varieties": _get_type_choices(type_),
-        "columns": [(name, field, report.samples.get(name, [])) for name, field in form.column_fields()],
+        "columns": form.list_columns(report.samples),
         "text": risk_import.drop_other_communes(text, report) if is_national else text,
     }
     return detail.render_entries_page(request, section, "tried", context)
