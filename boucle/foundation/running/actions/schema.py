@@ -10,7 +10,7 @@ from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.state import ModelState, ProjectState
 
-# Output of the SQLite migrations, which take ten seconds. Regenerate with `python -m tests.tables`.
+# Output of the SQLite migrations, which take most of a minute. Regenerate with `python -m tests.tables`.
 SCHEMA_SCRIPT = Path(__file__).resolve().parents[1] / "data" / "tables.sql"
 RECORD_MIGRATION_SQL = "INSERT INTO django_migrations (app, name, applied) VALUES ('{}', '{}', CURRENT_TIMESTAMP)"
 Migration = tuple[str, str]  # (app label, name)
@@ -55,7 +55,7 @@ def create_tables(only: Collection[Migration] | None = None) -> None:
 
 
 def run_migrations(executor: MigrationExecutor, wanted: Collection[Migration]) -> None:
-    """Apply migrations in half the time of Django's `migrate`."""
+    """Apply migrations in two thirds of the time of Django's `migrate`."""
     leaves = executor.loader.graph.leaf_nodes()
     plan = [step for step in executor.migration_plan(leaves) if (step[0].app_label, step[0].name) in wanted]
     executor.migrate(leaves, plan=plan, state=IncrementalState(real_apps=executor.loader.unmigrated_apps))
