@@ -15,6 +15,7 @@ from boucle.foundation.situations.models import Theme
 from boucle.site.registry import navigation, staff_menu
 from boucle.site.templatetags import boucle, icons
 from config import translations
+from tests import whitespace
 from tests.factories import accounts, contributions, library
 
 
@@ -29,7 +30,7 @@ class Soup(forms.Form):
 def rendered(source: str, **known: object) -> str:
     translations.compile_all()
     with translation.override("fr"):
-        return engines["django"].from_string(source).render(known)
+        return whitespace.normalize(engines["django"].from_string(source).render(known).encode()).decode()
 
 
 def test_a_field_ties_its_label_its_hint_and_its_error() -> None:
