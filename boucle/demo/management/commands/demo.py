@@ -17,12 +17,12 @@ from boucle.foundation.territories.basemap import loader, tilefile
 
 
 class Command(BaseCommand):
-    help = "Makes a demo with invented fiches in a real basin, on first use, then serves it."
+    help = "Create the demo data on first use, then serve the demo."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--port", type=int, default=8000)
         parser.add_argument("--host", default="127.0.0.1")
-        parser.add_argument("--only-make", action="store_true", help="make it, do not serve it")
+        parser.add_argument("--only-make", action="store_true", help="create the data and exit")
 
     def handle(self, *args: Any, **options: Any) -> None:
         if not settings.BOUCLE["DEMO"]:

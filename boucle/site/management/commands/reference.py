@@ -13,7 +13,7 @@ FOLDER = Path("docs/reference")
 
 
 class Command(BaseCommand):
-    help = "Writes docs/reference/routes.md and commands.md from the code."
+    help = "Generate docs/reference/routes.md and commands.md."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("--check", action="store_true", help="write nothing; fail when a page is out of date")
@@ -51,10 +51,10 @@ def _iter_routes(patterns: list[URLPattern | URLResolver], prefix: str = "/") ->
 
 
 def _summarize_view(view: Any) -> str:
-    """Return the first sentence of a view's docstring, or its name."""
+    """Return the first sentence of a view's docstring, which every route must have."""
     docstring = view.__doc__ or getattr(getattr(view, "view_class", None), "__doc__", "") or ""
     if not docstring.strip():
-        return str(view.__name__).replace("_", " ").capitalize() + "."
+        raise CommandError(f"The view {view.__module__}.{view.__name__} needs a docstring.")
     return " ".join(docstring.split()).split(". ")[0].rstrip(".") + "."
 
 

@@ -1,6 +1,7 @@
 """Participants' pages: enter a code, join, then follow the current step."""
 
 from collections.abc import Callable
+from functools import wraps
 from typing import Any
 from uuid import uuid4
 
@@ -129,6 +130,7 @@ def _render_step(request: HttpRequest, workshop: Workshop, participant: Particip
 def _participant_action(act: Callable[[HttpRequest, Step, Participant], object]) -> Callable[..., HttpResponseBase]:
     """Make a POST view that runs an action, then redirects or shows the error with the submitted text."""
 
+    @wraps(act)
     @never_cache
     @require_POST
     def view(request: HttpRequest, code: str) -> HttpResponseBase:

@@ -1,6 +1,7 @@
 """Facilitator's pages: create and run a workshop, and edit its steps."""
 
 from collections.abc import Callable
+from functools import wraps
 from typing import Any
 from uuid import uuid4
 
@@ -197,6 +198,7 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
 def facilitator_action(act: Callable[[HttpRequest, Workshop, User], str | None]) -> View:
     """Make a POST view that runs an action, then shows its message or error on the dashboard."""
 
+    @wraps(act)
     @require_POST
     @private_login_required
     def view(request: HttpRequest, reference: str) -> HttpResponseBase:

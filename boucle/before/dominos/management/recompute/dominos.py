@@ -23,7 +23,7 @@ from boucle.foundation.core import errors
 
 Parsed = TypeVar("Parsed")
 
-HELP = "What fails when something is cut, how long after, for whom and why, from three CSV files."
+HELP = "Compute which services fail during an outage, when, for whom and why, from three CSV files."
 DAY_MINUTES = 24 * 60
 MAX_HORIZON_MINUTES = 10 * 366 * DAY_MINUTES
 COLUMNS = {
@@ -50,15 +50,19 @@ def add_arguments(parser: ArgumentParser) -> None:
         "--measures", type=Path, metavar="FILE", help="columns: measure, service, change, value, supplier, price"
     )
     parser.add_argument(
-        "--hours", type=_parse_horizon, help="how long one looks; 24 hours after the last outage by default"
+        "--hours", type=_parse_horizon, help="simulated duration; default: until 24 hours after the last outage"
     )
-    parser.add_argument("--draws", type=_parse_natural, default=0, metavar="N", help="draws of the autonomies (0)")
-    parser.add_argument("--seed", type=_parse_natural, default=0, metavar="N", help="of the draws (0)")
     parser.add_argument(
-        "--rank", type=_parse_natural, default=0, metavar="N", help="the N services that cost most alone"
+        "--draws", type=_parse_natural, default=0, metavar="N", help="number of random draws of the autonomies (0)"
     )
-    parser.add_argument("--tornado", action="store_true", help="which autonomies matter most")
-    parser.add_argument("--why", action="append", default=[], metavar="ID", help="the chain behind its first loss")
+    parser.add_argument("--seed", type=_parse_natural, default=0, metavar="N", help="random seed (0)")
+    parser.add_argument(
+        "--rank", type=_parse_natural, default=0, metavar="N", help="list the N services whose loss alone costs most"
+    )
+    parser.add_argument("--tornado", action="store_true", help="rank the autonomies by their effect")
+    parser.add_argument(
+        "--why", action="append", default=[], metavar="ID", help="show the causal chain of this service's first loss"
+    )
     parser.add_argument(
         "--workers", type=_parse_natural, default=1, metavar="N", help="processes; 0: one per processor (1)"
     )

@@ -10,7 +10,7 @@ SUBCOMMANDS = ("regimes",)
 
 
 class Command(BaseCommand):
-    help = "Legal lists that plans answer to: their versions and counts; writes their reference page."
+    help = "List the legal checklists for plans, or generate their reference page."
     requires_system_checks = ()
 
     def add_arguments(self, parser: ArgumentParser) -> None:

@@ -16,20 +16,18 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
 class Command(BaseCommand):
-    help = "Imports the risks of a plan's communes from a GASPAR file; run again it makes no double."
+    help = "Import the risks of a plan's communes from a GASPAR file, skipping duplicates."
 
     def add_arguments(self, parser: CommandParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="import")
-        import_parser = verbs.add_parser(
-            "import", help="takes the rows of the plan's communes, says what became of each row"
-        )
-        import_parser.add_argument("file", type=Path, help="CSV of Géorisques, any usual encoding and delimiter")
-        import_parser.add_argument("--plan", required=True, metavar="SLUG", help="the plan, as in its address")
+        import_parser = verbs.add_parser("import", help="import the rows of the plan's communes and report on each")
+        import_parser.add_argument("file", type=Path, help="CSV from Géorisques, in any common encoding and delimiter")
+        import_parser.add_argument("--plan", required=True, metavar="SLUG", help="the plan's slug")
         import_parser.add_argument(
             "--section", default="", metavar="REFERENCE", help="default: the first that lists risks"
         )
-        import_parser.add_argument("--dry-run", action="store_true", help="looks at every row, writes nothing")
-        import_parser.add_argument("--json", action="store_true", help="prints the report as JSON")
+        import_parser.add_argument("--dry-run", action="store_true", help="validate every row without saving")
+        import_parser.add_argument("--json", action="store_true", help="print the report as JSON")
 
     def handle(self, *args: Any, **options: Any) -> None:
         try:

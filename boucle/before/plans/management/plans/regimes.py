@@ -10,7 +10,7 @@ from django.core.management.base import CommandError
 from boucle.before.plans.law import checklists, regimes
 from boucle.before.plans.law.regimes import Checklist, Clock, InvalidRegimeError, LegalRegime, Version
 
-HELP = "list the legal lists, their versions and how many points and clocks each has"
+HELP = "list the checklists with their versions, requirements and deadlines"
 REFERENCE_PAGE = Path("docs/reference/regimes.md")
 INTRODUCTION = """# Legal lists
 

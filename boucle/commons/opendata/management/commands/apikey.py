@@ -11,17 +11,19 @@ from boucle.foundation.territories import queries as territories_queries
 
 
 class Command(BaseCommand):
-    help = "Keys by which programs write through /api/v1/."
+    help = "Manage the API keys that allow writing through /api/v1/."
 
     def add_arguments(self, parser: CommandParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True)
-        create = verbs.add_parser("create", help="makes a key and prints its secret, once")
+        create = verbs.add_parser("create", help="create a key and print its secret, once")
         create.add_argument("name", help="who uses it")
-        create.add_argument("--territory", default="", metavar="CODE", help="where it may write; left out: anywhere")
-        create.add_argument("--per-hour", type=int, default=60, help="how often it may write in an hour")
-        revoke = verbs.add_parser("revoke", help="ends a key")
+        create.add_argument(
+            "--territory", default="", metavar="CODE", help="territory where it can write; default: all"
+        )
+        create.add_argument("--per-hour", type=int, default=60, help="maximum writes per hour")
+        revoke = verbs.add_parser("revoke", help="revoke a key")
         revoke.add_argument("name")
-        verbs.add_parser("list", help="names the keys, never their secrets")
+        verbs.add_parser("list", help="list the keys, without their secrets")
 
     def handle(self, *args: Any, **options: Any) -> None:
         try:

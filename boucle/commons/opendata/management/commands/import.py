@@ -21,33 +21,35 @@ DEFAULT_KIND = "initiative"
 
 
 class Command(BaseCommand):
-    help = "Imports a list: spreadsheet, CSV or places of a map; run again it makes no double."
+    help = "Import contributions from a spreadsheet, CSV or map file, skipping duplicates."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("file", type=Path, help="xlsx, xls, ods, CSV, GeoJSON, KML or a JSON list")
         parser.add_argument("--territory", required=True, metavar="CODE", help="code or slug of the territory")
-        parser.add_argument("--situation", default="", metavar="NAME", help="name or slug; left out: none")
+        parser.add_argument("--situation", default="", metavar="NAME", help="name or slug; default: none")
         parser.add_argument("--kind", default=DEFAULT_KIND, help="kind of contribution")
         parser.add_argument(
-            "--sheet", default="", metavar="NAME", help="of a workbook; default: the one that is a list"
+            "--sheet", default="", metavar="NAME", help="worksheet name; default: the one that holds a list"
         )
         parser.add_argument(
             "--mapping", type=Path, metavar="FILE", help='JSON: {"columns": {…}, "themes": {…}, "places": {…}}'
         )
-        parser.add_argument("--theme", default="", metavar="SLUG", help="theme of the rows whose category is not known")
-        parser.add_argument("--source", default="", help="where the rows come from, shown; default: the file's name")
+        parser.add_argument("--theme", default="", metavar="SLUG", help="theme for rows with an unknown category")
+        parser.add_argument("--source", default="", help="source shown on each row; default: the file name")
         parser.add_argument(
             "--licence", default="", help="SPDX identifier; default: what the file says, else etalab-2.0"
         )
-        parser.add_argument("--as", dest="user", default="", metavar="EMAIL", help="the coordinator who answers for it")
-        parser.add_argument("--publish", action="store_true", help="publishes at once: the first wave, checked before")
+        parser.add_argument(
+            "--as", dest="user", default="", metavar="EMAIL", help="the coordinator responsible for the import"
+        )
+        parser.add_argument("--publish", action="store_true", help="publish without moderation")
         parser.add_argument(
             "--publish-personal-data",
             action="store_true",
             help="with --publish: also the rows that show personal details, which --dry-run lists",
         )
-        parser.add_argument("--dry-run", action="store_true", help="looks at every row, writes nothing")
-        parser.add_argument("--json", action="store_true", help="prints the report as JSON")
+        parser.add_argument("--dry-run", action="store_true", help="validate every row without saving")
+        parser.add_argument("--json", action="store_true", help="print the report as JSON")
 
     def handle(self, *args: Any, **options: Any) -> None:
         try:

@@ -8,7 +8,7 @@ from boucle.commons.search.fulltext import related
 
 
 class Command(BaseCommand):
-    help = "Says what finds texts that are close: stems alone, or stems and the local model of BOUCLE_EMBEDDINGS."
+    help = "Show whether related texts are found by stems alone, or also by the BOUCLE_EMBEDDINGS model."
 
     def handle(self, *args: Any, **options: Any) -> None:
         if related.get_model() is None and related.get_model_folder():

@@ -11,7 +11,7 @@ PROGRESS_STEP = 20_000
 
 
 class Command(BaseCommand):
-    help = "Rebuilds lists, maps and search from the fiches: after a restore, or a change of territories."
+    help = "Rebuild the list, map and search indexes, after a restore or a change of territories."
 
     def handle(self, *args: Any, **options: Any) -> None:
         count = rebuild.rebuild_index(progress=self.progress)

@@ -14,7 +14,7 @@ from boucle.foundation import files
 from boucle.foundation.core import errors
 from boucle.foundation.files.engine.layout import normalize_header
 
-HELP = "Who could help whom at the least cost for all, with the reason for each pair, from two CSV files without names."
+HELP = "Match needs with offers at the least total cost, from two anonymous CSV files, and explain each pair."
 NEED_DEFAULTS = {"moments": ANY_TIME_SLOT, "trust": 0, "waited": 0}
 OFFER_DEFAULTS = {"moments": ANY_TIME_SLOT, "trust": 0, "reach": 5, "people": 1, "helped": 0, "asked": 0}
 COLUMN_ALIASES = {

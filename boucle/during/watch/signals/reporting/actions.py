@@ -51,10 +51,9 @@ def submit_observation(
     `author` identifies a repeat author who left no phone or email. `follow` builds the private page's path from a
     secret. `home` is the territory where the form was opened.
     """
-    situation = find_receiving_situation(territory, home or territory)
+    situation = _find_matching_situation(territory, content) or find_receiving_situation(territory, home or territory)
     if situation is None:
         raise rules.NotAllowedError(_("Nobody follows reports here at the moment. In danger, call 112."))
-    situation = _find_matching_situation(territory, content) or situation
     with transaction.atomic():
         proposed = lifecycle_actions.propose(
             kind="observation",

@@ -12,10 +12,10 @@ from boucle.foundation.accounts.models import User
 
 
 class Command(BaseCommand):
-    help = "Prints a link that signs a member in once, within a day, without any mail."
+    help = "Print a one-time sign-in link for a member, valid for a day."
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("email", help="address of the member")
+        parser.add_argument("email", help="the member's email address")
 
     def handle(self, *args: Any, **options: Any) -> None:
         user = User.objects.filter(email=options["email"].strip().lower(), is_active=True).first()

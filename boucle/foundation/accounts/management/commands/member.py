@@ -18,17 +18,17 @@ from boucle.foundation.territories.models import Territory
 
 
 class Command(BaseCommand):
-    help = "Gives somebody a scope on a territory; makes their account when they have none."
+    help = "Grant a scope on a territory, creating the account if needed."
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("email", help="address of the member")
+        parser.add_argument("email", help="the member's email address")
         parser.add_argument("--territory", required=True, metavar="CODE", help="code or slug of the territory")
-        parser.add_argument("--theme", metavar="SLUG", help="theme of a referent; left out: every theme")
+        parser.add_argument("--theme", metavar="SLUG", help="a referent's theme; default: all themes")
         parser.add_argument("--post", choices=Post.values, default=Post.COORDINATOR, help="post held")
         parser.add_argument("--rights", default=",".join(Right.values), help="see,decide,edit,export or fewer")
         parser.add_argument("--name", default="", help="name that colleagues see")
         parser.add_argument(
-            "--password-stdin", action="store_true", help="reads the password on standard input; else codes by mail"
+            "--password-stdin", action="store_true", help="read a password from standard input; default: emailed codes"
         )
 
     def handle(self, *args: Any, **options: Any) -> None:

@@ -13,7 +13,7 @@ from boucle.foundation.danger.engine import builtin, evaluation, semantic
 
 
 class Command(BaseCommand):
-    help = "Installs the optional model of the danger detector, or measures the detector."
+    help = "Install the danger detector's optional model, or evaluate the detector."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")

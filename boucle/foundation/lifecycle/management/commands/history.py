@@ -12,7 +12,7 @@ from boucle.foundation.lifecycle.models import Contribution
 
 
 class Command(BaseCommand):
-    help = "Verifies the chained hashes of all histories, or of one; names those that do not hold."
+    help = "Verify the hash chain of one or all histories, and list the broken ones."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("reference", nargs="?", default="", help="verify this contribution only, such as 7Q4K2ZB")

@@ -27,7 +27,7 @@ line before: `boucle history` verifies the chains.
 
 
 class Command(BaseCommand):
-    help = "Writes the reference page of the lifecycle from the table of moves."
+    help = "Generate docs/reference/lifecycle.md from the transition table."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("--check", action="store_true", help="write nothing; fail when the page is out of date")

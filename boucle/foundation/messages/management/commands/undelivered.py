@@ -18,13 +18,13 @@ from boucle.foundation.messages.models import OutgoingEmail
 
 
 class Command(BaseCommand):
-    help = "Lists the letters that cannot leave, without any address; sends them again, or drops them."
+    help = "List undelivered emails without their recipients; retry or delete them."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("numbers", nargs="*", type=int, metavar="NUMBER", help="these letters only")
+        parser.add_argument("numbers", nargs="*", type=int, metavar="NUMBER", help="these emails only")
         choice = parser.add_mutually_exclusive_group()
-        choice.add_argument("--again", action="store_true", help="what was wrong is mended: send them now")
-        choice.add_argument("--drop", action="store_true", help="they will not arrive: erase what they were to say")
+        choice.add_argument("--again", action="store_true", help="retry them now")
+        choice.add_argument("--drop", action="store_true", help="give up and erase their content")
 
     def handle(self, *args: Any, **options: Any) -> None:
         emails = queries.list_failed_emails()

@@ -12,11 +12,11 @@ from boucle.foundation.running.backups.archive import BackupError, format_file_s
 
 
 class Command(BaseCommand):
-    help = "Makes a consistent copy of everything in one .tar.gz file, and proves it by reading it back."
+    help = "Write a consistent backup to one .tar.gz file, and verify it."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("file", type=Path, nargs="?", help="without it: among the copies of each night")
-        parser.add_argument("--prove", action="store_true", help="make nothing: prove a copy made before")
+        parser.add_argument("file", type=Path, nargs="?", help="default: the directory of nightly backups")
+        parser.add_argument("--prove", action="store_true", help="only verify an existing backup")
 
     def handle(self, *args: Any, **options: Any) -> None:
         path: Path = options["file"] or retention.build_backup_path(retention.NIGHTLY)

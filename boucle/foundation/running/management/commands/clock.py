@@ -11,10 +11,10 @@ from boucle.foundation.running.queries import diagnostics
 
 
 class Command(BaseCommand):
-    help = "Says whether the clock is trusted. After a leap of a day nothing is archived or deleted before --right."
+    help = "Show whether the clock is trusted. After a one-day jump, archiving and purging wait for --right."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("--right", action="store_true", help="the date is right: go on from there")
+        parser.add_argument("--right", action="store_true", help="confirm that the current date is correct")
 
     def handle(self, *args: Any, **options: Any) -> None:
         if options["right"]:

@@ -16,7 +16,7 @@ LEVEL_LABELS = {"ok": "ok", "advice": _("advice"), "problem": _("PROBLEM")}
 
 
 class Command(BaseCommand):
-    help = "Checks this installation and says what to mend. Exits with 1 when there is a problem."
+    help = "Check the installation and suggest fixes. Exit with status 1 if there is a problem."
     requires_system_checks: list[str] = []  # must run on a broken installation
 
     def add_arguments(self, parser: ArgumentParser) -> None:

@@ -12,7 +12,7 @@ from boucle.foundation.running.queries import findings, mail_server
 
 
 class Command(BaseCommand):
-    help = "Sends a test letter at once, and says what the mail server answered."
+    help = "Send a test email and print the mail server's response."
     requires_system_checks: list[str] = []  # mail works without a database
 
     def add_arguments(self, parser: ArgumentParser) -> None:

@@ -13,7 +13,7 @@ JSON_OPTIONS = orjson.OPT_INDENT_2 | orjson.OPT_SORT_KEYS | orjson.OPT_NON_STR_K
 
 
 class Command(BaseCommand):
-    help = "Computes a published result again from its export, and prints it as JSON."
+    help = "Recompute a published result from its export, and print it as JSON."
     requires_system_checks = ()
 
     def add_arguments(self, parser: ArgumentParser) -> None:

@@ -37,11 +37,11 @@ KEY_MESSAGES = {
 
 
 class Command(BaseCommand):
-    help = "Puts a copy made by `boucle backup` in the place of the present content. Needs --yes."
+    help = "Replace the current data with a backup. Requires --yes."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("file", type=Path, nargs="?", help="without it: lists the copies that are kept")
-        parser.add_argument("--yes", action="store_true", help="what is there now will be replaced")
+        parser.add_argument("file", type=Path, nargs="?", help="omit it to list the stored backups")
+        parser.add_argument("--yes", action="store_true", help="confirm that the current data will be replaced")
 
     def handle(self, *args: Any, **options: Any) -> None:
         if options["file"] is None:

@@ -14,13 +14,13 @@ from boucle.foundation.running.queries import diagnostics
 
 
 class Command(BaseCommand):
-    help = "Serves the platform: pages, static files, and a worker beside them."
+    help = "Run the web server and a background worker."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--host", default="127.0.0.1")
         parser.add_argument("--port", type=int, default=8000)
         parser.add_argument("--workers", type=int, default=min(4, os.cpu_count() or 1), help="web processes")
-        parser.add_argument("--threads", type=int, default=4, help="requests at once in each web process")
+        parser.add_argument("--threads", type=int, default=4, help="concurrent requests per web process")
         parser.add_argument("--without-worker", action="store_true", help="`boucle work` runs elsewhere")
 
     def handle(self, *args: Any, **options: Any) -> None:

@@ -28,14 +28,16 @@ DEFAULT_ORIGIN = "http://localhost:8000"
 
 
 class Command(BaseCommand):
-    help = "Starts Boucle. The first time it asks for the territory and an address, and makes everything else."
+    help = "Start Boucle. On the first run, ask for a territory and an email address, and set up the site."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("--territory", metavar="NAME", help="name, postal code or official code; else it is asked")
-        parser.add_argument("--email", help="address of the first coordinator; else it is asked")
+        parser.add_argument(
+            "--territory", metavar="NAME", help="name, postal code or official code; prompted for if omitted"
+        )
+        parser.add_argument("--email", help="the first coordinator's email address; prompted for if omitted")
         parser.add_argument("--host", default="127.0.0.1")
         parser.add_argument("--port", type=int, default=8000)
-        parser.add_argument("--only-make", action="store_true", help="make what is missing, do not serve")
+        parser.add_argument("--only-make", action="store_true", help="set up the site and exit")
 
     def handle(self, *args: Any, **options: Any) -> None:
         if bootstrap.has_tables() and diagnostics.list_missing_migrations():

@@ -11,7 +11,7 @@ from boucle.foundation.running.backups.archive import BackupError, format_filesy
 
 
 class Command(BaseCommand):
-    help = "Brings the database to the installed version: makes a copy first, and goes back by itself if it fails."
+    help = "Back up the database, then migrate it to the installed version; roll back on failure."
     requires_system_checks: list[str] = []  # some checks read tables
 
     def handle(self, *args: Any, **options: Any) -> None:

@@ -14,11 +14,11 @@ from boucle.foundation.running.actions import preload, scheduler, worker
 
 
 class Command(BaseCommand):
-    help = "Runs a worker: empties the outbox, sends mail, reminds, archives. Several may run on PostgreSQL."
+    help = "Run a worker for jobs, emails and periodic tasks. Several can run on PostgreSQL."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("--once", action="store_true", help="do what is due, then stop")
-        parser.add_argument("--parent", type=int, help="stop when this process is gone")
+        parser.add_argument("--once", action="store_true", help="process what is due, then exit")
+        parser.add_argument("--parent", type=int, help="exit when the process with this id ends")
 
     def handle(self, *args: Any, **options: Any) -> None:
         write_pauses.enable_write_pauses()

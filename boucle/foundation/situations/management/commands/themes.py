@@ -10,10 +10,10 @@ from boucle.foundation.situations import actions
 
 
 class Command(BaseCommand):
-    help = "load: writes the standing themes and the templates of situations; safe to run again."
+    help = "Load the default themes and situation templates. Safe to run again."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
-        parser.add_argument("verb", choices=["load"], help="load: write what ships with the product")
+        parser.add_argument("verb", choices=["load"], help="load the bundled data")
 
     def handle(self, *args: Any, **options: Any) -> None:
         self.print_result(_("Themes: %(made)d new, %(changed)d brought up to date."), actions.load_themes())

@@ -15,7 +15,7 @@ MAX_LISTED_COMMUNES = 5
 
 
 class Command(BaseCommand):
-    help = "Loads the addresses of a country's own files, so that an address that somebody types becomes a point."
+    help = "Load national address files for local geocoding."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")

@@ -14,15 +14,13 @@ PROGRESS_INTERVAL_SECONDS = 2.0
 
 
 class Command(BaseCommand):
-    help = "Draws the streets under the maps from an OpenStreetMap extract."
+    help = "Build the street basemap from an OpenStreetMap extract."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")
-        load = verbs.add_parser(
-            "load", help="draw the streets of the open territories; takes the place of the map before"
-        )
+        load = verbs.add_parser("load", help="build the basemap of the open territories, replacing the current one")
         load.add_argument("file", type=Path, metavar="EXTRACT.osm.pbf")
-        verbs.add_parser("remove", help="show the borders of communes alone")
+        verbs.add_parser("remove", help="delete the basemap; maps then show borders only")
 
     def handle(self, *args: Any, **options: Any) -> None:
         getattr(self, options["verb"])(options)
@@ -64,4 +62,4 @@ class Command(BaseCommand):
 
     def remove(self, options: dict[str, Any]) -> None:
         tilefile.get_path().unlink(missing_ok=True)
-        self.stdout.write(_("Maps show the borders of communes alone."))
+        self.stdout.write(_("Maps delete the basemap; maps then show borders only."))

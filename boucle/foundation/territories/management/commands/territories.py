@@ -16,7 +16,7 @@ MAX_LISTED_LABELS = 20
 
 
 class Command(BaseCommand):
-    help = "Loads the lists of communes, their borders and basins; opens a territory; finds a place."
+    help = "Load communes and borders, define basins, open a territory or search for a place."
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         verbs = parser.add_subparsers(dest="verb", required=True, metavar="VERB")
@@ -25,14 +25,12 @@ class Command(BaseCommand):
         load.add_argument("--departments", type=lambda text: text.split(","), default=[], metavar="19,23,87")
         outlines = verbs.add_parser("outlines", help="load borders from a GeoJSON file")
         outlines.add_argument("file", type=Path)
-        opening = verbs.add_parser("open", help="open a territory: people are in charge there")
+        opening = verbs.add_parser("open", help="open a territory, giving it a home page")
         opening.add_argument("code")
-        basin = verbs.add_parser(
-            "basin", help="group communes that share a risk: their codes, or those of what holds them"
-        )
+        basin = verbs.add_parser("basin", help="group communes that share a risk: their codes, or their parents' codes")
         basin.add_argument("name")
         basin.add_argument("codes", nargs="+", metavar="code")
-        find = verbs.add_parser("find", help="say which communes a text means")
+        find = verbs.add_parser("find", help="list the communes that match a text")
         find.add_argument("text", nargs="+")
 
     def handle(self, *args: Any, **options: Any) -> None:

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.files.engine import encodings
 from boucle.together.consultations.engine import allocation, equal_shares, errors, pabulib, payments
 
-HELP = "Which projects a budget funds, and why, from a Pabulib file (.pb)."
+HELP = "Compute which projects a budget funds, and why, from a Pabulib file (.pb)."
 GREEDY, NO_SKIP, EQUAL_SHARES = RULES = ("greedy", "greedy-no-skip", "equal-shares")
 ADD1 = "equalshares/add1"
 # Pabulib's names for the rule that a file may declare.
@@ -26,12 +26,17 @@ MONEY_KEYS = ("cost", "left_before", "paid_most", "supporters_have")
 
 def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("file", metavar="FILE.pb")
-    parser.add_argument("--rule", choices=RULES, help="the rule that the file declares, when this is not given")
+    parser.add_argument("--rule", choices=RULES, help="default: the rule declared in the file")
     parser.add_argument(
-        "--threshold", type=parse_non_negative_int, help="fewest points of a project; by default what the file says"
+        "--threshold", type=parse_non_negative_int, help="minimum points per project; default: from the file"
     )
     parser.add_argument(
-        "--incompatible", nargs=2, action="append", default=[], metavar="ID", help="two projects, not both"
+        "--incompatible",
+        nargs=2,
+        action="append",
+        default=[],
+        metavar="ID",
+        help="two projects that cannot both be funded",
     )
     parser.add_argument("--satisfaction", choices=equal_shares.SATISFACTIONS, default=payments.COST)
     parser.add_argument(

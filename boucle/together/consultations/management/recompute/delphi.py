@@ -23,7 +23,7 @@ from boucle.together.consultations.engine.delphi_rounds import Answer, ItemResul
 from boucle.together.consultations.engine.delphi_types import Rule
 from boucle.together.consultations.engine.errors import TranslatableError
 
-HELP = "Computes the statistics and verdicts of a Delphi again, round by round."
+HELP = "Recompute a Delphi's statistics and verdicts, round by round."
 
 COLUMNS = ("participant", "round", "item", "value", "group")
 REQUIRED_COLUMNS = COLUMNS[:4]
@@ -41,7 +41,7 @@ def add_arguments(parser: ArgumentParser) -> None:
         "--rule", type=Path, required=True, metavar="FILE", help="the rule, in JSON, as written before round one"
     )
     parser.add_argument(
-        "--full", action="store_true", help="prints every figure: distribution, groups, spread, dropout"
+        "--full", action="store_true", help="print every statistic: distribution, groups, spread, dropout"
     )
 
 

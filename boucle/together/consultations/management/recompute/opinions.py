@@ -19,7 +19,7 @@ from boucle.together.consultations.engine import votes as consultations_votes
 from boucle.together.consultations.engine.votes import Counts, Id, Votes
 from boucle.together.consultations.management.recompute import polis
 
-HELP = "Computes opinion groups, consensus and what each group says again, from votes as Polis exports them."
+HELP = "Recompute opinion groups, consensus and representative statements from votes in Polis format."
 
 
 @dataclass(frozen=True)
@@ -40,12 +40,12 @@ def add_arguments(parser: ArgumentParser) -> None:
         "--groups",
         type=Path,
         metavar="participants-votes.csv",
-        help="takes the groups from here: participant, group-id",
+        help="read the groups from this file: participant, group-id",
     )
-    parser.add_argument("--all-votes", action="store_true", help="counts every vote, not only the last of each person")
+    parser.add_argument("--all-votes", action="store_true", help="count every vote, not only each person's last")
     defaults = opinions.Limits()
     parser.add_argument(
-        "--seed", type=_parse_non_negative_int, default=defaults.seed, help=f"of the draws ({defaults.seed})"
+        "--seed", type=_parse_non_negative_int, default=defaults.seed, help=f"random seed ({defaults.seed})"
     )
     for name, value, help_text in (
         ("--least-votes", defaults.votes, "votes of a participant who is on the map"),
