@@ -25,8 +25,8 @@ class LibraryConfig(AppConfig):
             registry.Kind(
                 code="sheet",
                 number=9,
-                label=_("sheet of the library"),
-                plural=_("sheets of the library"),
+                label=_("article of the library"),
+                plural=_("articles of the library"),
                 model=Article,
                 content=fields.get_article_content,
                 apply=content.apply_article,

@@ -35,7 +35,7 @@ COLUMNS = (
     Column("access", _("how to come in: steps, doors, parking"), _build_field_getter("access")),
     Column("organisation", _("who holds it, when it is an organisation"), _build_field_getter("organisation")),
     Column("phone", _("public telephone"), _build_field_getter("public_phone")),
-    Column("email", _("public e-mail"), _build_field_getter("public_email")),
+    Column("email", _("public email"), _build_field_getter("public_email")),
     Column("website", _("public page"), _build_field_getter("public_url")),
     Column("is_full", _("enough helpers for now"), _build_field_getter("is_full")),
 )
@@ -57,7 +57,7 @@ LABELS = {
     "access": _("Coming in"),
     "organisation": _("Organisation"),
     "public_phone": _("Public telephone"),
-    "public_email": _("Public e-mail"),
+    "public_email": _("Public email"),
     "public_url": _("Public page"),
     "is_full": _("Enough helpers"),
     "photo": _("Photo"),

@@ -41,7 +41,7 @@ def check_request(asker: Actor, asked: Actor, by: Principal, model: type[Tie] | 
     if not asked.contribution.is_public:
         raise NotAllowedError(_("%(name)s is no longer in the directory.") % {"name": asked.contribution.title})
     if not lookups.find_actor_email(asker):
-        raise NotAllowedError(_("You left no e-mail: nobody could answer you. Present yourself again with an e-mail."))
+        raise NotAllowedError(_("You left no email: nobody could answer you. Present yourself again with an email."))
     if not lookups.find_actor_email(asked):
         raise NotAllowedError(_("%(name)s cannot be written to by mail.") % {"name": asked.contribution.title})
     if requests.count_pending_requests(model, asker) >= MAX_PENDING_REQUESTS:

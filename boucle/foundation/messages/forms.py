@@ -18,7 +18,7 @@ class BaseSubscriptionForm(forms.Form):
     """Email and frequency, which is all that a saved search needs."""
 
     email = forms.EmailField(
-        label=gettext_lazy("Your e-mail"),
+        label=gettext_lazy("Your email"),
         help_text=gettext_lazy("For this only. We write to it first, to be sure that it is yours."),
         max_length=254,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),

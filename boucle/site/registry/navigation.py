@@ -55,7 +55,7 @@ ABOUT_LINKS = (
     Entry(MENTION, ("site:accessibility",), in_territory=False),
 )
 READING_LINKS = (
-    Entry(_("Follow by e-mail"), ("messages:subscribe",)),
+    Entry(_("Follow by email"), ("messages:subscribe",)),
     Entry(_("Alerts"), ("watch:public_alerts",)),
     Entry(_("Search everywhere"), ("search:everywhere",)),
     Entry(_("User guide"), ("site:guides",), in_territory=False),

@@ -209,7 +209,7 @@ class TaskForm(forms.Form):
         label=gettext_lazy("Who in it"), queryset=User.objects.none(), required=False, empty_label="—"
     )
     email = forms.EmailField(
-        label=gettext_lazy("E-mail of the service"),
+        label=gettext_lazy("Email of the service"),
         help_text=gettext_lazy(
             "It receives the action, with a link to say that it is done: no account is needed. Never shown."
             " Empty: the address that the emergency plan knows, if there is one."

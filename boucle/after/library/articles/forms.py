@@ -51,9 +51,9 @@ class AuthorsField(forms.CharField):
 
     def run_validators(self, value: Any) -> None:
         if len(value) > MAX_AUTHORS:
-            raise forms.ValidationError(_("A sheet has at most %(most)s authors.") % {"most": MAX_AUTHORS})
+            raise forms.ValidationError(_("An article has at most %(most)s authors.") % {"most": MAX_AUTHORS})
         if any("@" in names.format_name(each) for each in value):
-            raise forms.ValidationError(_("Only names stand here: an e-mail address would be shown to everybody."))
+            raise forms.ValidationError(_("Only names stand here: an email address would be shown to everybody."))
 
 
 class ThemesField(forms.MultipleChoiceField):
@@ -252,14 +252,14 @@ def get_form_initial(content: dict[str, Any], territory: Territory) -> dict[str,
 
 class ProposeForm(ImageForm, ArticleForm, GuardedForm):
     email = EmailField(
-        label=gettext_lazy("E-mail, kept private"),
+        label=gettext_lazy("Email, kept private"),
         help_text=gettext_lazy("To be told what becomes of it. Never shown."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
     consent = forms.BooleanField(
         label=gettext_lazy(
-            "I agree that my sheet is published under the licence chosen, and whoever is named in it agreed too."
+            "I agree that my article is published under the licence chosen, and whoever is named in it agreed too."
             " I can take it back at any time."
         ),
         error_messages={"required": gettext_lazy("Tick this box: without your agreement nothing is sent.")},

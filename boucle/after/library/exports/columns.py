@@ -42,7 +42,7 @@ COLUMNS = (
     Column("held_on", _("day of a session, or of fieldwork"), _article_field("held_on")),
     Column("part", _("sub-theme of its session"), _article_field("part")),
     Column("session", _("reference of its session"), _article_field("session_reference")),
-    Column("reuse_of", _("reference of the sheet that it reuses"), _article_field("reused_reference")),
+    Column("reuse_of", _("reference of the article that it reuses"), _article_field("reused_reference")),
     Column("reuses", _("how many others did it too, as everybody may read it"), _article_field("reuses_count")),
     Column("item", _("of a reference: CSL-JSON"), _article_field("item")),
 )

@@ -43,7 +43,7 @@ class NotebookForm(NewNotebookForm):
 class EntryForm(forms.Form):
     reference = LineField(
         label=gettext_lazy("Reference of a fiche"),
-        help_text=gettext_lazy("Of any room: a sheet, a session, a lesson, an initiative. It stands on its page."),
+        help_text=gettext_lazy("Of any room: an article, a session, a lesson, an initiative. It stands on its page."),
         max_length=20,
         error_messages={"required": gettext_lazy("Copy the reference from the page of the fiche.")},
     )

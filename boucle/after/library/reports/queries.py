@@ -81,7 +81,7 @@ def _format_warning(code: str, excerpt: str) -> str:
         "twice": _("This session stands twice: what the second adds was put with the first. %(words)s"),
         "speakers": _("Nobody is said to have spoken in this session: %(words)s"),
         "mail": _(
-            "The preface holds e-mail addresses: they will not be published. The names beside them will, unless "
+            "The preface holds email addresses: they will not be published. The names beside them will, unless "
             "you take them out. %(words)s"
         ),
         "empty": _("No session was found: %(words)s"),

@@ -99,7 +99,7 @@ class DraftForm(forms.Form):
     title = forms.CharField(label=gettext_lazy("Title of the report"), max_length=120)
     preface = forms.CharField(
         label=gettext_lazy("Preface"),
-        help_text=gettext_lazy("Take out the addresses of people: those of e-mail are removed in any case."),
+        help_text=gettext_lazy("Take out the addresses of people: those of email are removed in any case."),
         required=False,
         widget=textarea(8),
     )

@@ -149,7 +149,7 @@ def _build_contact_fields() -> dict[str, forms.Field]:
             required=False,
             widget=forms.TextInput(attrs={"inputmode": "tel"}),
         ),
-        "contact_email": forms.EmailField(label=gettext_lazy("Their e-mail address"), required=False),
+        "contact_email": forms.EmailField(label=gettext_lazy("Their email address"), required=False),
     }
 
 

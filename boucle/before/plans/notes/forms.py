@@ -58,7 +58,7 @@ class NoteForm(forms.Form):
 
 class SubmitNoteForm(NoteForm, GuardedForm):
     email = EmailField(
-        label=gettext_lazy("E-mail, kept private"),
+        label=gettext_lazy("Email, kept private"),
         help_text=gettext_lazy("To be told what becomes of it. Never shown."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),

@@ -23,7 +23,7 @@ class DecisionForm(forms.Form):
         required=False,
         max_length=1000,
         widget=forms.Textarea(attrs={"rows": 4}),
-        error_messages={"max_length": _("A question has at most 1,000 signs: shorten it.")},
+        error_messages={"max_length": _("A question has at most 1,000 characters: shorten it.")},
     )
     reason = forms.ChoiceField(
         label=_("Reason, shown to the author"),
@@ -36,7 +36,7 @@ class DecisionForm(forms.Form):
         required=False,
         max_length=1000,
         widget=forms.Textarea(attrs={"rows": 2}),
-        error_messages={"max_length": _("An explanation has at most 1,000 signs: shorten it.")},
+        error_messages={"max_length": _("An explanation has at most 1,000 characters: shorten it.")},
     )
 
     def clean(self) -> dict[str, Any]:

@@ -42,7 +42,7 @@ class LinesField(forms.CharField):
             raise ValidationError(_("At most %(count)d lines: shorten the list.") % {"count": MAX_LINES})
         too_long = next((line for line in lines if len(line) > MAX_LINE_LENGTH), None)
         if too_long:
-            raise ValidationError(_("“%(line)s…” is too long: 300 signs at most.") % {"line": too_long[:40]})
+            raise ValidationError(_("“%(line)s…” is too long: 300 characters at most.") % {"line": too_long[:40]})
         return lines
 
 
@@ -169,7 +169,7 @@ def _parse_invitee(line: str, themes_by_name: dict[str, Theme]) -> Invitee:
     try:
         validate_email(address)
     except ValidationError as error:
-        message = _("“%(line)s” does not begin with an e-mail address: correct it or remove the line.")
+        message = _("“%(line)s” does not begin with an email address: correct it or remove the line.")
         raise ValidationError(message % {"line": line[:60]}) from error
     if not wanted:
         return Invitee(address.lower())

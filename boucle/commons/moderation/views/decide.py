@@ -79,8 +79,8 @@ def _flash_result(request: HttpRequest, contribution: Contribution, verb: Verb) 
     if verb != Verb.RETURN or messages_actions.can_notify_author(contribution):
         messages.success(request, SUCCESS_MESSAGES[verb] % {"title": contribution.title})
     elif item.has_phone(contribution):
-        message = _("No letter left: “%(title)s” has no e-mail, only a telephone number. Call its author.")
+        message = _("No letter left: “%(title)s” has no email, only a telephone number. Call its author.")
         messages.warning(request, message % {"title": contribution.title})
     else:
-        message = _("No letter left: “%(title)s” has no e-mail. The question waits on its author’s private page.")
+        message = _("No letter left: “%(title)s” has no email. The question waits on its author’s private page.")
         messages.warning(request, message % {"title": contribution.title})

@@ -279,7 +279,7 @@ def _format_dropped_note(label: object, raw: object) -> str:
 
 def _format_fix_note(code: str) -> str:
     return {
-        "title_cut": _("The title was longer than 120 signs: it is cut, and the whole of it opens the text."),
+        "title_cut": _("The title was longer than 120 characters: it is cut, and the whole of it opens the text."),
         "title_made": _("No title: its category stands in for it."),
         "text_made": _("No description: its theme, keywords and details, or its title, stand in for it."),
     }[code]

@@ -77,22 +77,22 @@ def build_valid_form(kind: str, payload: dict[str, Any], territory: Territory, s
 def parse_contact(payload: Any) -> ContactDetails:
     """Parse `{"name", "email", "phone"}`, all optional. Raises InvalidInputError."""
     if not isinstance(payload, dict) or set(payload) - {"name", "email", "phone"}:
-        raise InvalidInputError({"contact": [_("A contact has a name, an e-mail and a phone, all optional.")]})
+        raise InvalidInputError({"contact": [_("A contact has a name, an email and a phone, all optional.")]})
     details = ContactDetails(**{name: str(value or "").strip() for name, value in payload.items()})
     if details.email:
         try:
             validate_email(details.email)
         except ValidationError:
             raise InvalidInputError(
-                {"contact.email": [_("This is no e-mail address: it looks like name@example.org.")]}
+                {"contact.email": [_("This is no email address: it looks like name@example.org.")]}
             ) from None
     if len(details.name) > 80 or len(details.phone) > 30:
-        raise InvalidInputError({"contact": [_("A name has at most 80 signs, a phone 30.")]})
+        raise InvalidInputError({"contact": [_("A name has at most 80 characters, a phone 30.")]})
     return details
 
 
 def get_idempotency_key(request: HttpRequest) -> str:
     value = request.headers.get("Idempotency-Key", "").strip()
     if len(value) > MAX_KEY_LENGTH:
-        raise InvalidInputError({"Idempotency-Key": [_("At most 200 signs.")]})
+        raise InvalidInputError({"Idempotency-Key": [_("At most 200 characters.")]})
     return value

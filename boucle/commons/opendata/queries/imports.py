@@ -25,7 +25,7 @@ IMPORT_ONLY_TARGETS = {
     synonyms.KEYWORDS: _("keywords"),
     synonyms.DETAILS: _("details, shown where a row has no description"),
     "contact_name": _("who to reach, never shown"),
-    "contact_email": _("private e-mail, never shown"),
+    "contact_email": _("private email, never shown"),
     "contact_phone": _("private telephone, never shown"),
     "contact_street": _("home address, never shown"),
     synonyms.SOURCE: _("where the row comes from, shown"),

@@ -57,7 +57,7 @@ def post_note(*, member: Member, text: str, answers: CircleNote | None = None) -
     cleaned = core_text.clean(text)
     is_alarming = bool(cleaned) and detector.may_be_in_danger(cleaned)
     if not cleaned or (len(cleaned) > MAX_NOTE_LENGTH and not is_alarming):
-        raise NotAllowedError(_("Write up to %(most)d signs.") % {"most": MAX_NOTE_LENGTH})
+        raise NotAllowedError(_("Write up to %(most)d characters.") % {"most": MAX_NOTE_LENGTH})
     note = CircleNote.objects.create(
         circle=member.circle, member=member, text=cleaned[:MAX_NOTE_LENGTH], answers=answers, at=clock.now()
     )

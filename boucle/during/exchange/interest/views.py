@@ -67,7 +67,7 @@ class ApplicationForm(GuardedForm):
         error_messages={"required": gettext_lazy("Say who answers.")},
     )
     email = EmailField(
-        label=gettext_lazy("Your e-mail address"),
+        label=gettext_lazy("Your email address"),
         error_messages={"required": gettext_lazy("Leave an address: the decision and its reason go there.")},
     )
     phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)

@@ -45,7 +45,7 @@ class HelpForm(PlaceForm):
         required=False,
     )
     email = EmailField(
-        label=gettext_lazy("Your e-mail address"),
+        label=gettext_lazy("Your email address"),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
@@ -63,7 +63,7 @@ class HelpForm(PlaceForm):
         form_data: dict[str, Any] = super().clean() or self.cleaned_data
         form_data["lat"], form_data["lon"] = self.resolve_place()
         if not form_data.get("phone") and not form_data.get("email") and not {"phone", "email"} & set(self.errors):
-            self.add_error("phone", _("Leave a telephone number or an e-mail address: we answer you there."))
+            self.add_error("phone", _("Leave a telephone number or an email address: we answer you there."))
         return form_data
 
     def clean_phone(self) -> str:

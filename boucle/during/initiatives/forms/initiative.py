@@ -86,7 +86,7 @@ class InitiativeForm(PlaceForm, HoursForm):
         widget=forms.TextInput(attrs={"autocomplete": "organization"}),
     )
     public_phone = PhoneField(label=gettext_lazy("Telephone, shown"), required=False)
-    public_email = EmailField(label=gettext_lazy("E-mail, shown"), required=False)
+    public_email = EmailField(label=gettext_lazy("Email, shown"), required=False)
     public_url = URLField(label=gettext_lazy("Web page, shown"), required=False, max_length=300)
     is_full = forms.BooleanField(label=gettext_lazy("Enough helpers for now, thank you"), required=False)
     language = forms.CharField(required=False, max_length=5, widget=forms.HiddenInput)

@@ -17,7 +17,7 @@ from boucle.foundation.territories.forms import AddressChoiceForm
 
 class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
     email = EmailField(
-        label=gettext_lazy("E-mail, kept private"),
+        label=gettext_lazy("Email, kept private"),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
@@ -40,7 +40,7 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
         if self.is_urgent:
             return data
         if not data.get("email") and not data.get("phone") and not {"email", "phone"} & set(self.errors):
-            self.add_error("email", _("Give an e-mail or a telephone: referents may have a question. Never shown."))
+            self.add_error("email", _("Give an email or a telephone: referents may have a question. Never shown."))
         return data
 
     def handle_missing_proof(self) -> None:
@@ -48,7 +48,7 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
         if not self.cleaned_data.get("email"):
             self.add_error(
                 "email",
-                _("Many forms come from your network at this hour. Give an e-mail: we send a link to confirm."),
+                _("Many forms come from your network at this hour. Give an email: we send a link to confirm."),
             )
 
     def contact(self) -> lifecycle_actions.ContactDetails:

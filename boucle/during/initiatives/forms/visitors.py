@@ -44,7 +44,7 @@ class MessageForm(FreeTextForm):
         error_messages={"required": gettext_lazy("Write your message.")},
     )
     email = EmailField(
-        label=gettext_lazy("Your e-mail, to be answered"),
+        label=gettext_lazy("Your email, to be answered"),
         help_text=gettext_lazy("Passed on with your message so that they can answer; deleted within a week."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
@@ -59,10 +59,10 @@ class ClaimForm(GuardedForm):
         error_messages={"required": gettext_lazy("Write the name of your organisation.")},
     )
     email = EmailField(
-        label=gettext_lazy("Professional e-mail"),
+        label=gettext_lazy("Professional email"),
         help_text=gettext_lazy("Never shown. The private link of the fiche is sent there once a referent agrees."),
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
-        error_messages={"required": gettext_lazy("Give the e-mail to which the private link will go.")},
+        error_messages={"required": gettext_lazy("Give the email to which the private link will go.")},
     )
     phone = PhoneField(label=gettext_lazy("Telephone, kept private"), required=False)
     reason = TextField(

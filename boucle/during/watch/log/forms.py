@@ -15,7 +15,7 @@ from boucle.foundation.core import ids, text
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField
 
 MAX_ROLES = 20
-MAX_LENGTH_ERROR = gettext_lazy("This is too long: %(limit_value)d signs at most.")
+MAX_LENGTH_ERROR = gettext_lazy("This is too long: %(limit_value)d characters at most.")
 INVALID_DATETIME_ERROR = gettext_lazy("Write a day and an hour, such as 2026-07-15T22:40.")
 
 

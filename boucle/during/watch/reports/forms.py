@@ -22,7 +22,7 @@ from boucle.foundation.core.fields import (
     textarea,
 )
 
-TOO_LONG = _("This is too long: %(limit_value)d signs at most.")
+TOO_LONG = _("This is too long: %(limit_value)d characters at most.")
 SEVERITIES = [
     (CapSeverity.UNKNOWN, _("not said")),
     (CapSeverity.MINOR, _("minor: life goes on")),

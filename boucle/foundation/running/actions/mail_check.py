@@ -12,11 +12,11 @@ from boucle.foundation.running.queries import mail_server
 
 def send_test_email(*, to: str, timeout: float = 20) -> str:
     """Return a message with the server's reply; raise MailServerError."""
-    subject = _("[Boucle] A test letter")
-    body = _("This letter left %(origin)s. If you read it, mail works.") % {"origin": settings.ORIGIN}
+    subject = _("[Boucle] A test email")
+    body = _("This email left %(origin)s. If you read it, mail works.") % {"origin": settings.ORIGIN}
     if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):
         send_mail(subject, body, None, [to])
-        return _("The letter stays on this machine: no mail server is set.")
+        return _("The email stays on this machine: no mail server is set.")
     email = EmailMessage()
     sender = settings.DEFAULT_FROM_EMAIL
     email["Subject"], email["From"], email["To"], email["Date"] = subject, sender, to, formatdate()
@@ -24,4 +24,4 @@ def send_test_email(*, to: str, timeout: float = 20) -> str:
     email.set_content(body)
     with mail_server.smtp_session(timeout=timeout) as server:
         reply = mail_server.send_message(server, email, to)
-    return _("The mail server took the letter for %(to)s: %(answer)s") % {"to": to, "answer": reply}
+    return _("The mail server took the email for %(to)s: %(answer)s") % {"to": to, "answer": reply}

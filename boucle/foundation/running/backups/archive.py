@@ -100,7 +100,7 @@ def _unpack(source: Path, folder: Path) -> dict[str, Any]:
         if isinstance(error, PermissionError):
             raise BackupError(format_filesystem_error(error)) from error
         raise BackupError(
-            _("%(copy)s is not a whole copy made by boucle backup. `boucle restore` lists those that are kept.")
+            _("%(copy)s is not a whole backup made by boucle backup. `boucle restore` lists those that are kept.")
             % params
         ) from error
     if number != FORMAT_VERSION:
@@ -111,7 +111,7 @@ def _unpack(source: Path, folder: Path) -> dict[str, Any]:
     for name, expected in files.items():
         if not (folder / name).exists() or _compute_sha256(folder / name) != expected:
             params["file"] = name
-            raise BackupError(_("%(copy)s is damaged: %(file)s is not what was saved. Take another copy.") % params)
+            raise BackupError(_("%(copy)s is damaged: %(file)s is not what was saved. Take another backup.") % params)
     return manifest
 
 
@@ -130,13 +130,13 @@ def _verify_sqlite_dump(path: Path, rows: dict[str, int]) -> None:
     try:
         with closing(sqlite3.connect(path)) as copy:
             if copy.execute("PRAGMA integrity_check").fetchone()[0] != "ok":
-                raise BackupError(_("The copy is damaged. Take another one."))
+                raise BackupError(_("The backup is damaged. Take another one."))
             if copy.execute("PRAGMA foreign_key_check").fetchone() is not None:
-                raise BackupError(_("The copy is damaged: some of its rows point nowhere. Take another one."))
+                raise BackupError(_("The backup is damaged: some of its rows point nowhere. Take another one."))
             if count_rows(copy, rows) != rows:
-                raise BackupError(_("The copy is damaged: rows are missing. Take another one."))
+                raise BackupError(_("The backup is damaged: rows are missing. Take another one."))
     except sqlite3.DatabaseError as error:
-        raise BackupError(_("The copy cannot be read (%(error)s). Take another one.") % {"error": error}) from error
+        raise BackupError(_("The backup cannot be read (%(error)s). Take another one.") % {"error": error}) from error
 
 
 def count_rows(database: sqlite3.Connection, tables: Iterable[str]) -> dict[str, int]:
@@ -146,4 +146,4 @@ def count_rows(database: sqlite3.Connection, tables: Iterable[str]) -> dict[str,
 def _verify_copy_files(folder: Path, rows: dict[str, int]) -> None:
     for table, expected in rows.items():
         if copy_format.count_rows(folder / f"{table}.copy") != expected:
-            raise BackupError(_("The copy is damaged: rows are missing. Take another one."))
+            raise BackupError(_("The backup is damaged: rows are missing. Take another one."))

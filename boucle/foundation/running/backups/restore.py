@@ -65,7 +65,7 @@ def _stage(folder: Path, manifest: dict[str, Any]) -> None:
             "names": ", ".join(f"{app} {name}" for app, name in sorted(later)[:3]),
         }
         raise BackupError(
-            _("This copy was made by a later version of Boucle: install it first (%(version)s, with %(names)s).")
+            _("This backup was made by a later version of Boucle: install it first (%(version)s, with %(names)s).")
             % params
         )
     is_earlier = not tables.is_current_version(applied)

@@ -222,16 +222,16 @@ def diagnose_backups() -> Finding:
     """Check the latest nightly backup's age, and that it is stored outside the data folder."""
     folder = retention.get_backup_folder()
     if folder is None:
-        return Finding("ok", _("No copies are kept here"))
+        return Finding("ok", _("No backups are kept here"))
     backups = [
         backup
         for backup in retention.list_backups()
         if backup.reason == retention.NIGHTLY and backup.made_at <= clock.now()
     ]
     if not backups:
-        return Finding("advice", _("There is no copy yet"), _("The worker makes one each night. Now: boucle backup"))
+        return Finding("advice", _("There is no backup yet"), _("The worker makes one each night. Now: boucle backup"))
     params = {"made_at": format_datetime(backups[0].made_at), "count": len(backups), "folder": folder}
-    what = _("Last copy: %(made_at)s; copies kept in %(folder)s: %(count)d") % params
+    what = _("Last backup: %(made_at)s; backups kept in %(folder)s: %(count)d") % params
     if clock.now() - backups[0].made_at > timedelta(hours=MAX_BACKUP_AGE_HOURS):
         return Finding("problem", what, _("Run boucle backup: it makes one, or says why it cannot."))
     if folder.resolve().is_relative_to(settings.DATA):

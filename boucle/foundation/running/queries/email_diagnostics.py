@@ -18,7 +18,7 @@ EMAIL_REMEDIES = {
         "Check the mail server, its password and BOUCLE_MAIL_FROM: they leave by themselves then."
     ),
     ErrorType.SERVER: lazy(
-        "Run: boucle letter EMAIL, which shows what the mail server answers. Once it is mended:"
+        "Run: boucle letter EMAIL, which shows what the mail server answers. Once it is fixed:"
         " boucle undelivered --again"
     ),
     ErrorType.MESSAGE: lazy("Run: boucle undelivered, and tell the makers of Boucle what it says."),
@@ -63,9 +63,9 @@ def diagnose_email_queue() -> Finding:
             level = "advice" if error_type == ErrorType.MAILBOX else "problem"
             what = {"count": count, "why": ErrorType(error_type).label, "error": error}
             message = ngettext(
-                "%(count)d letter has not left: %(why)s (%(error)s)",
-                "%(count)d letters have not left: %(why)s (%(error)s)",
+                "%(count)d email has not left: %(why)s (%(error)s)",
+                "%(count)d emails have not left: %(why)s (%(error)s)",
                 count,
             )
             return Finding(level, message % what, str(remedy))
-    return Finding("ok", _("Every letter leaves"))
+    return Finding("ok", _("Every email leaves"))

@@ -115,12 +115,12 @@ def send_message(server: smtplib.SMTP, email: EmailMessage, to: str) -> str:
         _("The mail server refuses the address %(to)s") % {"to": to},
         _("Check the address, or try another one.")
         if is_about_mailbox
-        else _("It may want an account (set BOUCLE_SMTP_USER), or take only so many letters a day."),
+        else _("It may want an account (set BOUCLE_SMTP_USER), or take only so many emails a day."),
     )
     reply = server.data(email.as_bytes())
     _check_reply(
         reply,
-        _("The mail server refuses the letter"),
+        _("The mail server refuses the email"),
         _("Its words say why. The domain of BOUCLE_MAIL_FROM needs SPF and DKIM."),
     )
     return _format_reply(*reply)

@@ -35,7 +35,7 @@ def clean_value(item: Item, value: Any) -> Any:
 def _clean_open_text(item: Item, value: Any) -> str:
     cleaned = text.clean(str(value))
     if len(cleaned) > MAX_ANSWER_LENGTH:
-        raise NotAllowedError(_("Shorten your answer: it has more than 4,000 signs."))
+        raise NotAllowedError(_("Shorten your answer: it has more than 4,000 characters."))
     return cleaned
 
 

@@ -81,7 +81,7 @@ def _clean_code_fields(
     max_lengths = {"label": MAX_LABEL_LENGTH, "definition": MAX_DEFINITION_LENGTH, "facet": MAX_FACET_LENGTH}
     for name, max_length in max_lengths.items():
         if len(fields[name]) > max_length:
-            raise NotAllowedError(_("Shorten this text: it has more than %(most)s signs.") % {"most": max_length})
+            raise NotAllowedError(_("Shorten this text: it has more than %(most)s characters.") % {"most": max_length})
     others = Code.objects.filter(consultation=consultation)
     if code is not None:
         others = others.exclude(pk=code.pk)
@@ -169,7 +169,7 @@ def _save_quote(item: Item, words: QuotedPassage) -> Quote:
     if not text:
         raise NotAllowedError(_("Write the words to be shown, or untick them."))
     if len(text) > MAX_QUOTE_LENGTH:
-        raise NotAllowedError(_("Shorten these words: 600 signs at most are shown."))
+        raise NotAllowedError(_("Shorten these words: 600 characters at most are shown."))
     fields = {"text": text, "side": Side(words.side), "said": max(1, words.count)}
     row, _created = Quote.objects.update_or_create(item=item, answer_id=words.answer, defaults=fields)
     return row
@@ -188,7 +188,7 @@ def add_coder(*, consultation: Consultation, user: User, email: str) -> Coder:
     try:
         validate_email(address)
     except ValidationError as error:
-        raise NotAllowedError(_("“%(email)s” is not an e-mail address.") % {"email": address[:60]}) from error
+        raise NotAllowedError(_("“%(email)s” is not an email address.") % {"email": address[:60]}) from error
     member = User.objects.filter(email__iexact=address).first() or accounts_actions.create_member(email=address)
     if not member.is_active:
         raise NotAllowedError(_("This account is closed: give another address."))

@@ -260,5 +260,5 @@ def _clean_text(text: Any, max_length: int, empty_message: str = "") -> str:
     if empty_message and not cleaned:
         raise NotAllowedError(empty_message)
     if len(cleaned) > max_length:
-        raise NotAllowedError(_("Shorten this text: it has more than %(most)s signs.") % {"most": max_length})
+        raise NotAllowedError(_("Shorten this text: it has more than %(most)s characters.") % {"most": max_length})
     return cleaned

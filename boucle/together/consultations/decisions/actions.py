@@ -65,7 +65,7 @@ def publish_decision(
     if not cleaned:
         raise NotAllowedError(_("Write what is decided."))
     if len(cleaned) > MAX_TEXT_LENGTH:
-        raise NotAllowedError(_("Shorten the decision: it has more than 8,000 signs."))
+        raise NotAllowedError(_("Shorten the decision: it has more than 8,000 characters."))
     if review_on <= clock.today():
         raise NotAllowedError(_("The decision is looked at again on a day that is still ahead."))
     decision = Decision.objects.create(
@@ -95,7 +95,9 @@ def _build_outcome(decision: Decision, item: Item, choice: ItemOutcome | None) -
     if not reason:
         raise NotAllowedError(_("Say why, for “%(item)s”.") % {"item": item.text[:80]})
     if len(reason) > MAX_REASON_LENGTH:
-        raise NotAllowedError(_("Shorten the reason of “%(item)s”: 1,000 signs at most.") % {"item": item.text[:80]})
+        raise NotAllowedError(
+            _("Shorten the reason of “%(item)s”: 1,000 characters at most.") % {"item": item.text[:80]}
+        )
     return Outcome(decision=decision, item=item, is_kept=choice.is_kept, reason=reason)
 
 

@@ -44,7 +44,7 @@ def submit_statement(
         raise NotAllowedError(_("This consultation takes no new statements."))
     line = core_text.clean_line(text)
     if not line or len(line) > MAX_STATEMENT_LENGTH:
-        raise NotAllowedError(_("Say one idea in one sentence of 120 signs at most."))
+        raise NotAllowedError(_("Say one idea in one sentence of 120 characters at most."))
     content = {"title": line, "text": "", "consultation": consultation.contribution.reference}
     return lifecycle_actions.propose(
         kind="statement",
@@ -135,9 +135,9 @@ def _check_group_name(name: str, sentence: str) -> None:
     if not name:
         raise NotAllowedError(_("Give the group a name."))
     if len(name) > MAX_NAME_LENGTH:
-        raise NotAllowedError(_("Shorten the name: %(most)s signs at most.") % {"most": MAX_NAME_LENGTH})
+        raise NotAllowedError(_("Shorten the name: %(most)s characters at most.") % {"most": MAX_NAME_LENGTH})
     if len(sentence) > MAX_SENTENCE_LENGTH:
-        raise NotAllowedError(_("Shorten the sentence: %(most)s signs at most.") % {"most": MAX_SENTENCE_LENGTH})
+        raise NotAllowedError(_("Shorten the sentence: %(most)s characters at most.") % {"most": MAX_SENTENCE_LENGTH})
 
 
 @transaction.atomic

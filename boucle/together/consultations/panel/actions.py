@@ -43,7 +43,7 @@ def invite_person(
     rules.check_facilitate(consultation, user)
     rules.check_running(consultation)
     if not details:
-        raise NotAllowedError(_("Give a name, or an e-mail address."))
+        raise NotAllowedError(_("Give a name, or an email address."))
     panellist = _find_panellist(consultation, details, group)
     if panellist is not None:
         return Invitation(panellist, "", False)

@@ -68,9 +68,7 @@ def _find_person_columns(columns: list[str]) -> dict[str, str]:
     """Map our column names to the file's. Raise InvalidListError without a name or email column."""
     person_columns = match_columns(columns)
     if not {"name", "email"} & set(person_columns):
-        raise InvalidListError(
-            _("The first line names the columns: name, email, group. A name or an e-mail is needed.")
-        )
+        raise InvalidListError(_("The first line names the columns: name, email, group. A name or an email is needed."))
     return person_columns
 
 
@@ -98,11 +96,11 @@ def _list_person_problems(row: files.Row, person: ListedPerson) -> Iterator[str]
     if row.problem == "cells":
         yield _("This row has more cells than the first line has columns.")
     if not (person.name or person.email):
-        yield _("Neither a name nor an e-mail address.")
+        yield _("Neither a name nor an email address.")
     if len(person.name) > MAX_NAME_LENGTH or len(person.group) > MAX_GROUP_LENGTH:
-        yield _("Shorten the name, or the group: 80 signs at most.")
+        yield _("Shorten the name, or the group: 80 characters at most.")
     if person.email and not _is_valid_email(person.email):
-        yield _("“%(email)s” is not an e-mail address.") % {"email": person.email[:60]}
+        yield _("“%(email)s” is not an email address.") % {"email": person.email[:60]}
 
 
 def _is_valid_email(value: str) -> bool:

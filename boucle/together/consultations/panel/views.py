@@ -57,7 +57,7 @@ class InviteForm(forms.Form):
     def clean(self) -> dict[str, Any]:
         data = super().clean() or self.cleaned_data
         if not self.errors and not (data.get("name") or data.get("email")):
-            self.add_error("name", _("Give a name, or an e-mail address."))
+            self.add_error("name", _("Give a name, or an email address."))
         return data
 
     def build_contact_details(self) -> ContactDetails:

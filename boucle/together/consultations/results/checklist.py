@@ -35,7 +35,7 @@ def build_access_line(consultation: Consultation, invited: int, group_count: int
     if consultation.access == Access.PUBLIC:
         return Line(_("Who could take part"), _("Everybody: no invitation was needed. One answer for each device."))
     if consultation.access == Access.MAIL:
-        return Line(_("Who could take part"), _("Everybody with an e-mail address. One answer for each address."))
+        return Line(_("Who could take part"), _("Everybody with an email address. One answer for each address."))
     if not group_count:
         return Line(_("Who was invited"), _("%(count)s people.") % {"count": format_number(invited)})
     values = {"count": format_number(invited), "families": group_count}

@@ -66,7 +66,7 @@ class ProfileForm(PlaceForm):
     )
     text = TextField(
         label=gettext_lazy("In a few lines"),
-        help_text=gettext_lazy("What you do, with whom. No telephone and no e-mail here: this text is public."),
+        help_text=gettext_lazy("What you do, with whom. No telephone and no email here: this text is public."),
         max_length=2000,
         widget=textarea(4),
         error_messages={"required": gettext_lazy("Say in a few words who you are.")},
@@ -175,7 +175,7 @@ class ActorForm(ProfileForm):
 
 class SubmitActorForm(AddressChoiceForm, ActorForm, GuardedForm):
     email = EmailField(
-        label=gettext_lazy("Your e-mail, kept private"),
+        label=gettext_lazy("Your email, kept private"),
         help_text=gettext_lazy("To be told what becomes of it, and to be introduced to others. Never shown."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),

@@ -44,7 +44,7 @@ class PrivateLinkForm(forms.Form):
 
     link = LineField(
         label=gettext_lazy("Your private link"),
-        help_text=gettext_lazy("It was shown when you presented yourself, and sent to your e-mail."),
+        help_text=gettext_lazy("It was shown when you presented yourself, and sent to your email."),
         max_length=300,
         error_messages={"required": gettext_lazy("Paste your private link here.")},
     )

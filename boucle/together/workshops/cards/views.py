@@ -131,7 +131,7 @@ class ProjectForm(forms.Form):
         error_messages={"required": gettext_lazy("Say who carries it: else nobody will.")},
     )
     owner = EmailField(
-        label=gettext_lazy("The e-mail address of their account"),
+        label=gettext_lazy("The email address of their account"),
         help_text=gettext_lazy("They are told, and reminded when it is late."),
         required=False,
     )

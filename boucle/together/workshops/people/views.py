@@ -50,7 +50,7 @@ class JoinForm(forms.Form):
     )
     is_remote = forms.BooleanField(label=gettext_lazy("I take part from elsewhere"), required=False)
     email = EmailField(
-        label=gettext_lazy("Your e-mail address"),
+        label=gettext_lazy("Your email address"),
         help_text=gettext_lazy("To hear of the date, and of what came out. Nobody sees it here."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),

@@ -30,8 +30,8 @@ from boucle.foundation.territories.models import Territory
 class ArticlePages(ContributionPages):
     room = "library"
     templates = {"propose": "library/contribution/propose.html", "revise": "library/contribution/revise.html"}
-    mine, yours = gettext_lazy("my sheet"), gettext_lazy("your sheet")
-    arrived = gettext_lazy("Thank you, your sheet has arrived")
+    mine, yours = gettext_lazy("my article"), gettext_lazy("your article")
+    arrived = gettext_lazy("Thank you, your article has arrived")
     what_follows = gettext_lazy("A referent reads it; then everybody finds it in the library.")
 
     def find(self, request: HttpRequest, secret: str) -> Article | None:
@@ -101,7 +101,7 @@ def propose_for_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
     if notebook is None or not notebook.is_open:
         raise Http404
     layout.set_nearest_page_context(request, notebook.territory)
-    context = {"title": _("Propose a sheet for it"), "back": reverse("library:notebook", args=[slug])}
+    context = {"title": _("Propose an article for it"), "back": reverse("library:notebook", args=[slug])}
     context["back_label"] = notebook.title
     return _handle_proposal_form(request, notebook.territory, {}, context, notebook=notebook)
 

@@ -92,7 +92,7 @@ def lock_draft(draft: Draft, user: User) -> Draft:
     if locked.is_waiting:
         raise NotAllowedError(_("This report is being published: wait until it is in the library."))
     if locked.is_done:
-        raise NotAllowedError(_("This report is in the library already: correct its sheets one by one."))
+        raise NotAllowedError(_("This report is in the library already: correct its articles one by one."))
     return locked
 
 

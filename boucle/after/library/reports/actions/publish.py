@@ -107,7 +107,7 @@ def _validate_draft(draft: Draft) -> None:
         if len(article.text) > MAX_TEXT_LENGTH:
             raise rules.NotAllowedError(
                 _(
-                    "“%(title)s” is longer than a sheet may be (8,000 characters): set it aside, or bring it in two "
+                    "“%(title)s” is longer than an article may be (8,000 characters): set it aside, or bring it in two "
                     "parts."
                 )
                 % {"title": article.title[:MAX_TITLE_LENGTH]}

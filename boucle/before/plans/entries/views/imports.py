@@ -30,7 +30,7 @@ CONTACT_LABELS = {
     "contact_name": gettext_lazy("Name of the person"),
     "contact_first_name": gettext_lazy("First name of the person"),
     "contact_phone": gettext_lazy("Their telephone"),
-    "contact_email": gettext_lazy("Their e-mail address"),
+    "contact_email": gettext_lazy("Their email address"),
 }
 MAX_PREVIEW_ROWS = 100
 

@@ -39,7 +39,7 @@ def send_note(*, match: Match, is_helper: bool, text: str) -> Note:
         if locked.standing != MatchStatus.AGREED or locked.is_paused:
             raise NotAllowedError(_("Your message was not passed on: this match is not active."))
         if not cleaned or len(cleaned) > MAX_NOTE_LENGTH:
-            raise NotAllowedError(_("Write up to %(most)d signs.") % {"most": MAX_NOTE_LENGTH})
+            raise NotAllowedError(_("Write up to %(most)d characters.") % {"most": MAX_NOTE_LENGTH})
         if not is_helper and locked.offer.trust < get_required_trust_for_text(locked.need, cleaned):
             raise WithheldNoteError(
                 _(

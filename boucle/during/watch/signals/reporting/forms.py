@@ -112,7 +112,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
 class ReportForm(ObservationForm, HelpRequestForm):
     phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
     email = EmailField(
-        label=gettext_lazy("Your e-mail address"),
+        label=gettext_lazy("Your email address"),
         help_text=gettext_lazy(
             "If you wish: those who check it may have a question, and we tell you what became of it."
         ),

@@ -34,26 +34,26 @@ class Command(BaseCommand):
             unknown = numbers - set(emails.values_list("pk", flat=True))
             if unknown:
                 params = {"numbers": ", ".join(map(str, sorted(unknown)))}
-                raise CommandError(_("No letter that is stuck has the number %(numbers)s.") % params)
+                raise CommandError(_("No email that is stuck has the number %(numbers)s.") % params)
         if not emails:
-            self.stdout.write(_("Every letter leaves."))
+            self.stdout.write(_("Every email leaves."))
         elif options["again"]:
             self.retry(emails)
         elif options["drop"]:
             count = outcome.discard_emails(emails)
             self.stdout.write(
-                ngettext("%(count)d letter dropped.", "%(count)d letters dropped.", count) % {"count": count}
+                ngettext("%(count)d email dropped.", "%(count)d emails dropped.", count) % {"count": count}
             )
         else:
             for email in emails:
                 self.stdout.write(_format_failure(email))
-            self.stdout.write(_("Once the cause is mended: boucle undelivered --again. To give them up: --drop"))
+            self.stdout.write(_("Once the cause is fixed: boucle undelivered --again. To give them up: --drop"))
 
     def retry(self, emails: QuerySet[OutgoingEmail]) -> None:
         count = actions.retry_emails(emails)
         message = ngettext(
-            "%(count)d letter leaves as soon as the mail server takes it.",
-            "%(count)d letters leave as soon as the mail server takes them.",
+            "%(count)d email leaves as soon as the mail server takes it.",
+            "%(count)d emails leave as soon as the mail server takes them.",
             count,
         )
         self.stdout.write(message % {"count": count})

@@ -15,23 +15,23 @@ from boucle.foundation.running.backups.archive import BackupError, format_file_s
 from boucle.foundation.running.queries import diagnostics
 
 REASON_LABELS = {
-    retention.NIGHTLY: lazy("usual copy"),
+    retention.NIGHTLY: lazy("usual backup"),
     retention.UPGRADE: lazy("made before an upgrade"),
     retention.RESTORE: lazy("made before a restore"),
 }
 KEY_MESSAGES = {
     "same": "",
     "taken": lazy(
-        "The secret key of the copy is in use again: links in letters already sent open. If the site runs, start it"
+        "The secret key of the backup is in use again: links in emails already sent open. If the site runs, start it"
         " again."
     ),
     "lacking": lazy(
-        "This copy has no secret key. Links in letters sent before open only if the file secret_key of that day"
+        "This backup has no secret key. Links in emails sent before open only if the file secret_key of that day"
         " lies in BOUCLE_DATA."
     ),
     "elsewhere": lazy(
-        "BOUCLE_SECRET_KEY is not the key of the copy: links in letters already sent do not open. Unset it,"
-        " and the key of the copy is used."
+        "BOUCLE_SECRET_KEY is not the key of the backup: links in emails already sent do not open. Unset it,"
+        " and the key of the backup is used."
     ),
 }
 
@@ -58,7 +58,7 @@ class Command(BaseCommand):
             self.stdout.write(_("What was there before is kept here: %(copy)s") % {"copy": restored.safety_backup})
         made_at = diagnostics.format_datetime(datetime.fromisoformat(restored.manifest["made_at"]))
         params = {"made_at": made_at, "rows": sum(restored.manifest["rows"].values())}
-        self.stdout.write(_("Restored the copy of %(made_at)s: %(rows)d rows.") % params)
+        self.stdout.write(_("Restored the backup of %(made_at)s: %(rows)d rows.") % params)
         self.print_result(restored)
         return None
 
@@ -79,7 +79,7 @@ class Command(BaseCommand):
         backups = retention.list_backups()
         if not backups:
             place = {"folder": retention.get_backup_folder() or "BOUCLE_COPIES"}
-            raise CommandError(_("No copy is kept in %(folder)s. If you have one: boucle restore FILE --yes") % place)
+            raise CommandError(_("No backup is kept in %(folder)s. If you have one: boucle restore FILE --yes") % place)
         for backup in backups:
             params = [
                 backup.path,

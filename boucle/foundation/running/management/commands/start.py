@@ -105,7 +105,7 @@ class Command(BaseCommand):
     def prompt_email(self) -> str:
         while True:
             try:
-                return _clean_email(input(_("Your e-mail address, as the first coordinator:") + " "))
+                return _clean_email(input(_("Your email address, as the first coordinator:") + " "))
             except CommandError as error:
                 self.stdout.write(str(error))
 

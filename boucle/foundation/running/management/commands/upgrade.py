@@ -19,7 +19,7 @@ class Command(BaseCommand):
             result = upgrade.upgrade_database()
         except (BackupError, OSError) as error:
             reason = format_filesystem_error(error) if isinstance(error, OSError) else str(error)
-            raise CommandError(_("No copy could be made, so nothing was changed.") + f" {reason}") from error
+            raise CommandError(_("No backup could be made, so nothing was changed.") + f" {reason}") from error
         except upgrade.UpgradeError as error:
             raise CommandError(
                 _(

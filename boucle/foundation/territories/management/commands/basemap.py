@@ -62,4 +62,4 @@ class Command(BaseCommand):
 
     def remove(self, options: dict[str, Any]) -> None:
         tilefile.get_path().unlink(missing_ok=True)
-        self.stdout.write(_("Maps delete the basemap; maps then show borders only."))
+        self.stdout.write(_("Maps show the borders of communes alone."))

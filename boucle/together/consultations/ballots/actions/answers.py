@@ -63,7 +63,7 @@ def _handle_first_visit(panellist: Panellist, code: str) -> Participant:
 
 
 def _raise_invalid_code() -> NoReturn:
-    raise NotAllowedError(_("This code opens nothing: check its signs, or ask for a new link."))
+    raise NotAllowedError(_("This code opens nothing: check its characters, or ask for a new link."))
 
 
 def _check_not_replaced(participant: Participant, panellist: Panellist | None) -> None:
@@ -125,7 +125,7 @@ def save_answer(
     checked = validators.clean_value(item, value)
     reason = text.clean(reason)
     if len(reason) > MAX_REASON_LENGTH:
-        raise NotAllowedError(_("Shorten your reason: it has more than 2,000 signs."))
+        raise NotAllowedError(_("Shorten your reason: it has more than 2,000 characters."))
     ballot = _get_or_create_ballot(participant, round_)
     answer = _upsert_answer(ballot, item, value=checked, reason=reason, may_quote=may_quote)
     if ballot.is_sent:

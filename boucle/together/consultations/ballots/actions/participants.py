@@ -65,7 +65,7 @@ def merge_codes(*, code: str, former: str) -> Participant:
     """
     panellist, earlier = lookups.find_panellist_by_code(code), lookups.find_participant_by_code(former)
     if panellist is None or earlier is None or lookups.find_panellist_by_code(former) != panellist:
-        raise NotAllowedError(_("This code did not open any answers of yours here: check its signs."))
+        raise NotAllowedError(_("This code did not open any answers of yours here: check its characters."))
     participant = lookups.find_participant_by_code(code)
     if participant == earlier:
         return earlier

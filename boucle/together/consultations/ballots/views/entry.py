@@ -50,11 +50,11 @@ class JoinForm(forms.Form):
     )
 
     email = forms.EmailField(
-        label=gettext_lazy("Your e-mail address"),
+        label=gettext_lazy("Your email address"),
         help_text=gettext_lazy("Your code comes there: one address, one answer. It is never joined to what you say."),
         error_messages={
             "required": gettext_lazy("Give the address at which you want your code."),
-            "invalid": gettext_lazy("This is not an e-mail address: look at it once more."),
+            "invalid": gettext_lazy("This is not an email address: look at it once more."),
         },
     )
 
@@ -78,11 +78,11 @@ class JoinForm(forms.Form):
 
 class LostLinkForm(forms.Form):
     email = forms.EmailField(
-        label=gettext_lazy("Your e-mail address"),
+        label=gettext_lazy("Your email address"),
         help_text=gettext_lazy("The one at which you were invited."),
         error_messages={
             "required": gettext_lazy("Give the address at which you were invited."),
-            "invalid": gettext_lazy("This is not an e-mail address: look at it once more."),
+            "invalid": gettext_lazy("This is not an email address: look at it once more."),
         },
     )
 

@@ -42,8 +42,8 @@ METHOD_DESCRIPTIONS = {
         " are kept, and why."
     ),
     Method.CONSENT: gettext_lazy(
-        "A group works on one proposal until nobody objects to it any more. An objection is a reason that helps to mend"
-        " the proposal."
+        "A group works on one proposal until nobody objects to it any more. An objection is a reason that helps to"
+        " amend the proposal."
     ),
     Method.VOTE: gettext_lazy(
         "A question, a vote, a majority that is known beforehand. Also good for a straw poll in a meeting."
@@ -125,7 +125,7 @@ class CreateConsultationForm(SettingsForm):
             (Access.PANEL, gettext_lazy("The people whom I invite, each by a private link or a letter")),
             (
                 Access.MAIL,
-                gettext_lazy("Everybody who has an e-mail address: a code by mail, one answer for each address"),
+                gettext_lazy("Everybody who has an email address: a code by mail, one answer for each address"),
             ),
             (
                 Access.PUBLIC,
@@ -190,7 +190,9 @@ class CreateConsultationForm(SettingsForm):
             return None
         contribution = lifecycle_queries.find_by_reference(reference)
         if contribution is None:
-            raise ValidationError(_("Nothing has the reference “%(name)s”: check its signs.") % {"name": reference})
+            raise ValidationError(
+                _("Nothing has the reference “%(name)s”: check its characters.") % {"name": reference}
+            )
         return contribution
 
     def clean(self) -> dict[str, Any]:

@@ -178,7 +178,7 @@ class ImportItemsForm(forms.Form):
             raise ValidationError(_("At most %(count)d lines: shorten the list.") % {"count": MAX_LINES})
         too_long = next((line for line in results if len(line) > MAX_TEXT_LENGTH), None)
         if too_long:
-            raise ValidationError(_("“%(line)s…” is too long: 600 signs at most.") % {"line": too_long[:40]})
+            raise ValidationError(_("“%(line)s…” is too long: 600 characters at most.") % {"line": too_long[:40]})
         return results
 
 

@@ -65,7 +65,7 @@ def clean_card_text(text: str) -> str:
         raise NotAllowedError(_("Write something on the card."))
     if len(cleaned) > MAX_CARD_LENGTH:
         raise NotAllowedError(
-            _("A card holds %(most)d signs, and this one has %(number)d: make two of it.")
+            _("A card holds %(most)d characters, and this one has %(number)d: make two of it.")
             % {"most": MAX_CARD_LENGTH, "number": len(cleaned)}
         )
     return cleaned

@@ -52,7 +52,7 @@ def answer_proposal(
     rules.check_accepts_input(step)
     cleaned = text.clean_line(reason)[:500]
     if answer == ConsentAnswer.OBJECTION and not cleaned:
-        raise NotAllowedError(_("Say what would do harm: the proposal is mended by it."))
+        raise NotAllowedError(_("Say what would do harm: the proposal is fixed by it."))
     Mark.objects.update_or_create(
         step=step, card=card, participant=participant, defaults={"value": answer, "reason": cleaned}
     )
