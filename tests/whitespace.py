@@ -16,7 +16,7 @@ BLOCK = (
     rb"|legend|li|link|main|meta|nav|ol|option|p|script|section|summary|table|tbody|td|th|thead|tr|ul"
 )
 INLINE = rb"a|abbr|b|button|cite|code|em|i|label|mark|output|q|small|span|strong|sub|sup|time"
-PREFORMATTED = re.compile(rb"(<textarea\b.*?</textarea>|<pre\b.*?</pre>)", re.S)
+PREFORMATTED = re.compile(rb"(<(?:textarea|pre)\b[^<>]*>)(.*?</(?:textarea|pre)>)", re.S)
 # A bare line break between two words is somebody's text, not indentation.
 BREAK = re.compile(rb"(?<=>)[ \n]*\n[ \n]*|[ \n]*\n(?: [ \n]*|(?=[<>]))")
 BREAK_AFTER_TAG = re.compile(rb"(<(?:%b|%b)\b[^<>]*>|</(?:%b)>)\0" % (BLOCK, INLINE, BLOCK))
@@ -25,8 +25,8 @@ BREAK_BEFORE_TAG = re.compile(rb"\0(?=>|<(?:%b)\b|</(?:%b|%b)>)" % (BLOCK, BLOCK
 
 def normalize(html: bytes) -> bytes:
     """Drop line breaks around block elements and just inside inline ones; turn the others into one space."""
-    parts = PREFORMATTED.split(html)
-    for index in range(0, len(parts), 2):
+    parts = PREFORMATTED.split(html)  # markup, opening tag, preformatted text, markup…
+    for index in (*range(0, len(parts), 3), *range(1, len(parts), 3)):
         marked = BREAK.sub(b"\0", parts[index])
         parts[index] = BREAK_AFTER_TAG.sub(rb"\1", BREAK_BEFORE_TAG.sub(b"", marked)).replace(b"\0", b" ")
     return b"".join(parts)
