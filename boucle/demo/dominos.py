@@ -43,10 +43,6 @@ INTRODUCTION = (
 )
 
 
-def has_demo_dominos(territory: Territory) -> bool:
-    return Inventory.objects.filter(territory=territory, name=INVENTORY_NAME).exists()
-
-
 def seed_basin() -> Territory:
     """Create and open the six-commune basin; needs the Belgian communes to be loaded."""
     found = [

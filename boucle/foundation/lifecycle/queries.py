@@ -84,12 +84,6 @@ def get_latest_content(contribution: Contribution) -> dict[str, Any]:
     return pending.content if pending else get_content(contribution)
 
 
-def prefetch_history(contributions: QuerySet[Contribution]) -> QuerySet[Contribution]:
-    """Prefetch `transitions`, newest first."""
-    lines = Transition.objects.select_related("actor").order_by("-number")
-    return contributions.prefetch_related(Prefetch("transitions", lines))
-
-
 def find_by_reference(reference: str) -> Contribution | None:
     """Find a contribution, tolerating case and confusable characters (Crockford's base 32)."""
     normalized = reference.upper().replace("O", "0").replace("I", "1").replace("L", "1")

@@ -109,7 +109,7 @@ def list_lessons_from_testimony(testimony: Testimony) -> list[Lesson]:
     return list(select_lessons().filter(pk__in=joined).order_by("pk"))
 
 
-def list_unpublished_refusals(testimony: Testimony) -> list[Move]:
+def list_unpublished_rejections(testimony: Testimony) -> list[Move]:
     """Return the latest refusal of each unpublished lesson drawn from a testimony, for its author to read."""
     lessons_ = [
         lesson.pk

@@ -79,7 +79,11 @@ def _build_follow_context(testimony: Testimony) -> dict[str, Any]:
     public_lessons = [
         lesson for lesson in lookups.list_lessons_from_testimony(testimony) if lesson.contribution.is_public
     ]
-    return {"testimony": testimony, "lessons": public_lessons, "refusals": lookups.list_unpublished_refusals(testimony)}
+    return {
+        "testimony": testimony,
+        "lessons": public_lessons,
+        "refusals": lookups.list_unpublished_rejections(testimony),
+    }
 
 
 @require_safe

@@ -106,13 +106,13 @@ class ArticlePlanner:
         preface = links.linkify(links.redact_emails(value, self.words.removed))
         first = min((session["date"] for session in self.found["sessions"]), default="")
         title = self.found["title"]
-        return self.sheet(1, self.found["key"], SESSION, title, preface or title, held_on=first or None)
+        return self.plan_article(1, self.found["key"], SESSION, title, preface or title, held_on=first or None)
 
     def plan_session(self, place: int) -> PlannedSession:
         """Plan the session at this 0-based index, with its retained pieces."""
         before, session = self.found["sessions"][:place], self.found["sessions"][place]
         number = 2 + sum(_count_session_articles(each) for each in before)
-        article = self.sheet(
+        article = self.plan_article(
             number,
             session["key"],
             SESSION,
@@ -133,7 +133,7 @@ class ArticlePlanner:
         }
 
     def plan_piece(self, number: int, piece: ReportData, day: str) -> PlannedArticle:
-        return self.sheet(
+        return self.plan_article(
             number,
             piece["key"],
             piece["variety"],
@@ -146,7 +146,7 @@ class ArticlePlanner:
             held_on=day or None if piece["variety"] == FIELDWORK else None,
         )
 
-    def sheet(self, number: int, key: str, variety: str, title: str, text: str, **own: Any) -> PlannedArticle:
+    def plan_article(self, number: int, key: str, variety: str, title: str, text: str, **own: Any) -> PlannedArticle:
         if variety != REFERENCE:  # cited works were published under these names
             title, text = (report_people.mask_names(each, self.silent, self.words.somebody) for each in (title, text))
         return PlannedArticle(key, number, variety, title, text, own)

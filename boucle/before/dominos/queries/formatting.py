@@ -83,10 +83,6 @@ def format_people(count: int) -> str:
     return ngettext("%(count)s person", "%(count)s people", count) % {"count": format_number(count)}
 
 
-def format_person_hours(hours: float) -> str:
-    return _("%(count)s person-hours") % {"count": format_number(hours)}
-
-
 def join_names(names: list[str]) -> str:
     """`A, B et C`."""
     if len(names) < 2:

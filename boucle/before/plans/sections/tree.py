@@ -13,7 +13,7 @@ from boucle.before.plans.sections import engine
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.commons.moderation.queries import changes
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.enums import State, Verb
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Transition
 
 REVIEW_NOTICE_PERIOD = timedelta(days=30)
@@ -176,8 +176,3 @@ def find_last_change(section_versions: Sequence[SectionVersion]) -> VersionChang
 def compare_texts(before: str, after: str) -> list[moderation_engine.DiffChunk]:
     """Return a word diff."""
     return moderation_engine.diff_texts(before, after)
-
-
-def find_last_verification(section: Section) -> Transition | None:
-    transitions = Transition.objects.filter(contribution=section.pk, verb=Verb.VERIFY)
-    return transitions.order_by("-number").first()

@@ -11,9 +11,9 @@ register = template.Library()
 
 
 @register.filter
-def said(words: BilingualText) -> str:
+def localized(text: BilingualText) -> str:
     """Return a bilingual text in the reader's language."""
-    return checklists.localize(words)
+    return checklists.localize(text)
 
 
 @register.simple_tag

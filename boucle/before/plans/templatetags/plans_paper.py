@@ -65,7 +65,7 @@ def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
 
 
 @register.simple_tag
-def all_sheets(seen: PlanContent) -> list[DocumentLink]:
+def list_section_pdfs(seen: PlanContent) -> list[DocumentLink]:
     """Return one link per section, in plan order, with no query."""
     titled = [(f"{placed.number} {placed.section.contribution.title}", placed.section) for placed in seen.sections]
     return [

@@ -1,6 +1,6 @@
 """Apply a moderation decision to one item or to many."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -67,7 +67,3 @@ def _try_decide(contribution: Contribution, *, verb: str, user: User, seen: int 
         return Outcome(decide_item(contribution=contribution, verb=verb, user=user, seen=seen, reason=reason))
     except (rules.ForbiddenError, rules.NotAllowedError) as error:
         return Outcome(contribution, str(error))
-
-
-def count_succeeded(outcomes: Iterable[Outcome]) -> int:
-    return sum(1 for outcome in outcomes if not outcome.refusal)

@@ -145,10 +145,6 @@ def start_of_day(day: date) -> datetime:
     return timezone.make_aware(datetime.combine(day, time.min))
 
 
-def match_day(field: str, day: date) -> Q:
-    return Q(**{f"{field}__gte": start_of_day(day), f"{field}__lt": start_of_day(day + timedelta(days=1))})
-
-
 def _build_since_subquery() -> Any:
     """Subquery for the time of a contribution's last transition."""
     return Transition.objects.filter(contribution=OuterRef("pk")).order_by("-number").values("at")[:1]

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from django.utils.formats import date_format, number_format
+from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
@@ -185,7 +185,3 @@ def _format_date_range(span: Sequence[date]) -> dict[str, str]:
 def _format_day(day: date) -> str:
     """`19 janvier`."""
     return date_format(day, "j F")
-
-
-def format_count(value: int | None) -> str:
-    return "–" if value is None else number_format(value, force_grouping=True)

@@ -9,7 +9,7 @@ from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
-from boucle.commons.moderation.queries.dashboard import MIN_P90_SAMPLE, Dashboard, DelayStats
+from boucle.commons.moderation.queries.dashboard import Dashboard, DelayStats
 from boucle.commons.moderation.queries.dashboard_places import CommuneStats
 from boucle.foundation.territories.models import Territory
 
@@ -149,7 +149,3 @@ def build_appeal(searched: str, territory: Territory) -> dict[str, str]:
     except NoReverseMatch:
         return {"title": title, "text": text, "address": "", "plain_address": ""}
     return {"title": title, "text": text, "address": f"{url}?{query}", "plain_address": url}
-
-
-def has_enough_decisions(delay: DelayStats) -> bool:
-    return delay.decided >= MIN_P90_SAMPLE

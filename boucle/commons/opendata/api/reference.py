@@ -6,15 +6,15 @@ from django.utils import translation
 
 from boucle.commons.opendata.api import openapi_schema
 
-HEAD = """# The programming interface
+HEAD = """# API
 
-Written from the code, compared by tests/docs/test_opendata.py (`BOUCLE_WRITE_DOCS=1` writes it again).
+Generated from the code, and checked by tests/docs/test_opendata.py (`BOUCLE_WRITE_DOCS=1` regenerates it).
 `/api/v1/openapi.json` describes the same for machines, `/api/` for people.
 
 - Reads need no key. A key goes in `Authorization: Bearer boucle_…` (`boucle apikey create NAME`); beyond its writes an
-  hour the answer is 429 with `Retry-After`.
-- `/api/v1/follow` takes the secret of a private link in the same header, never in an address.
-- A refusal is a problem (RFC 9457, `application/problem+json`) whose `errors` name the fields.
+  hour the response is 429 with `Retry-After`.
+- `/api/v1/follow` takes the secret of a private link in the same header, never in a URL.
+- An error is a problem document (RFC 9457, `application/problem+json`) whose `errors` name the fields.
 - `Idempotency-Key` makes a proposal safe to send again.
 
 """

@@ -21,10 +21,6 @@ class ThemeNames:
     names: tuple[str, ...]
 
 
-def fold_header(header: str) -> str:
-    return " ".join(text.fold(header).replace("_", " ").replace("’", "'").split())
-
-
 def _strip_filler_words(name: str) -> str:
     """`telephone de la structure` becomes `telephone`."""
     significant = [word for word in name.split() if word not in synonyms.LINKING_WORDS] or [name]

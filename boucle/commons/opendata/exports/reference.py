@@ -10,8 +10,8 @@ from boucle.foundation.lifecycle.registry import Column
 
 HEAD = """# Columns of the exports
 
-Written from the code, compared by tests/docs/test_opendata.py (`BOUCLE_WRITE_DOCS=1` writes it again). The same names
-in JSON, CSV and GeoJSON (whose `id` and coordinates stand outside the properties). Dates are ISO 8601, moments in UTC;
+Generated from the code; checked by tests/docs/test_opendata.py (`BOUCLE_WRITE_DOCS=1` regenerates it). The same names
+in JSON, CSV and GeoJSON (whose `id` and coordinates stand outside the properties). Dates are ISO 8601, times in UTC;
 in CSV a list is separated by `|`.
 
 """

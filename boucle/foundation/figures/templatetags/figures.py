@@ -21,7 +21,7 @@ def figure(shown: Figure) -> dict[str, Any]:
 
 
 @register.simple_tag
-def picture(shown: Chart, key: str, title: str, description: str) -> SafeString:
+def chart(shown: Chart, key: str, title: str, description: str) -> SafeString:
     """Render a chart alone; the page must give its data elsewhere."""
     return mark_safe(figures_figure.render_svg(key, shown, title, description))
 

@@ -10,6 +10,7 @@ from django.db.models import Q
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import background, clock, wakeup
+from boucle.foundation.core.errors import TranslatableError
 from boucle.together.consultations import rules
 from boucle.together.consultations.draw import files as draw_files
 from boucle.together.consultations.engine import errors, sortition
@@ -119,7 +120,7 @@ def _run_draw(draw: Draw) -> None:
 def _compute_draw(draw: Draw) -> None:
     try:
         drawn_panel = draw_files.draw_panel(draw)
-    except draw_files.Refusal as error:
+    except TranslatableError as error:
         _fail_draw(draw=draw, error=error)
     else:
         finish_draw(draw=draw, drawn_panel=drawn_panel)

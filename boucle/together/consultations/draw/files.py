@@ -18,7 +18,6 @@ from boucle.together.consultations.panel import imports
 
 STALL_THRESHOLD = timedelta(minutes=2)
 MAX_LISTED_DRAWS = 20
-Refusal = errors.TranslatableError
 
 
 class InvalidDrawFilesError(Exception):

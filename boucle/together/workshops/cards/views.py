@@ -162,7 +162,7 @@ class ProjectForm(forms.Form):
             raise forms.ValidationError(_("No account has this address: invite the person first, or leave it empty."))
         return user
 
-    def sheet_fields(self) -> list[forms.BoundField]:
+    def project_fields(self) -> list[forms.BoundField]:
         return [self[line.name] for line in PROJECT_FIELDS]
 
     def build_project(self) -> projects.Project:

@@ -157,22 +157,22 @@ class SessionPublisher:
         if article is not None and article.session is not None:
             return self.count_duplicate(article.session.contribution)
         self.known |= self.find_existing([report])
-        return self.sheet(report)
+        return self.create_article(report)
 
     def create_session(self, top: Contribution) -> None:
         """Create the session and its pieces; if the session was erased, they attach to the report."""
-        created = self.sheet(self.planned.sheet, session=top.reference)
+        created = self.create_article(self.planned.sheet, session=top.reference)
         if fields.get_article(created) is None:
             created = top
         for piece in self.planned.pieces:
             if self.get_source_key(piece) in self.known:
-                self.sheet(piece)
+                self.create_article(piece)
                 continue
-            contribution = self.sheet(piece, session=created.reference)
+            contribution = self.create_article(piece, session=created.reference)
             link_type = LinkType.SUPPORTS if piece.variety == ArticleType.REFERENCE else LinkType.LEARNT_FROM
             lifecycle_actions.create_link(source=contribution, target=created, type=link_type, by=self.by)
 
-    def sheet(self, planned: PlannedArticle, **own: Any) -> Contribution:
+    def create_article(self, planned: PlannedArticle, **own: Any) -> Contribution:
         contribution = self.known.get(self.get_source_key(planned))
         if contribution is not None:
             return self.count_duplicate(contribution)

@@ -119,7 +119,7 @@ class PaperBallotForm(forms.Form):
                 self.add_error(name, str(error))
         return data
 
-    def said(self) -> dict[Item, Any]:
+    def get_values(self) -> dict[Item, Any]:
         return {item: self.cleaned_data[f"item_{item.number}"] for item in self.items}
 
 
@@ -171,7 +171,7 @@ def _record_from_form(round_: Round, user: Any, form: PaperBallotForm) -> None:
     paper.record_paper_ballot(
         round=round_,
         user=user,
-        answers=form.said(),
+        answers=form.get_values(),
         code=data["code"],
         group=data.get("group"),
         replaces=data["replaces"],
