@@ -117,6 +117,7 @@ class Event(models.TextChoices):
     CHECK = "check", pgettext_lazy("notification", "follow-up")
     PAUSED = "paused", pgettext_lazy("notification", "match on hold")
     ENDED = "ended", pgettext_lazy("notification", "cancelled match")
+    OVERDUE = "overdue", pgettext_lazy("notification", "deadline passed")
     OVER = "over", pgettext_lazy("notification", "closed request")
 
 

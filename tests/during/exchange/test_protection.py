@@ -261,3 +261,13 @@ def test_a_proposal_ends_when_the_level_it_announced_is_lowered(place: Territory
     workflow.propose_match(need=exchange_factories.need(place, email="")[0], offer=helper, user=user)
     volunteers_actions.set_trust(offer=helper, user=user, trust=TrustLevel.NEW)
     assert Match.objects.get().ended_at and exchange_factories.items("callback") == []
+
+
+def test_a_requester_with_a_landline_is_called_when_the_deadline_passes(place: Territory) -> None:
+    need, _secret = exchange_factories.need(place, email="")
+    with clock.freeze(need.due_at + timedelta(days=3)):
+        periodic.process_matches()
+        periodic.process_matches()
+        assert len(exchange_factories.items("callback")) == 1
+        exchange_factories.agreed(need, exchange_factories.offer(place)[0])
+        assert not Notification.objects.filter(event="overdue", is_obsolete=False).exists()

@@ -156,7 +156,7 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
     if locked.ended_at is not None:
         return locked
     if locked.callees.filter(queries.URGENT_CALLEE | Q(outcome=Outcome.VISIT)).exists():
-        raise NotAllowedError(_("Somebody still waits for a visit or for help: say first that they are fine."))
+        raise NotAllowedError(_("Somebody still needs a visit or help. Record what was done for them first."))
     counts, locked.handed_to = count_outcomes(locked), text.clean_line(handed_to)[:120]
     if counts[Outcome.WAITING] + counts[Outcome.AGAIN] and not locked.handed_to:
         raise NotAllowedError(_("Some people have not been reached: continue the calls, or say who takes over."))

@@ -785,6 +785,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('exchange', '0008_saf
 INSERT INTO django_migrations (app, name, applied) VALUES ('exchange', '0009_deadline_required', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('exchange', '0010_review_and_erasure', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('exchange', '0011_circle_need', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('exchange', '0012_overdue_event', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('initiatives', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('initiatives', '0002_hours_photos_claims', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('initiatives', '0003_nights_and_appointments', CURRENT_TIMESTAMP);

@@ -68,12 +68,11 @@ def warn_former_requester(match: Match) -> None:
 
 
 def notify_overdue(need: Need) -> None:
-    """By email or SMS only: staff are already reminded of an overdue need, and call its author from there."""
     row = need.contribution
     with translation.override(row.language):
         words = _("Nobody has been found yet, and your deadline has passed. Your request stays open.")
         words = f"{words} {_('If you cannot wait, do not count on this site: call your town hall, or 112.')}"
-    _send(row, "overdue", f"overdue:{need.pk}:{int(need.due_at.timestamp())}", words=words)
+    _notify(need, None, row, Event.OVERDUE, str(int(need.due_at.timestamp())), words)
 
 
 def notify_closed(need: Need) -> None:
@@ -92,8 +91,6 @@ def dismiss(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(E
 
     Never dismiss a warning, or the end of a match that somebody is counting on.
     """
-    if not for_helper:
-        messages_actions.cancel_unsent(prefix=f"overdue:{need.pk}:")
     is_expected = Q(is_for_helper=True) | Q(match__agreed_at__isnull=False)
     superseded = need.notifications.filter(is_for_helper=for_helper, event__in=events).exclude(event=Event.PAUSED)
     _supersede(superseded.exclude(is_expected, event=Event.ENDED))
@@ -176,8 +173,8 @@ def _notify(need: Need, match: Match | None, recipient: Contribution, event: Eve
     is_about_past = event == Event.PAUSED and match is not None and match.ended_at is not None
     if event in FINAL_EVENTS and not is_about_past:
         dismiss(need, for_helper=is_for_helper)
-    elif event != Event.NOTE and not is_about_past:
-        dismiss(need, for_helper=is_for_helper, events=(Event.ENDED, Event.OVER, event))
+    elif event not in (Event.NOTE, Event.OVERDUE) and not is_about_past:
+        dismiss(need, for_helper=is_for_helper, events=(Event.ENDED, Event.OVER, Event.OVERDUE, event))
     can_receive = contact.email or (
         has_sms_gateway() and identity.is_mobile(contact.phone, recipient.territory.country)
     )

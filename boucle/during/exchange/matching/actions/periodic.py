@@ -18,7 +18,6 @@ from boucle.foundation.lifecycle.models import Contact
 REMINDER_BEFORE = timedelta(days=1)
 FOLLOW_UP_TIMEOUT = timedelta(days=3)
 NOTE_RETENTION, CIRCLE_NOTE_RETENTION = timedelta(days=30), timedelta(days=60)
-OVERDUE_NOTICE_WINDOW = timedelta(days=2)
 SUSPENSION_RETENTION = timedelta(days=3 * 365)
 
 
@@ -36,9 +35,8 @@ def process_matches() -> int:
 
 def _notify_overdue() -> None:
     """Not after an alarm, when somebody else may read the requester's messages."""
-    now = clock.now()
     late = queries.select_open_needs().filter(stage=Stage.WAITING, danger_text="", needs_review=False)
-    for need in late.filter(due_at__range=(now - OVERDUE_NOTICE_WINDOW, now)):
+    for need in late.filter(due_at__lte=clock.now()):
         notifications.notify_overdue(need)
 
 

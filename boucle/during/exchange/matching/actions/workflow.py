@@ -201,6 +201,8 @@ def end_if_untrusted(match: Match) -> bool:
 @transaction.atomic
 def handle_need_change(*, need: Need, has_new_terms: bool) -> None:
     """Check the running match again and notify its volunteer, who must agree again to a new time or place."""
+    if need.due_at > clock.now():
+        notifications.dismiss(need, for_helper=False, events=(Event.OVERDUE,))
     match = need.matches.active().first()
     if match is None:
         return

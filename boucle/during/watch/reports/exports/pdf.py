@@ -61,6 +61,8 @@ def _build_header_lines(report: SituationReport) -> list[str]:
     if report.signed_by is not None and report.signed_at is not None:
         signer = reports_queries.format_member(room, report.signed_by, report.signed_at)
         lines.append(_("Written by %(writer)s, signed by %(signer)s") % {"writer": writer, "signer": signer})
+        if report.override_reason:
+            lines.append(_("Signed without a second reading."))
     else:
         lines.append(_("Written by %(writer)s, signed by nobody yet") % {"writer": writer})
     if report.next_at:
